@@ -472,7 +472,9 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   await fromBar(region, 'Split');
   await run(page, 'wait 3s');
   await fromBar(region, 'Merge into…');
-  expect(await covered(page)).toEqual([]);
+  // The bar finds its final place once the halves have stopped gliding.
+  await expect(page.locator('[data-gliding]')).toHaveCount(0);
+  await expect.poll(() => covered(page)).toEqual([]);
   await menuEntry(page, 'Merge into Region').click();
   expect(await linesSince(page, before, 2)).toEqual([
     expect.stringMatching(/split.* bob/),

@@ -102,7 +102,9 @@ function Bar({ frame, thing, touched }: BarProps) {
     const box = thingBox(frame, element.current);
     const area = areaOf(frame, phone);
     const size = { width: tools.offsetWidth, height: tools.offsetHeight };
-    const seen = [box, area, size, frame.querySelector('.stage-head')?.textContent];
+    // Cards can glide under a bar whose own thing stays in place.
+    const isGliding = frame.querySelector('[data-gliding]') !== null;
+    const seen = [box, area, size, isGliding, frame.querySelector('.stage-head')?.textContent];
     const hasMoved = !equalPlain(last.current?.seen, seen);
     const isInUse = tools.matches(':hover, :has([aria-expanded="true"])');
     const now = performance.now();
