@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
+import { regionHolds, regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
 import { isAlive, leaderOf, replicasOf } from '../cluster/questions.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
 import type { Own } from '../state/copy-on-write.ts';
@@ -29,9 +29,6 @@ import {
 } from './store-keys.ts';
 
 type Holder = Replica & { readonly described: Bounds };
-
-const isWithin = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
-  bound >= startKey && (endKey === '' || bound < endKey);
 
 /** A destroyed disk has no entry in `stored`. */
 const hasData = (world: StableWorld, replica: Replica): replica is Holder =>
@@ -108,7 +105,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   for (const holder of holders) {
     const add = (more: Listed, isNew: boolean): void => {
       const { bound } = more;
-      if (!isWithin(range, bound) || !isWithin(holder.described, bound)) return;
+      if (!regionHolds(range, bound) || !regionHolds(holder.described, bound)) return;
       const place = countWhile(listed, (each) => each.bound < bound);
       const known = listed[place];
       if (known?.bound === bound)
@@ -150,7 +147,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
       exists ||= value !== null;
       key.isLocked ||= lockIn(row) !== null;
       key.changedAt = Math.max(key.changedAt, row?.changedAt ?? 0);
-      if (!isRunning || (row === undefined && !isWithin(range, key.bound))) continue;
+      if (!isRunning || (row === undefined && !regionHolds(range, key.bound))) continue;
       key.isChanging ||= seen !== undefined && seen !== value;
       seen = value;
     }
@@ -172,7 +169,7 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   const { space, key } = name;
   const { store } = replica;
   const bound = boundOf(space, key);
-  if (!hasData(world, replica) || !isWithin(replica.described, bound))
+  if (!hasData(world, replica) || !regionHolds(replica.described, bound))
     return { state: 'absent', value: null };
   if (isUnknown(world, replica) || mayBeLost(world, replica, name))
     return { state: 'not-kept', value: null };
@@ -182,7 +179,7 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   const isKept =
     value !== null ||
     versions?.writes.find(isVersion)?.writeType === 'Delete' ||
-    !(versions?.dropped || world.stored[store]!.gaps.some((gap) => isWithin(gap, bound)));
+    !(versions?.dropped || world.stored[store]!.gaps.some((gap) => regionHolds(gap, bound)));
   if (versions?.lock) {
     const next = waitingIn(versions);
     const lock = {

@@ -37,7 +37,7 @@ export const highestEpoch = (a: RegionEpoch, b: RegionEpoch): RegionEpoch => ({
 });
 
 /** True if `key` (encoded) lies in the Region. */
-export function regionHolds(region: Region, key: Bytes): boolean {
+export function regionHolds(region: Bounds, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);
 }
 
