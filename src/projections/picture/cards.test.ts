@@ -8,7 +8,7 @@ import { rowNames, shortKey, tableOf } from './rows.ts';
 
 function opened(world: World, more = {}) {
   const open = tableOf(world).rows.map(({ startKey }) => startKey);
-  const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], hasNumbers: false };
+  const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], detail: 'usual' as const };
   return openRowsOf(world, world.at, { ...options, ...more });
 }
 

@@ -84,6 +84,9 @@ export interface OpenRows {
   readonly cards: readonly Card[];
 }
 
+/** A plain card has none of Raft's words except the roles. With numbers, it has terms and indexes. */
+export type Detail = 'plain' | 'usual' | 'numbers';
+
 export interface CardOptions {
   /** The start keys of the open rows. */
   readonly open: readonly Bytes[];
@@ -94,7 +97,7 @@ export interface CardOptions {
   readonly chosen: readonly Bytes[];
   /** Clients are working with these encoded keys. */
   readonly inUse: readonly Bytes[];
-  readonly hasNumbers: boolean;
+  readonly detail: Detail;
 }
 
 export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
@@ -185,7 +188,7 @@ function tileOf(
 function faceOf(
   world: World,
   replica: Replica,
-  { cells, hasNumbers }: CardOptions,
+  { cells, detail }: CardOptions,
 ): Omit<Card, keyof Bounds | 'parts'> {
   const { store, region, arriving, installing, initialized } = replica;
   const isUp = isAlive(world, store);
@@ -195,14 +198,15 @@ function faceOf(
     progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
   );
   const { term, lastIndex: index } = replica.disk;
-  const onDisk = hasNumbers ? [t('term {term}', { term }), t('log to {index}', { index })] : [];
+  const onDisk =
+    detail === 'numbers' ? [t('term {term}', { term }), t('log to {index}', { index })] : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
     region,
     status,
-    role: isUp ? roleWord(world, replica) : t('on disk'),
-    notes: !initialized ? [] : isUp ? notesOf(world, replica, group, hasNumbers) : onDisk,
+    role: isUp ? roleWord(world, replica, detail) : t('on disk'),
+    notes: !initialized ? [] : isUp ? notesOf(world, replica, group, detail) : onDisk,
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
@@ -230,18 +234,21 @@ function rangeNote(world: World, { described, region }: Replica): string | false
 }
 
 /** An empty replica does not know its role yet, but its Region's members do. */
-function roleWord(world: World, replica: Replica): string {
+function roleWord(world: World, replica: Replica, detail: Detail): string {
   const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
   const isNewLearner = !replica.initialized && peer?.role === 'Learner';
-  return standingWord(isNewLearner ? 'learner' : roleOf(replica));
+  const role = isNewLearner ? 'learner' : roleOf(replica);
+  // A beginner has not met the pre-vote.
+  return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : standingWord(role);
 }
 
 function notesOf(
   world: World,
   replica: Replica,
   group: readonly Replica[],
-  hasNumbers: boolean,
+  detail: Detail,
 ): string[] {
+  const hasNumbers = detail === 'numbers';
   const { store, region, campaign, term, commit, votedFor } = replica;
   const terms = group
     .filter((each) => each.initialized && isAlive(world, each.store))
@@ -258,7 +265,7 @@ function notesOf(
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
     isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
-    (hasNumbers || terms.some((other) => other !== term)) &&
+    (hasNumbers || (detail === 'usual' && terms.some((other) => other !== term))) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
     hasNumbers &&

@@ -21,7 +21,7 @@ import { overviewOf } from './overview.ts';
 function pictureOf(world: World) {
   const overview = overviewOf(world, world.at, null);
   const open = overview.rows.map(({ startKey }) => startKey);
-  const options = { open, tiles: 8, cells: 3, chosen: [], inUse: [], hasNumbers: true };
+  const options = { open, tiles: 8, cells: 3, chosen: [], inUse: [], detail: 'numbers' as const };
   return { ...overview, ...openRowsOf(world, world.at, options) };
 }
 

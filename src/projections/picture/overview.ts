@@ -19,7 +19,7 @@ export interface Overview extends Columns {
   /** It is about the whole cluster, about one Region of several, or about the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly clients: readonly ClientCard[];
-  readonly pd: PdCard;
+  readonly pd: PdCard | null;
   readonly rows: readonly Row[];
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */
@@ -31,10 +31,18 @@ export interface Overview extends Columns {
   readonly eventful: readonly RegionId[];
 }
 
+/** Who is drawn beside the stores. With `clients`, PD appears only as a group or while it is not running. */
+export type Cast = 'all' | 'clients' | 'stores';
+
 const EVENTFUL: readonly RegionRemark['kind'][] = ['frozen', 'splitting', 'moving', 'hot', 'new'];
 
 /** With `only`, it has the rows of that Region alone. */
-export function overviewOf(world: World, now: Micros, only: RegionId | null): Overview {
+export function overviewOf(
+  world: World,
+  now: Micros,
+  only: RegionId | null,
+  cast: Cast = 'all',
+): Overview {
   const table = tableOf(world);
   const shown = <T>(list: readonly T[]): readonly T[] =>
     only === null ? list : list.filter((_, i) => table.rows[i]?.region === only);
@@ -50,11 +58,13 @@ export function overviewOf(world: World, now: Micros, only: RegionId | null): Ov
     ...EVENTFUL.flatMap((kind) => remarks.filter(([, it]) => it.kind === kind).map(([id]) => id)),
     ...inUse.flatMap((bound) => table.rows[rowAt(table.rows, bound)]?.region ?? []),
   ];
+  const pd = pdCard(world, now);
+  const isPdNews = pd.members.length > 0 || pd.status !== 'up';
   return {
     ...columnsOf(world, only),
     scope: only === null ? 'cluster' : hasManyRegions(world) ? 'one-region' : 'only-region',
-    clients,
-    pd: pdCard(world, now),
+    clients: cast === 'stores' ? [] : clients,
+    pd: cast === 'all' || (cast === 'clients' && isPdNews) ? pd : null,
     rows: shown(table.rows),
     remarks: Object.fromEntries(remarks),
     stripes: Object.fromEntries(stripes),

@@ -129,7 +129,7 @@ class Moment {
       cells: 1,
       chosen: [],
       inUse: [],
-      hasNumbers: false,
+      detail: 'usual' as const,
     });
     for (const [i, row] of rows.entries())
       for (const seen of this.#stores) {

@@ -20,7 +20,7 @@ import { mainText } from '../../../language/authored.ts';
 
 function actorsOf(world: World): string[] {
   const { clients, pd } = overviewOf(world, world.at, null);
-  return [...clients, pd].map(({ node }) => node);
+  return [...clients, pd!].map(({ node }) => node);
 }
 
 /** The nodes in the picture that a scene gets. The bank and the whole cluster show every store. */

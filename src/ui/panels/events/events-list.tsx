@@ -15,7 +15,7 @@ import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { showSide, toggleEventColumns, usePanels } from '../../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
-import { useTempo } from '../../views/ring/tempo.ts';
+import { useTempo } from '../../state/cluster/tempo.ts';
 import { useLines, useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useInSceneVoice } from '../../state/lesson/scene-voice.ts';

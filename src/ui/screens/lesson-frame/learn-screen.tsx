@@ -24,8 +24,8 @@ import { useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { LearnStatus } from '../../panels/status-line/learn-status.tsx';
-import { CardStage } from '../../views/cards/card-stage.tsx';
-import { useSides } from '../../views/sides/use-sides.ts';
+import { useManyRegions, useRegionShown } from '../../state/view/use-view.ts';
+import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
 import { FirstVisit } from '../first-visit/first-visit.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
@@ -44,7 +44,6 @@ const HistoriesMenu = later(
 const LessonBar = later(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
 const RefereeChip = later(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
-const SidesStage = later(() => import('../../views/sides/sides-view.tsx'), 'SidesStage');
 const ActivityList = later(
   () => import('../../panels/what-happened/activity-list.tsx'),
   'ActivityList',
@@ -236,7 +235,19 @@ export function SceneColumn() {
   );
 }
 
-const PlainPicture = () => (useSides() ? <SidesStage /> : <CardStage />);
+function PlainPicture() {
+  const region = useRegionShown();
+  const { phone } = useScreenKind();
+  // On a phone, the sentence is in the column of words.
+  return (
+    <FittedPicture
+      region={useManyRegions() ? null : region}
+      detail="plain"
+      cast="stores"
+      hasSentence={!phone}
+    />
+  );
+}
 
 function PlainBar() {
   const { phone } = useScreenKind();

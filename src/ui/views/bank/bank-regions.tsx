@@ -9,7 +9,7 @@ import { useTouch } from '../controls/use-touch.ts';
 import type { Lane, Lanes } from '../../drawing/lane-route.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
-import { TOO_FAST, useTempo } from '../ring/tempo.ts';
+import { TOO_FAST, useTempo } from '../../state/cluster/tempo.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';

@@ -12,7 +12,7 @@ import { obstaclesOf, type ClusterLayout } from '../ring/cluster-layout.ts';
 import { LanesView } from '../ring/lanes-view.tsx';
 import { MessageLayer, type MessageLayerProps } from '../ring/message-layer.tsx';
 import { ClientCard, PdCard } from '../ring/side-cards.tsx';
-import { TOO_FAST, useTempo } from '../ring/tempo.ts';
+import { TOO_FAST, useTempo } from '../../state/cluster/tempo.ts';
 import type { CardsModel } from './card-model.ts';
 import type { CardPart } from './large-card.tsx';
 import { LearnStoreCard } from './learn-card.tsx';

@@ -7,7 +7,7 @@ import { useShownStep } from '../../state/selection/why-marks.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { JointSets } from '../ring/joint-sets.tsx';
-import { tooFastWords, useTempo } from '../ring/tempo.ts';
+import { tooFastWords, useTempo } from '../../state/cluster/tempo.ts';
 import { CardsPicture, useNodes } from './cards-picture.tsx';
 import { layoutRegion, withoutOffers, type RegionWishes } from './region-layout.ts';
 import { regionModel, type RegionOptions } from './region-model.ts';

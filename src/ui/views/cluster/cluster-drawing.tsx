@@ -19,6 +19,8 @@ import { styleOf } from './parts/place.ts';
 import { ReplicaTable, RowBands } from './parts/replica-table.tsx';
 import { StoreFrames, StoreGroups } from './parts/stores.tsx';
 import { closedRows, Stripes } from './parts/stripes.tsx';
+import { TagLayer } from './parts/tags.tsx';
+import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag, type Drag } from './use-drag.ts';
@@ -27,11 +29,12 @@ import { useGlide, type Frame } from './use-glide.ts';
 interface Props extends Omit<Drawn, 'routes'> {
   readonly setting: string;
   readonly pointedAt: readonly RegionId[];
-  readonly hasNumbers: boolean;
+  readonly options: PictureOptions;
 }
 
 export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactNode {
-  const { overview, rows, hasNumbers } = props;
+  const { overview, rows, options } = props;
+  const hasNumbers = options.detail === 'numbers';
   const live = useLive();
   const frame = useGlide(props.layout, props.setting);
   const { layout } = frame;
@@ -39,7 +42,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = linesOf(drawn, step);
+  const lines = linesOf(drawn, step, options.arrows);
   const costs = useCosts();
   const remarks = { ...overview.remarks, ...costs.regions };
   const [drag, beginDrag] = useDrag();
@@ -61,7 +64,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       data-shape={plan.shape}
       data-gliding={frame.glide !== null || undefined}
       onPointerDown={beginDrag}
-      onClick={(event) => click(live, drawn, event)}
+      onClick={(event) => click(live, drawn, options, event)}
     >
       <div className="cluster-ground" />
       <StoreGroups {...drawn} />
@@ -80,16 +83,18 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       <LineLayer lines={lines}>
         <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
       </LineLayer>
+      {options.tags && <TagLayer tags={options.tags} boxes={layout.boxes} />}
       {drag !== null && <DragLine drag={drag} width={plan.width} />}
     </div>
   );
 });
 
 /** A tool acts on the store around a key. Without a tool, a click on a stripe opens its row. */
-function click(live: Live, drawn: Drawn, event: MouseEvent): void {
+function click(live: Live, drawn: Drawn, { onNode }: PictureOptions, event: MouseEvent): void {
   const { target, currentTarget, shiftKey } = event;
   const [thing, element] = targetOf(target) ?? [];
   const [aimed] = targetOf(element?.closest('.replica-card') ?? target) ?? [];
+  if (aimed?.type === 'node' && onNode?.(aimed.node)) return;
   if (aimed !== undefined && touch(live, aimed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.

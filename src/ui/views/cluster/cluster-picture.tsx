@@ -10,20 +10,15 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
-import { usePanels } from '../../state/selection/panels.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
 import { useKeyZoom } from './key-zoom.tsx';
 import { cardRoom, layoutCards } from './layout/cards-layout.ts';
 import { planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { planRing } from './layout/ring-layout.ts';
+import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
 import { useTableKeys } from './use-table-keys.ts';
-
-interface Props extends Size {
-  /** It is null for the whole cluster. */
-  readonly region: RegionId | null;
-}
 
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
@@ -34,16 +29,21 @@ const MOST_BESIDE_TAUGHT = 3;
 // Untranslated: this is a selector.
 const IN_ROWS = '.replica-card, .row-name';
 
-export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactNode {
-  const { width, region } = props;
-  const foot = region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
+export const ClusterPicture = memo(function ClusterPicture(
+  props: PictureOptions & Size,
+): ReactNode {
+  const { width, region, cast, detail = 'usual', hasSentence = true } = props;
+  const foot = hasSentence && region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
   const height = props.height - foot;
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
   const isCalm = useModel(isLarge);
-  const overview = usePacedModel(isCalm, (world, now) => overviewOf(world, now, region), [region]);
+  const overview = usePacedModel(isCalm, (world, now) => overviewOf(world, now, region, cast), [
+    region,
+    cast,
+  ]);
   const { rows, inUse } = overview;
-  const attention = useAttention();
+  const attention = useAttention(props.keys);
   const keys = useTableKeys(element, rows);
   const zoom = useKeyZoom(element, rows.length);
   const [from, to] = zoom.range;
@@ -77,8 +77,8 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
     return planRing(overview, size) ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, open, from, to]);
   const { tiles, cells } = cardRoom(plan);
-  const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
-  const options = { open, tiles, cells, hasNumbers, inUse, chosen: attention.keys };
+  const hasNumbers = detail === 'numbers';
+  const options = { open, tiles, cells, detail, inUse, chosen: attention.keys };
   const opened = usePacedModel(
     isCalm,
     (world, now) => openRowsOf(world, now, options),
@@ -110,7 +110,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
           layout={layout}
           setting={`${width} ${props.height} ${source.history} ${to - from < rows.length && from}`}
           pointedAt={attention.regions}
-          hasNumbers={hasNumbers}
+          options={props}
         />
       </div>
       {foot > 0 && <RegionSentence hasNumbers={hasNumbers} />}

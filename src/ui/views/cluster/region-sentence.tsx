@@ -5,7 +5,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { regionWords } from '../../../projections/picture/region-words.ts';
 import { px } from '../../drawing/place.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { tooFastWords, useTempo } from '../ring/tempo.ts';
+import { tooFastWords, useTempo } from '../../state/cluster/tempo.ts';
 
 export const SENTENCE_HEIGHT = 32;
 

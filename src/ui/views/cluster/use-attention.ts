@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { NONE } from '../../../base/lists.ts';
 import { keySpacesOf } from '../../../projections/picture/replica-keys.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
@@ -23,7 +24,7 @@ export interface Attention {
 
 export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 'txn', key);
 
-export function useAttention(): Attention {
+export function useAttention(given: readonly Bytes[] = NONE): Attention {
   const selection = useViewer((viewer) => viewer.selection);
   const region = useViewer((viewer) => viewer.region);
   const highlight = useScene(highlightShown);
@@ -35,6 +36,7 @@ export function useAttention(): Attention {
       const spaces = (['txn', 'raw'] as const).filter((space) => keySpacesOf(world)[space]);
       const keys = [
         ...(selection?.type === 'key' ? [boundOfKey(selection)] : []),
+        ...given,
         ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
         ...named(/^(?:key|lock):(.+)$/).flatMap((key) =>
           spaces.map((it) => boundOf(it, bytesOf(key))),
@@ -44,7 +46,7 @@ export function useAttention(): Attention {
       const regions = [message?.region ?? null, region, ...taught];
       return { keys, regions: regions.filter((id) => id !== null), isTaught: taught.length > 0 };
     },
-    [selection, region, highlight],
+    [selection, region, highlight, given],
   );
 }
 

@@ -4,7 +4,6 @@ import { useEffect, useRef, useState, type PointerEvent as ReactPointerEvent } f
 import { t } from '../../../language/translate.ts';
 import { dropOf, type Dragged, type Drop } from '../../actions/drops.ts';
 import { targetOf } from '../../actions/thing-element.ts';
-import { typeScale } from '../../components/use-size.ts';
 import { lengthOf, type Point, type Segment } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 import { routeNow } from '../../navigation/navigate.ts';
@@ -24,8 +23,9 @@ type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
 /** The pointer's place in the picture's own units. */
 export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point {
-  const { left, top } = picture.getBoundingClientRect();
-  return { x: (clientX - left) / typeScale(), y: (clientY - top) / typeScale() };
+  const { left, top, width } = picture.getBoundingClientRect();
+  const scale = width / picture.clientWidth;
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
 /** A tile fills most of its card, so dragging it moves the replica wherever it does not mean money. */

@@ -5,7 +5,7 @@ import { NONE } from '../../../base/lists.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';
-import { useTempo } from '../ring/tempo.ts';
+import { useTempo } from '../../state/cluster/tempo.ts';
 import type { Layout } from './layout/cards-layout.ts';
 import { boxesAt, GLIDE_MS, glideBetween, haveSameBoxes, type Glide } from './layout/glide.ts';
 import { idOf } from './layout/layout.ts';

@@ -15,7 +15,7 @@ import { useRegionShown } from '../../state/view/use-view.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { Cross, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
-import { useTempo } from '../ring/tempo.ts';
+import { useTempo } from '../../state/cluster/tempo.ts';
 import { entryPlace, SideClientCard, SideStoreCard } from './side-cards.tsx';
 import {
   layoutSides,

@@ -19,10 +19,12 @@ export interface ActorsPlan {
 
 /** The cards fill lines across `area`, whose height is that of the whole picture. */
 export function planActors({ clients, pd }: Overview, area: Box): ActorsPlan {
+  if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = area.height < 560 || isNarrow(area.width) ? 60 : 76;
   const member = isNarrow(area.width) ? 62 : 72;
   const usual = clamp(110, area.width * (clients.length > 2 ? 0.2 : 0.31), 300);
-  const pdWidth = Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
+  const pdWidth =
+    pd === null ? -GAP : Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
   const fitting = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
   const perLine = Math.max(1, fitting(area.width + GAP));
   const boxes: [string, Box][] = [];
@@ -38,6 +40,7 @@ export function planActors({ clients, pd }: Overview, area: Box): ActorsPlan {
     left = left.slice(perLine);
   }
   place(left, area.width - pdWidth);
+  if (pd === null) return { boxes, bottom: y + height };
   const width = left.length === 0 && isNarrow(area.width) ? area.width : pdWidth;
   const x = area.x + area.width - width;
   boxes.push([idOf.pd, { x, y, width, height }]);

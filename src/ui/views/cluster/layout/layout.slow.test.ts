@@ -28,7 +28,7 @@ function draw(world: World, size = DESK, region: number | null = null) {
   const overview = overviewOf(world, world.at, region);
   const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
   const plan = planRing(overview, size) ?? planColumns(overview, size, overview.rows, open);
-  const options = { ...cardRoom(plan), open, chosen: [], inUse: [], hasNumbers: false };
+  const options = { ...cardRoom(plan), open, chosen: [], inUse: [], detail: 'usual' as const };
   const opened = openRowsOf(world, world.at, options);
   const layout = layoutCards(plan, opened);
   return { overview, rows: opened.rows, layout, routes: routesOf(layout, opened.rows) };
@@ -48,7 +48,7 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
   const whole = { x: 0, y: 0, width: plan.width, height: plan.height };
   const { clients, pd } = drawn.overview;
   check('node', of([...plan.stores, ...clients.map(({ node }) => node), idOf.pd]), whole);
-  check('member', of(pd.members.map(({ node }) => node)), boxIn(boxes, idOf.pd));
+  check('member', of(pd!.members.map(({ node }) => node)), boxIn(boxes, idOf.pd));
   for (const store of plan.stores)
     check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
   for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));

@@ -12,10 +12,11 @@ import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
+import type { Arrow } from '../picture-options.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
-import { boxIn, idOf } from './layout.ts';
-import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
+import { boxIn, idOf, LABEL_HEIGHT } from './layout.ts';
+import { across, curveThrough, directed, labelWidth, topOf, type Routes } from './routes.ts';
 
 export interface Line {
   readonly id: string;
@@ -37,11 +38,16 @@ export interface Drawn {
   readonly routes: Routes;
 }
 
-export function linesOf(drawn: Drawn, step: ShownStep | null): Line[] {
+export function linesOf(
+  drawn: Drawn,
+  step: ShownStep | null,
+  arrows: readonly Arrow[] = [],
+): Line[] {
   const { routes } = drawn;
   const taken: Box[] = [];
   const lines = [
     ...stepLines(drawn, step),
+    ...arrowLines(drawn, arrows),
     ...waitLines(drawn),
     ...snapshotLines(drawn),
     ...linkLines(drawn),
@@ -160,6 +166,16 @@ const snapshotLines = ({ layout: { cards }, routes }: Drawn): Line[] =>
     if (snapshotFrom === null || lane === null) return [];
     const words = t('Snapshot from {store}', { store: nodeName(snapshotFrom) });
     return { id: idOf.card(card), lane, words, tone: 'data', mark: 'message', isDashed: false };
+  });
+
+/** The arrows lie below one another, so that they are read in their order. */
+const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>
+  arrows.flatMap(({ from, to, words, tone }, i): Line | [] => {
+    const down = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
+    const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + down }));
+    if (lane === undefined) return [];
+    const look = { tone, mark: 'message', isDashed: false } as const;
+    return { id: `arrow/${i}`, lane, words: directed(words, lane), ...look };
   });
 
 function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {

@@ -23,6 +23,9 @@ export interface Routes {
 
 export const labelWidth = (words: string): number => Math.ceil(textWidth(words, 14, true)) + 22;
 
+export const directed = (words: string, lane: Lane): string =>
+  spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${words}` : `${words} ›`;
+
 export const pathOf = (lane: Lane): string =>
   `M${lane.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 

@@ -20,7 +20,7 @@ export const Actors = ({ overview: { clients, pd }, layout: { boxes } }: Drawn):
     {clients.map((client) => (
       <Client key={client.node} client={client} box={boxIn(boxes, client.node)} />
     ))}
-    <Pd pd={pd} boxes={boxes} />
+    {pd !== null && <Pd pd={pd} boxes={boxes} />}
   </div>
 );
 

@@ -16,9 +16,9 @@ import { progressOf, spotOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useMotion, useVisible } from '../../../state/cluster/animation.ts';
 import { useLive } from '../../../state/cluster/live.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import { useTempo } from '../../ring/tempo.ts';
+import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
-import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import { directed, labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 
 const MOST_DRAWN = 40;
@@ -148,7 +148,7 @@ function messageOf(
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const said = flight.heldAt === null ? message : t('{message} (held)', { message });
-  const words = spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${said}` : `${said} ›`;
+  const words = directed(said, lane);
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };
 }
 

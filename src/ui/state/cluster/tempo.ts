@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useSessionState } from '../../state/cluster/live.ts';
+import { useSessionState } from './live.ts';
 
 /** Virtual time for a second of the wall above which a heartbeat, and any message, is too quick to see. */
 const HEARTBEATS_FROM: Micros = 40_000;

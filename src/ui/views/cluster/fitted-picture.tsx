@@ -1,0 +1,18 @@
+// The picture for a screen without the stage's row of titles. It takes all the room that its container gives it.
+
+import type { ReactNode } from 'react';
+import { typeScale, useSize } from '../../components/use-size.ts';
+import { ClusterPicture } from './cluster-picture.tsx';
+import type { PictureOptions } from './picture-options.ts';
+
+export function FittedPicture(options: PictureOptions): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const scale = typeScale();
+  return (
+    <div className="stage" ref={ref}>
+      {size !== null && (
+        <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
+      )}
+    </div>
+  );
+}

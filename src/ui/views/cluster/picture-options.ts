@@ -1,0 +1,41 @@
+// What a screen can ask of the picture. Every option has a default, which is the workbench's.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Detail } from '../../../projections/picture/cards.ts';
+import type { Cast } from '../../../projections/picture/overview.ts';
+import type { Tone } from '../../../projections/picture/parts.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+
+/** A frame around a thing, and a few words on its edge. */
+export interface Tag {
+  /** The first three are a store's part in a question. */
+  readonly look: 'option' | 'chosen' | 'right' | 'note';
+  readonly words: string | null;
+  readonly tone?: Tone;
+}
+
+/** The keys are the ids of the layout's boxes. */
+export type Tags = Readonly<Record<string, Tag>>;
+
+/** A message that has arrived already, and is drawn again because a sentence is about it. */
+export interface Arrow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly words: string;
+  readonly tone: Tone;
+}
+
+export interface PictureOptions {
+  /** It is null for the whole cluster. */
+  readonly region: RegionId | null;
+  readonly detail?: Detail;
+  readonly cast?: Cast;
+  /** These encoded keys always have tiles, and their rows stay open. */
+  readonly keys?: readonly Bytes[];
+  readonly tags?: Tags;
+  readonly arrows?: readonly Arrow[];
+  /** A Region's picture has a sentence, unless the screen says one of its own. */
+  readonly hasSentence?: boolean;
+  /** It gets a click anywhere on a node first, and returns whether it has used the click. */
+  readonly onNode?: (node: NodeId) => boolean;
+}

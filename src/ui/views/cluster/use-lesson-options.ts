@@ -1,0 +1,79 @@
+// What the open lesson asks of the picture: how much it shows, and which stores are answers.
+
+import { useMemo } from 'react';
+import { NONE } from '../../../base/lists.ts';
+import { t } from '../../../language/translate.ts';
+import { comesBefore } from '../../../lessons/road.ts';
+import { refusedVote } from '../../../projections/raft/refused-vote.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { named } from '../../../projections/views/names.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
+import { answer } from '../../actions/lesson/scene-player.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useManyRegions } from '../../state/view/use-view.ts';
+import type { Arrow, PictureOptions, Tags } from './picture-options.ts';
+
+/** Beside the workbench's tools, a lesson asks for nothing. */
+export function useLessonOptions(): Partial<PictureOptions> {
+  const live = useLive();
+  const state = useScene();
+  const hasTools = useRoute((route) => route.tools === true);
+  const hasMany = useManyRegions();
+  return useMemo(() => {
+    if (state.scene === null || hasTools) return {};
+    const picture = pictureShown(state);
+    const { isPlain = false } = named(picture);
+    // A lesson that names no picture and has one Region is about Raft.
+    const isAboutRaft = picture === null && !hasMany;
+    const tags = tagsOf(state);
+    return {
+      detail: isPlain ? 'plain' : isAboutRaft ? 'numbers' : 'usual',
+      cast: !hasMany && (isPlain || comesBefore(state.scene.id, 'pd')) ? 'clients' : 'all',
+      tags,
+      arrows: isPlain ? refusalOf(live, state) : NONE,
+      onNode(node) {
+        const isAnswer = state.asking && node in tags;
+        if (isAnswer) answer(node);
+        return isAnswer;
+      },
+    };
+  }, [live, state, hasTools, hasMany]);
+}
+
+/** While a question is open, its stores can be clicked. Afterward, the tags say which was chosen and which was right. */
+function tagsOf({ scene, steps, asking, phase, answers, world }: SceneState): Tags {
+  const yours = { look: 'chosen', words: t('your answer') } as const;
+  const next = scene?.script[steps.length];
+  if (asking || phase === 'running')
+    return Object.fromEntries(
+      (next?.ask?.options ?? []).map(({ id }) => {
+        const isChosen = !asking && next !== undefined && answers[next.id] === id;
+        return [id, isChosen ? yours : { look: 'option', words: null }];
+      }),
+    );
+  const step = steps.at(-1);
+  if (step === undefined || step.answer === null || world !== null) return {};
+  const tag = scene?.script[steps.length - 1]?.ask?.tag ?? null;
+  return {
+    [answers[step.id] ?? step.answer]: yours,
+    [step.answer]: { look: 'right', words: scene && tag && sceneText(scene, tag) },
+  };
+}
+
+/** If a refused vote decided the answer, it is drawn again while the visitor reads about it. */
+function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
+  const { steps, world, asking, phase, touched } = state;
+  const isAnswered = (steps.at(-1)?.answer ?? null) !== null && world === null;
+  if (!isAnswered || asking || phase !== 'standing' || touched) return NONE;
+  const vote = refusedVote(source.live, session.kept(), (steps.at(-2)?.at ?? 0) * 1000);
+  if (vote === null) return NONE;
+  const { candidate, voter } = vote;
+  const asks = t('{store} asks first', { store: nodeName(candidate) });
+  const refuses = t('{store} says no', { store: nodeName(voter) });
+  return [
+    { from: candidate, to: voter, words: asks, tone: 'vote' },
+    { from: voter, to: candidate, words: refuses, tone: 'fault' },
+  ];
+}
