@@ -1,40 +1,17 @@
 // The part of the picture that does not depend on which rows are open: columns, clients, PD, and every row as a stripe.
 
-import type { Bytes } from '../../base/bytes.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { hasManyRegions, isAlive } from '../cluster/questions.ts';
-import { replicaStatus, type ReplicaStatus } from '../raft/replica-status.ts';
 import type { World } from '../state/world.ts';
-import { alarmsOf } from '../status/alarms.ts';
 import { clientCard } from './client-card.ts';
-import { columnsOf, type Columns } from './columns.ts';
-import type { ClientCard, PdCard, RegionRemark } from './parts.ts';
 import { pdCard } from './pd-card.ts';
-import { regionRemarks } from './remarks.ts';
-import { lockedRegions } from './replica-keys.ts';
-import { rowAt, tableOf, type Row } from './rows.ts';
+import { rowAt, tableOf } from './rows.ts';
+import { storesOverview, type Overview } from './stores-overview.ts';
 
-export interface Overview extends Columns {
-  /** It is about the whole cluster, about one Region of several, or about the only Region. */
-  readonly scope: 'cluster' | 'one-region' | 'only-region';
-  readonly clients: readonly ClientCard[];
-  readonly pd: PdCard | null;
-  readonly rows: readonly Row[];
-  readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
-  /** For each store, the status of its replica in each row. */
-  readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
-  readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
-  /** The encoded keys that clients are working with. */
-  readonly inUse: readonly Bytes[];
-  /** The Regions in which something is happening, the most urgent first. */
-  readonly eventful: readonly RegionId[];
-}
+export type { Overview };
 
 /** Who is drawn beside the stores. With `clients`, PD appears only as a group or while it is not running. */
 export type Cast = 'all' | 'clients' | 'stores';
-
-const EVENTFUL: readonly RegionRemark['kind'][] = ['frozen', 'splitting', 'moving', 'hot', 'new'];
 
 /** With `only`, it has the rows of that Region alone. */
 export function overviewOf(
@@ -43,33 +20,18 @@ export function overviewOf(
   only: RegionId | null,
   cast: Cast = 'all',
 ): Overview {
-  const table = tableOf(world);
-  const shown = <T>(list: readonly T[]): readonly T[] =>
-    only === null ? list : list.filter((_, i) => table.rows[i]?.region === only);
-  const stripes = [...table.replicas].map(([store, column]) => {
-    const isUp = isAlive(world, store);
-    return [store, shown(column).map((replica) => (replica ? replicaStatus(replica, isUp) : null))];
-  });
+  const stores = storesOverview(world, now, only);
+  const { rows } = tableOf(world);
   const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
   const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
-  const remarks = [...regionRemarks(world, now)];
-  const eventful = [
-    ...alarmsOf(world, now).map(({ region }) => region),
-    ...EVENTFUL.flatMap((kind) => remarks.filter(([, it]) => it.kind === kind).map(([id]) => id)),
-    ...inUse.flatMap((bound) => table.rows[rowAt(table.rows, bound)]?.region ?? []),
-  ];
+  const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
   const pd = pdCard(world, now);
   const isPdNews = pd.members.length > 0 || pd.status !== 'up';
   return {
-    ...columnsOf(world, only),
-    scope: only === null ? 'cluster' : hasManyRegions(world) ? 'one-region' : 'only-region',
+    ...stores,
     clients: cast === 'stores' ? [] : clients,
     pd: cast === 'all' || (cast === 'clients' && isPdNews) ? pd : null,
-    rows: shown(table.rows),
-    remarks: Object.fromEntries(remarks),
-    stripes: Object.fromEntries(stripes),
-    locked: Object.fromEntries([...lockedRegions(world)].map(([store, ids]) => [store, [...ids]])),
     inUse,
-    eventful: [...new Set(eventful)],
+    eventful: [...new Set([...stores.eventful, ...used])],
   };
 }

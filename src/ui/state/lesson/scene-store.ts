@@ -166,3 +166,16 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
 /** A true story whose question has no answer yet. Until it has, nothing names the guard that the story switched off. */
 export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
   scene !== null && scene.id.startsWith('story-') && steps.every(({ answer }) => answer === null);
+
+/** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
+export function highlightShown({
+  phase,
+  steps,
+  world,
+  asking,
+  touched,
+}: SceneState): readonly string[] {
+  const step = world === null ? steps.at(-1) : world.step;
+  const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
+  return (isShown ? step?.highlight : undefined) ?? NONE;
+}

@@ -12,18 +12,17 @@ import { cardRoom } from './layout/cards-layout.ts';
 import { boxIn, clamp, idOf } from './layout/layout.ts';
 import { linesOf, type Drawn } from './layout/lines.ts';
 import { pathOf, routesOf } from './layout/routes.ts';
-import { Actors } from './parts/actors.tsx';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { styleOf } from './parts/place.ts';
 import { ReplicaTable, RowBands } from './parts/replica-table.tsx';
 import { StoreFrames, StoreGroups } from './parts/stores.tsx';
-import { closedRows, Stripes } from './parts/stripes.tsx';
 import { TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag, type Drag } from './use-drag.ts';
+import { extrasNow, useExtras } from './use-extras.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
 interface Props extends Omit<Drawn, 'routes'> {
@@ -36,6 +35,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const { overview, rows, options } = props;
   const hasNumbers = options.detail === 'numbers';
   const live = useLive();
+  const extras = useExtras();
   const frame = useGlide(props.layout, props.setting);
   const { layout } = frame;
   const { plan, cards } = layout;
@@ -70,8 +70,10 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       <StoreGroups {...drawn} />
       <StoreFrames {...drawn} />
       <RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />
-      {rows.length < overview.rows.length && <Stripes {...drawn} remarks={remarks} />}
-      <Actors {...drawn} />
+      {rows.length < overview.rows.length && extras && (
+        <extras.Stripes {...drawn} remarks={remarks} />
+      )}
+      {extras && <extras.Actors {...drawn} />}
       <Passing {...frame} />
       <ReplicaTable
         {...drawn}
@@ -99,7 +101,8 @@ function click(live: Live, drawn: Drawn, { onNode }: PictureOptions, event: Mous
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
-  const stripe = closedRows(drawn).find(({ box }) => y >= box.y && y < box.y + box.height);
+  const closed = extrasNow()?.closedRows(drawn);
+  const stripe = closed?.find(({ box }) => y >= box.y && y < box.y + box.height);
   if (isGround && stripe !== undefined) setViewer({ region: stripe.row.region, selection: null });
   else if (thing !== undefined) choose(live, thing, shiftKey);
 }

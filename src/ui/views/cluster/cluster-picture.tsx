@@ -3,21 +3,21 @@
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { openRowsOf } from '../../../projections/picture/cards.ts';
-import { overviewOf } from '../../../projections/picture/overview.ts';
 import { rowAt } from '../../../projections/picture/rows.ts';
+import { storesOverview } from '../../../projections/picture/stores-overview.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { useKeyZoom } from './key-zoom.tsx';
 import { cardRoom, layoutCards } from './layout/cards-layout.ts';
 import { planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
+import { useExtras } from './use-extras.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
@@ -38,15 +38,19 @@ export const ClusterPicture = memo(function ClusterPicture(
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
   const isCalm = useModel(isLarge);
-  const overview = usePacedModel(isCalm, (world, now) => overviewOf(world, now, region, cast), [
-    region,
-    cast,
-  ]);
+  const extras = useExtras();
+  const overview = usePacedModel(
+    isCalm,
+    (world, now) =>
+      extras?.overviewOf(world, now, region, cast) ?? storesOverview(world, now, region),
+    [extras, region, cast],
+  );
   const { rows, inUse } = overview;
   const attention = useAttention(props.keys);
   const keys = useTableKeys(element, rows);
-  const zoom = useKeyZoom(element, rows.length);
-  const [from, to] = zoom.range;
+  const [zoom, setZoom] = useState({ top: 0, share: 1 });
+  const from = Math.round(zoom.top * rows.length);
+  const to = Math.min(rows.length, Math.round((zoom.top + zoom.share) * rows.length));
   const [isPointedAt, setPointedAt] = useState(false);
   const inSight = rows.slice(from, to);
   const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
@@ -89,7 +93,9 @@ export const ClusterPicture = memo(function ClusterPicture(
     setPointedAt(target instanceof Element && target.closest(IN_ROWS) !== null);
   return (
     <>
-      {zoom.controls}
+      {extras && (
+        <extras.KeyZoom picture={element} count={rows.length} range={[from, to]} onZoom={setZoom} />
+      )}
       <div
         ref={element}
         className="cluster-scroll"

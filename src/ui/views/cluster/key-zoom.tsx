@@ -1,7 +1,7 @@
 // Zooms the key axis where there are too many stripes to tell apart: with the wheel, with two fingers, or with buttons.
 
 import { select, zoom, zoomIdentity, type D3ZoomEvent } from 'd3';
-import { useEffect, useMemo, useState, type ReactNode, type RefObject } from 'react';
+import { useEffect, useMemo, type ReactNode, type RefObject } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
@@ -9,14 +9,16 @@ import { PictureHead } from '../../drawing/picture-head.tsx';
 /** This many rows are always easy to tell apart. */
 const FEWEST = 24;
 
-interface KeyZoom {
+interface Props {
+  readonly picture: RefObject<HTMLElement | null>;
+  readonly count: number;
   /** The rows in sight are those from the first index up to the second. */
   readonly range: readonly [from: number, to: number];
-  readonly controls: ReactNode;
+  /** Both numbers are fractions of all rows. */
+  readonly onZoom: (zoom: { top: number; share: number }) => void;
 }
 
-export function useKeyZoom(picture: RefObject<HTMLElement | null>, count: number): KeyZoom {
-  const [{ top, share }, setWindow] = useState({ top: 0, share: 1 });
+export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): ReactNode {
   const behavior = useMemo(() => zoom<HTMLElement, unknown>(), []);
   const canZoom = count > 2 * FEWEST;
   useEffect(() => void behavior.scaleExtent([1, Math.max(1, count / FEWEST)]), [behavior, count]);
@@ -30,21 +32,20 @@ export function useKeyZoom(picture: RefObject<HTMLElement | null>, count: number
         'touches' in event ? event.touches.length > 1 : event.type === 'wheel',
       )
       .on('zoom', ({ transform: { k, y } }: D3ZoomEvent<HTMLElement, unknown>) =>
-        setWindow({ top: -y / k / element.clientHeight || 0, share: 1 / k }),
+        onZoom({ top: -y / k / element.clientHeight || 0, share: 1 / k }),
       );
     const selection = select(element).call(behavior);
     return () => behavior.transform(selection.on('.zoom', null), zoomIdentity);
-  }, [behavior, canZoom, picture]);
-  if (!canZoom) return { range: [0, count], controls: null };
+  }, [behavior, canZoom, picture, onZoom]);
+  if (!canZoom) return null;
+  const share = (to - from) / count;
   const change = (factor: number, pages: number) => (): void => {
     if (picture.current === null) return;
     const distance = -pages * share * picture.current.clientHeight;
     behavior.scaleBy(select(picture.current), factor);
     behavior.translateBy(select(picture.current), 0, distance);
   };
-  const from = Math.round(top * count);
-  const to = Math.min(count, Math.round((top + share) * count));
-  const controls = (
+  return (
     <PictureHead>
       {share < 1 && (
         <>
@@ -57,5 +58,4 @@ export function useKeyZoom(picture: RefObject<HTMLElement | null>, count: number
       <Button look="plain small" icon="zoom-in" hint={t('Zoom in')} onClick={change(2, 0)} />
     </PictureHead>
   );
-  return { range: [from, to], controls };
 }

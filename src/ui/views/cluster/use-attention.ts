@@ -9,9 +9,8 @@ import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
-import { highlightShown } from '../highlights/scene-marks.tsx';
 import { nextOpened, OPEN_FOR_MS, type Opened, type RowWishes } from './layout/open-rows.ts';
 
 export interface Attention {

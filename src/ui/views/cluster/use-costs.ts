@@ -1,49 +1,19 @@
-// What it would cost to take each store away, while a tool or an action is about to.
+// The costs of the tool in hand, or of the action that is aimed at a store.
 
-import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import type { Remark } from '../../../projections/picture/parts.ts';
-import { costOfLosing, type RegionCost } from '../../../projections/status/availability.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { lossOf } from '../../actions/tool-work.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useAimedLoss } from '../controls/aim.ts';
+import type { Costs } from './costs.ts';
+import { useExtras } from './use-extras.ts';
 
-interface Costs {
-  readonly stores: Readonly<Record<NodeId, Remark>>;
-  /** These Regions would stop without the store that is aimed at. */
-  readonly regions: Readonly<Record<RegionId, Remark>>;
-}
-
-const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
-  costs.filter(({ fate }) => fate === 'stops');
-
-/** A Region that keeps its majority still waits for an election if it loses its leader. */
-function summary(costs: readonly RegionCost[]): Remark {
-  const stops = stopped(costs).length;
-  const leads = costs.filter(({ isLeader }) => isLeader).length;
-  const words =
-    stops > 0
-      ? t('{stops, plural, one {# Region} other {# Regions}} would stop', { stops })
-      : t('{count, plural, one {# leader} other {# leaders}}', { count: leads });
-  return { kind: 'cost', words, tone: stops > 0 ? 'fault' : leads > 0 ? 'vote' : 'plain' };
-}
+const FREE: Costs = { stores: {}, regions: {} };
 
 export function useCosts(): Costs {
+  const extras = useExtras();
   const aimed = useAimedLoss();
-  const tool = useViewer((viewer) => viewer.tool) ?? aimed?.tool;
+  const tool = useViewer((viewer) => viewer.tool) ?? aimed?.tool ?? null;
   return useModel(
-    (world) => {
-      if (tool !== 'kill' && tool !== 'pause' && tool !== 'cut') return { stores: {}, regions: {} };
-      const stores = storesOf(world).filter((store) => lossOf(world, tool, store) !== null);
-      const lost = aimed === null ? [] : stopped(costOfLosing(world, aimed.store));
-      const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
-      return {
-        stores: Object.fromEntries(stores.map((it) => [it, summary(costOfLosing(world, it))])),
-        regions: Object.fromEntries(lost.map(({ id }) => [id, stops])),
-      };
-    },
-    [tool, aimed],
+    (world) => extras?.costsOf(world, tool, aimed?.store ?? null) ?? FREE,
+    [extras, tool, aimed],
   );
 }

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState, type PointerEvent as ReactPointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { dropOf, type Dragged, type Drop } from '../../actions/drops.ts';
+import type { Dragged, Drop } from '../../actions/drops.ts';
 import { targetOf } from '../../actions/thing-element.ts';
 import { lengthOf, type Point, type Segment } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
@@ -10,6 +10,7 @@ import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
+import { extrasNow } from './use-extras.ts';
 
 /** A pointer that moves less than this is clicking. */
 const STILL_PX = 6;
@@ -43,7 +44,9 @@ function draggedAt(element: EventTarget): Dragged[] {
 function dropAt({ source }: Live, dragged: readonly Dragged[], at: Pointed): Drop | undefined {
   const under = document.elementsFromPoint(at.clientX, at.clientY);
   const things = under.flatMap((element) => targetOf(element)?.[0] ?? []);
-  return dragged.flatMap((it) => things.flatMap((onto) => dropOf(source.world, it, onto) ?? []))[0];
+  return dragged.flatMap((it) =>
+    things.flatMap((onto) => extrasNow()?.dropOf(source.world, it, onto) ?? []),
+  )[0];
 }
 
 export function useDrag(): [Drag | null, (down: ReactPointerEvent) => void] {

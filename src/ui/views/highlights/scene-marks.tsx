@@ -3,9 +3,8 @@
 // Untranslated file: its strings are CSS.
 
 import { useEffect } from 'react';
-import { NONE } from '../../../base/lists.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';
-import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { placesOf, selectorOf } from './mark-places.ts';
 
 const INK = 'var(--mark, var(--ink))';
@@ -30,19 +29,6 @@ function styleOf(ref: string, look: typeof MARKED): string {
     ...stroked.map(([thing, shape]) => `.stage ${thing} ${shape} { ${look.stroke} }`),
     ...thickened.map((line) => `.stage ${line} { ${look.line} }`),
   ].join(' ');
-}
-
-/** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
-export function highlightShown({
-  phase,
-  steps,
-  world,
-  asking,
-  touched,
-}: SceneState): readonly string[] {
-  const step = world === null ? steps.at(-1) : world.step;
-  const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
-  return (isShown ? step?.highlight : undefined) ?? NONE;
 }
 
 /** The chip that names the innermost thing around this element. */

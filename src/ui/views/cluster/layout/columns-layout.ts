@@ -1,6 +1,6 @@
 // The layout of the whole cluster: stores are columns, and rows are either open or thin stripes.
 
-import { scaleSqrt, sum } from 'd3';
+import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Row } from '../../../../projections/picture/rows.ts';
@@ -20,7 +20,7 @@ const FOOT = 10;
 const MANY = 12;
 
 /** Zones stand further apart as the delay between them grows. */
-const distanceOf = scaleSqrt([0, 200_000], [28, 120]).clamp(true);
+const distanceOf = (delay: number): number => 28 + 92 * Math.sqrt(Math.min(1, delay / 200_000));
 
 /** Everything that does not depend on which rows are open. */
 function frameOf(overview: Overview, size: Size) {

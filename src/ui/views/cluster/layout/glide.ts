@@ -1,7 +1,7 @@
 // The way from one layout to the next. Each thing comes from somewhere and goes somewhere, and the same rules hold in both
 // directions, so a merge is a split played backward. A frame depends only on the two layouts and on how far the glide is.
 
-import { easeSinOut, interpolateObject } from 'd3';
+import { easeSinOut, interpolateNumber } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Card } from '../../../../projections/picture/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
@@ -51,9 +51,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
 export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
   // A glide starts at full speed, so that it does not stall when the next layout interrupts it.
   const eased = easeSinOut(part);
-  return new Map(
-    [...ends].map(([id, end]) => [id, interpolateObject(starts.get(id) ?? end, end)(eased)]),
-  );
+  return new Map([...ends].map(([id, end]) => [id, boxBetween(starts.get(id) ?? end, end, eased)]));
 }
 
 export const tileIds = ({ store, parts }: Card): string[] =>
@@ -110,4 +108,9 @@ function carried(tile: Box, card: Box, start: Box): Box {
     width: tile.width * dx,
     height: 0,
   };
+}
+
+function boxBetween(from: Box, to: Box, part: number): Box {
+  const at = (side: keyof Box): number => interpolateNumber(from[side], to[side])(part);
+  return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
 }
