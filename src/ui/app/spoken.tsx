@@ -11,7 +11,8 @@ import { messageLabel } from '../../projections/network/message-label.ts';
 import { txnStateWords } from '../../projections/transactions/txn-words.ts';
 import { momentOf } from '../../projections/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { ringModel } from '../views/ring/ring-model.ts';
+import { overviewOf } from '../../projections/picture/overview.ts';
+import { actorLines, linkLines, storeLines } from '../../projections/picture/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import type { Looking } from '../state/cluster/look-back.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
@@ -21,17 +22,13 @@ import { paragraph, t } from '../../language/translate.ts';
 import { isInStatusLine } from '../actions/follow-commands.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
-  const ring = ringModel(world, region);
+  const overview = overviewOf(world, world.at, region);
   // Only the words that stay: a running clock would be read for ever.
   const { title, lines } = momentOf(world, region, world.at);
   return {
     moment: paragraph([withStop(title), ...lines]),
-    stores: ring.stores.map(({ node, ariaLabel }) => ({ node, ariaLabel })),
-    others: [
-      ...ring.clients.map((card) => card.ariaLabel),
-      ...ring.members.map((card) => card.ariaLabel),
-      ...(ring.pd ? [ring.pd.ariaLabel] : []),
-    ],
+    stores: storeLines(world, overview, region),
+    others: actorLines(overview),
     transactions: transactionsInSight(world, world.at)
       .slice(0, 6)
       .map((txn) =>
@@ -41,11 +38,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
           state: txnStateWords(world, txn),
         }),
       ),
-    links: ring.links
-      .filter((link) => link.cutThere || link.cutBack)
-      .map((link) =>
-        t('The link between {a} and {b} is cut', { a: nodeName(link.a), b: nodeName(link.b) }),
-      ),
+    links: linkLines(world, overview),
   };
 }
 
@@ -75,30 +68,12 @@ export const Spoken = memo(function Spoken() {
     <section className="unseen" aria-label={t('The cluster in words')}>
       <h2>{t('The cluster in words')}</h2>
       <p>{told.moment}</p>
-      <ul aria-label={t('Stores')}>
-        {told.stores.map((store) => (
-          <li key={store.node}>{store.ariaLabel}</li>
-        ))}
-      </ul>
-      <ul aria-label={t('Clients and placement driver')}>
-        {told.others.map((words) => (
-          <li key={words}>{words}</li>
-        ))}
-      </ul>
+      <ul aria-label={t('Stores')}>{items(told.stores)}</ul>
+      <ul aria-label={t('Clients and placement driver')}>{items(told.others)}</ul>
       {told.transactions.length > 0 && (
-        <ul aria-label={t('Transactions')}>
-          {told.transactions.map((words) => (
-            <li key={words}>{words}</li>
-          ))}
-        </ul>
+        <ul aria-label={t('Transactions')}>{items(told.transactions)}</ul>
       )}
-      {told.links.length > 0 && (
-        <ul aria-label={t('Cut links')}>
-          {told.links.map((words) => (
-            <li key={words}>{words}</li>
-          ))}
-        </ul>
-      )}
+      {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
       <Messages />
       <LatestWords />
     </section>
@@ -111,7 +86,7 @@ function Messages() {
   return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
 }
 
-const items = (messages: readonly string[]) => messages.map((words, i) => <li key={i}>{words}</li>);
+const items = (lines: readonly string[]) => lines.map((words, i) => <li key={i}>{words}</li>);
 
 const Exact = () => items(useModel(inFlight));
 

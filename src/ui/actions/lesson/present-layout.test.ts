@@ -3,14 +3,13 @@
 import { expect, test } from 'vitest';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { SCENES } from '../../../lessons/catalogue.ts';
-import { overlaps, within } from '../../drawing/geometry.ts';
 import { inLanguage, type Text } from '../../../language/authored.ts';
-import { familyOf, isFigure } from '../../../projections/views/names.ts';
+import { isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
 import {
   arrangeFigure,
   arrangeKeys,
-  arrangePresent,
-  CARD_SCALE,
+  inOneRow,
+  wordsAbove,
   fitted,
   SMALLEST_TYPE,
   type Saying,
@@ -23,44 +22,20 @@ const SCREENS = [
   { width: 1920, height: 1080 },
 ];
 
-const names = (count: number) => Array.from({ length: count }, (_, i) => `s${i + 1}`);
-
-test.each([1, 2, 3, 4, 5, 6, 7])('%i stores stand apart, on every screen', (count) => {
-  for (const screen of SCREENS) {
-    const { unit, words, picture } = arrangePresent(screen, names(count));
-    const boxes = picture.stores.map(({ box }) => box);
-    const whole = { x: 0, y: 0, width: picture.width, height: picture.height };
-    const said = {
-      x: words.x / CARD_SCALE,
-      y: words.y / CARD_SCALE,
-      width: words.width / CARD_SCALE,
-      height: words.height / CARD_SCALE,
-    };
-    expect(picture.height * CARD_SCALE * unit).toBeCloseTo(screen.height);
-    for (const [i, box] of [said, ...boxes].entries()) {
-      expect(within(box, whole)).toBe(true);
-      for (const other of boxes.slice(i)) expect(overlaps(box, other)).toBe(false);
-    }
-  }
-});
-
 /** A bound value is as long as most are. */
 const text = (words: Text): string =>
   sayText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
 
 test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (_, scene) => {
-  const joins = scene.script.some((step) => step.do?.some((line) => line.startsWith('join')));
-  const stores = names(scene.cluster.stores + Number(joins));
   const tooLong = (saying: Saying, step: number): Saying[] => {
     const picture = scene.script[step]?.picture ?? scene.picture ?? null;
-    const arrange = isFigure(picture)
-      ? arrangeFigure
-      : familyOf(picture) === 'keys'
-        ? arrangeKeys
-        : arrangePresent;
-    return SCREENS.every((screen) => fitted(saying, arrange(screen, stores).words).fits)
-      ? []
-      : [saying];
+    const arrange = isFigure(picture) ? arrangeFigure : arrangeKeys;
+    const fits = SCREENS.every((screen) =>
+      replacesCluster(named(picture).view)
+        ? fitted(saying, arrange(screen).words).fits
+        : fitted(inOneRow(saying), wordsAbove(screen)).fits,
+    );
+    return fits ? [] : [saying];
   };
   const found = scene.script.flatMap(({ title, say, ask }, i) => {
     const head = title === undefined ? null : text(title);

@@ -6,51 +6,21 @@ import type { Stretch } from '../../../scenes/scene-words.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
-import { routeLanes, type Place } from '../../drawing/lane-route.ts';
 
 /** The smallest type, of a height of 720: its capitals are 15 arc minutes high from six picture heights away. */
 export const SMALLEST_TYPE = 26;
 
-/** The cards are drawn in the units of lessons, and enlarged. */
-export const CARD_SCALE = 1.75;
-
 const MARGIN = 48;
 const TOP = 40;
-const CARD_HEIGHT = 228;
-
-/** By the number of stores: how wide a card is, how many columns there are, and how many cards stand in the upper row. */
-const GRIDS = [
-  { upTo: 2, card: 384, columns: 3, above: 0 },
-  { upTo: 3, card: 384, columns: 3, above: 1 },
-  { upTo: 5, card: 320, columns: 3, above: 2 },
-  { upTo: 7, card: 264, columns: 4, above: 3 },
-] as const;
-
-const LAST_GRID = GRIDS[3];
-
-export interface PresentLayout {
-  /** Pixels of a unit. */
-  readonly unit: number;
-  /** Upper left, where heads do not hide it. */
-  readonly words: Box;
-  /** In the units of lessons. */
-  readonly picture: Size & {
-    readonly stores: readonly Place[];
-    /** The box for a few words in the middle. It is null if lanes run through there. */
-    readonly words: Box | null;
-    readonly radius: number;
-    readonly lanes: ReturnType<typeof routeLanes>;
-  };
-}
 
 export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, screen.height / 720);
 
-/** Above the accounts and their clients. */
-export const wordsAboveBank = (screen: Size): Box => ({
+/** The words above the cluster. They take more height only if they do not fit in the smallest type. */
+export const wordsAbove = (screen: Size): Box => ({
   x: MARGIN,
-  y: TOP,
+  y: 16,
   width: screen.width / unitOf(screen) - 2 * MARGIN,
-  height: 290,
+  height: 136,
 });
 
 /** A picture of keys has type of 13, which this scale makes the smallest that the wall allows. */
@@ -78,59 +48,6 @@ export function arrangeFigure(screen: Size) {
   return { words, left, picture: { ...size, scale } };
 }
 
-/** The stores stand clockwise around the words and the middle. */
-export function arrangePresent(screen: Size, names: readonly string[]): PresentLayout {
-  const unit = unitOf(screen);
-  const width = screen.width / unit;
-  const height = screen.height / unit;
-  const { card, columns, above } = GRIDS.find(({ upTo }) => names.length <= upTo) ?? LAST_GRID;
-  const room = width - 2 * MARGIN - card;
-  const low = height - MARGIN - CARD_HEIGHT;
-  const below = names.length - above;
-  const boxes = names.map((_, i) => {
-    const x =
-      i < above
-        ? above === 1
-          ? room / 2
-          : (room * (columns - above + i)) / (columns - 1)
-        : below === 1
-          ? room / 2
-          : room * (1 - (i - above) / (below - 1));
-    return { x: MARGIN + x, y: i < above ? TOP : low, width: card, height: CARD_HEIGHT };
-  });
-  const stores = names.map((node, i) => ({ node, box: shrunk(boxes[i] ?? { ...NO_BOX }) }));
-  const middle = (TOP + CARD_HEIGHT + low) / 2;
-  return {
-    unit,
-    words: {
-      x: MARGIN,
-      y: TOP,
-      width: above === 0 ? width - 2 * MARGIN : (boxes[0]?.x ?? width) - MARGIN - 24,
-      height: (above === 0 ? middle - 40 : low - 20) - TOP,
-    },
-    picture: {
-      width: width / CARD_SCALE,
-      height: height / CARD_SCALE,
-      stores,
-      words:
-        names.length > 3
-          ? null
-          : { x: width / 2 / CARD_SCALE - 105, y: middle / CARD_SCALE + 6, width: 210, height: 40 },
-      radius: 10,
-      lanes: routeLanes({ stores, all: stores, words: null }),
-    },
-  };
-}
-
-const NO_BOX: Box = { x: 0, y: 0, width: 0, height: 0 };
-
-const shrunk = ({ x, y, width, height }: Box): Box => ({
-  x: x / CARD_SCALE,
-  y: y / CARD_SCALE,
-  width: width / CARD_SCALE,
-  height: height / CARD_SCALE,
-});
-
 /** What is said at one moment: a headline, and below it sentences or answers. */
 export interface Saying {
   /** The only line again, with its marks. */
@@ -140,6 +57,12 @@ export interface Saying {
   /** The place of the line that the class chose. */
   readonly marked?: number;
 }
+
+/** Above the cluster, the answers to a question stand side by side. */
+export const inOneRow = ({ head, lines }: Saying): Saying => ({
+  head,
+  lines: lines.length > 1 ? [lines.join(' — ')] : lines,
+});
 
 export interface Fitted {
   readonly head: number;

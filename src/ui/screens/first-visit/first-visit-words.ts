@@ -210,7 +210,7 @@ function repairOf(world: World, node: NodeId): Suggestion | null {
   return assertNever(status);
 }
 
-function healthy(world: World, { id, stores: holders }: MappedRegion, leader: NodeId): Visit {
+function healthy(world: World, { stores: holders }: MappedRegion, leader: NodeId): Visit {
   const stores = storesOf(world).length;
   const regions = mapRegions(world);
   const next = kill(leader, killLeaderLabel());
@@ -220,9 +220,7 @@ function healthy(world: World, { id, stores: holders }: MappedRegion, leader: No
       '{count, plural, one {One computer keeps {regions} Regions.} other {{number} computers share {regions} Regions.}}',
       { count, number: opening(count), regions: counted(regions.length) },
     );
-    const say = t('Each Region is a range of keys. The picture shows Region {region}.', {
-      region: id,
-    });
+    const say = t('Each Region is a range of keys.');
     return { head, say, next, back: null };
   }
   const wasKilled = world.timeline.faults.some(

@@ -1,45 +1,38 @@
-// The page on a projector: one sentence, large cards, and nothing else. The buttons come when the mouse goes to the lower
+// The page on a projector: one sentence, a large picture, and nothing else. The buttons come when the mouse goes to the lower
 // edge, into the margin below the picture.
 
-import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
 import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
-import type { World } from '../../../projections/state/world.ts';
 import { familyOf, isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { Button } from '../../components/button.tsx';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
-import { CardsPicture, type Parts, type QuestionProps } from '../../views/cards/cards-picture.tsx';
 import { Chip } from '../lesson/marked.tsx';
 import { plainVisit } from '../first-visit/first-visit-words.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
-import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
-import { useLive, useModel, useSessionState, useStageModel } from '../../state/cluster/live.ts';
-import { BankWall } from './bank-wall.tsx';
+import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { WallPicture } from './wall-picture.tsx';
 import {
   arrangeFigure,
   arrangeKeys,
-  arrangePresent,
-  CARD_SCALE,
+  inOneRow,
   fitted,
   LINE_GAP,
   LINE_HEIGHT,
-  SMALLEST_TYPE,
   unitOf,
-  wordsAboveBank,
-  type PresentLayout,
+  wordsAbove,
   type Saying,
 } from '../../actions/lesson/present-layout.ts';
-import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
+import { sayingOf } from '../../actions/lesson/sayings.ts';
 import { listenInTalk } from './talk-keys.ts';
-import { choose, endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
+import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
-import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/registry.tsx';
 
@@ -63,7 +56,7 @@ export function Present() {
     >
       <SceneMarks />
       {size !== null && size.height > 0 && <Wall size={size} />}
-      {scene !== null && phase === 'running' && <p className="present-runs">{t('Running …')}</p>}
+      <Foot />
       <TalkButtons />
       {spot && <Spotlight />}
       {black && (
@@ -73,10 +66,7 @@ export function Present() {
   );
 }
 
-const namesOf = (world: World): string => storesOf(world).join(' ');
-
 function Wall({ size }: { size: Size }) {
-  const names = useModel(namesOf);
   const pinned = usePinned();
   const scene = useScene();
   const { chosen } = useTalk();
@@ -92,11 +82,7 @@ function Wall({ size }: { size: Size }) {
     lines: money !== null || plain.say === null ? [] : [plain.say],
   };
   const saying = sayingOf(scene, chosen, live);
-  const accounts = scene.scene?.cluster.accounts ?? pinned;
-  const { unit, words, picture } = useMemo(
-    () => arrangePresent(size, names === '' ? [] : names.split(' ')),
-    [size, names],
-  );
+  const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);
   const name = isChosen ? view : named(pictureShown(scene)).view;
   if (replacesCluster(name)) {
@@ -104,86 +90,63 @@ function Wall({ size }: { size: Size }) {
     return (
       <>
         <Words saying={saying} unit={unit} box={beside.words} />
-        <div className="stage-part" style={{ left: beside.left }}>
+        <div className="stage-part" style={{ left: beside.left, top: 0 }}>
           <View name={name} {...beside.picture} phone={false} isPresented />
         </div>
       </>
     );
   }
-  if (accounts.length > 0)
-    return (
-      <>
-        <Words saying={saying} unit={unit} box={wordsAboveBank(size)} />
-        <BankWall keys={accounts} />
-      </>
-    );
-  const isOpen = isQuestionShown(scene) && scene.asking;
   return (
     <>
-      <WallCards
-        picture={picture}
-        parts={partsOf(scene, chosen)}
-        onAnswer={isOpen ? choose : undefined}
-      />
-      <Words saying={saying} unit={unit} box={words} />
-      <Foot />
+      <Words saying={saying} unit={unit} box={wordsAbove(size)} isAbove />
+      <WallPicture unit={unit} accounts={pinned} />
     </>
   );
 }
 
-/** The smallest type on a card, in the units of the cards. */
-const LEAST_ON_CARDS = Math.ceil(SMALLEST_TYPE / CARD_SCALE);
-
-function WallCards({ picture, ...question }: Pick<PresentLayout, 'picture'> & QuestionProps) {
-  const make = useScene(({ scene }) => wallModelOf(scene));
-  const model = useStageModel(make, [make]);
-  const layout = useMemo(() => ({ ...picture, clients: [], members: [], pd: null }), [picture]);
-  return (
-    <CardsPicture
-      {...question}
-      width={picture.width}
-      height={picture.height}
-      label={t('{count, plural, one {# store} other {# stores}}', { count: model.cards.length })}
-      model={{ ...model, sentences: [] }}
-      layout={layout}
-      messages="none"
-      leastType={LEAST_ON_CARDS}
-    />
-  );
-}
-
 function Foot() {
-  const make = useScene(({ scene }) => wallModelOf(scene));
-  const { clients, dashes } = useStageModel(
-    (world, now, region) => footOf(world, make(world, now, region)),
-    [make],
-  );
+  const { scene, phase } = useScene();
   // A lesson stops at every step, so only a free cluster says that time stands still.
-  const isFree = useScene(({ scene }) => scene === null);
-  const isStopped = !useSessionState().playing && isFree;
+  const isStopped = !useSessionState().playing && scene === null;
   return (
     <p className="present-foot">
-      <span>{clients}</span>
-      {isStopped && <span>{t('Time is stopped.')}</span>}
-      {dashes && <small>{t('not committed')}</small>}
+      {scene !== null && phase === 'running' && (
+        <span className="present-runs">{t('Running …')}</span>
+      )}
+      {isStopped && t('Time is stopped.')}
     </p>
   );
 }
 
+interface WordsProps {
+  readonly saying: Saying;
+  readonly unit: number;
+  readonly box: Box;
+  /** They stand above the picture, and not beside it. */
+  readonly isAbove?: true;
+}
+
 /** In the largest type that fits. */
-function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
-  const type = fitted(saying, box);
+function Words({ saying, unit, box, isAbove }: WordsProps) {
+  const type = fitted(isAbove ? inOneRow(saying) : saying, box);
   const style = {
-    left: box.x * unit,
-    top: box.y * unit,
+    marginLeft: box.x * unit,
+    marginTop: box.y * unit,
     width: box.width * unit,
+    minHeight: box.height * unit,
     lineHeight: LINE_HEIGHT,
     '--head': `${type.head * unit}px`,
     '--line': `${type.line * unit}px`,
     '--gap': `${LINE_GAP}em`,
   } as CSSProperties;
   return (
-    <div className="present-words" role="status" aria-live="polite" style={style}>
+    <div
+      className="present-words"
+      role="status"
+      aria-live="polite"
+      style={style}
+      data-above={isAbove}
+    >
       {saying.head !== null && <h1>{saying.head}</h1>}
       {saying.lines.map((line, i) => (
         <p key={line} data-chosen={i === saying.marked || undefined}>
@@ -192,21 +155,6 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
       ))}
     </div>
   );
-}
-
-/** Stores that are answers are framed; what the class chose has dashes, and the right one is green. */
-function partsOf(state: SceneState, chosen: string | null): Parts {
-  const { scene, steps, phase, world } = state;
-  const ask = scene?.script[steps.length]?.ask;
-  if (ask && isQuestionShown(state)) {
-    const marked = markedOf(state, chosen);
-    return Object.fromEntries(
-      ask.options.map(({ id }) => [id, { part: id === marked ? 'chosen' : 'option', tag: null }]),
-    );
-  }
-  const right = steps.at(-1)?.answer ?? null;
-  if (right === null || world !== null || phase !== 'standing') return {};
-  return { [right]: { part: 'right', tag: null } };
 }
 
 /** Shown for a moment when the mouse comes to the lower edge, or while one of them has the focus. */

@@ -1,71 +1,108 @@
-// The cluster's text form: each store with what it has, or the accounts. It uses the same models as Present.
+// The picture of the cluster on paper: a table of Regions by stores, and a line for each client and each faulty link.
 
 import type { ReactNode } from 'react';
+import { bytesOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { duration } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
-import { bankModel } from '../../state/cluster/bank-model.ts';
-import { moreKeysWords } from '../cards/card-model.ts';
-import { tellerLine, footOf, wallModelOf } from '../cards/wall-model.ts';
-import { regionShown } from '../../state/cluster/readings.ts';
+import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { openRowsOf, type Card, type OpenRow } from '../../../projections/picture/cards.ts';
+import { overviewOf, type Overview } from '../../../projections/picture/overview.ts';
+import { rowNames } from '../../../projections/picture/rows.ts';
+import {
+  actorLines,
+  linkLines,
+  logLines,
+  tileLine,
+  timerLine,
+} from '../../../projections/picture/picture-text.ts';
+import { nodeName, series } from '../../../projections/state/format.ts';
+import { named } from '../../../projections/views/names.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 
-export function ClusterText({ question: { world }, scene }: TextProps): ReactNode {
-  const { accounts } = scene.cluster;
-  if (accounts.length > 0) return <Accounts world={world} keys={accounts} />;
-  const model = wallModelOf(scene)(world, world.at, regionShown(world, null));
+/** With more rows than this, a cell has only its role, so that the table fits a sheet. */
+const MOST_WITH_KEYS = 4;
+const KEYS = 4;
+const ENTRIES = 3;
+
+export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
+  const chosen = scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
+  const isAboutRaft = !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
+  const overview = overviewOf(world, world.at, null, 'clients');
+  const { rows, cards } = openRowsOf(world, world.at, {
+    open: overview.rows.map(({ startKey }) => startKey),
+    tiles: overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS,
+    cells: isAboutRaft ? ENTRIES : 0,
+    chosen,
+    inUse: overview.inUse,
+    detail: isAboutRaft ? 'numbers' : 'plain',
+  });
+  const linesOf = (card: Card, { startKey }: OpenRow): string[] => [
+    series([card.role, ...card.notes]),
+    ...timerLine(world, card),
+    ...card.parts.flatMap(({ row, tiles }) => (row === startKey ? tiles.map(tileLine) : [])),
+    ...logLines(world, card),
+  ];
+  const cell = (store: string, row: OpenRow): ReactNode => {
+    const card = cards.find(
+      (each) => each.store === store && each.parts.some((part) => part.row === row.startKey),
+    );
+    return (
+      <td key={store} data-look={card?.status}>
+        {card && paragraphs(linesOf(card, row))}
+      </td>
+    );
+  };
   return (
-    <>
-      <ul className="paper-picture">
-        {model.cards.map(({ node, look, name, word, log, dial, writes, otherKeys }) => (
-          <li key={node} data-look={look}>
-            <strong>{name}</strong> {word}
-            {log && <span>{t('term {term}', { term: log.term })}</span>}
-            {dial !== null && (
-              <span>{t('asks in {time}', { time: duration(dial.to - world.at) })}</span>
-            )}
-            {log?.rows.map(({ index, term, what, has }) => (
-              <span key={index} className="paper-boxes">
-                <span data-has={has}>
-                  {t('#{index} term {term}: {what}', { index, term, what })}
-                </span>
-              </span>
-            ))}
-            <span className="paper-boxes">
-              {writes.map(({ key, value, has }) => (
-                <span key={`${key} ${value}`} data-has={has}>
-                  {has !== 'no' && `${key} ${value}`}
-                </span>
-              ))}
-            </span>
-            {otherKeys !== null && otherKeys > 0 && <span>{moreKeysWords(otherKeys)}</span>}
-          </li>
-        ))}
-      </ul>
-      {footOf(world, model).dashes && (
-        <small>{t('What is in a dashed box is not committed.')}</small>
-      )}
-    </>
+    <div className="paper-cluster">
+      <table>
+        <Heads {...overview} />
+        <tbody>
+          {rows.map((row) => (
+            <tr key={row.startKey}>
+              <th scope="row">{paragraphs(rowLines(row, overview))}</th>
+              {overview.groups.flatMap(({ stores }) => stores.map((store) => cell(store, row)))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {paragraphs([...actorLines(overview), ...linkLines(world, overview)])}
+    </div>
   );
 }
 
-function Accounts({ world, keys }: { world: World; keys: readonly string[] }) {
-  const { accounts, tellers } = bankModel(world, world.at, keys, true);
+const paragraphs = (lines: readonly string[]): ReactNode =>
+  lines.map((line, i) => <p key={i}>{line}</p>);
+
+const rowLines = (row: OpenRow, { remarks }: Overview): string[] =>
+  [
+    rowNames(row)[0],
+    t('Region {region}', { region: row.region }),
+    remarks[row.region]?.words,
+    row.more > 0 && t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
+  ].flatMap((line) => line || []);
+
+function Heads({ heads, groups, groupedBy }: Overview): ReactNode {
+  const stores = groups.flatMap((group) => heads.filter(({ node }) => group.stores.includes(node)));
   return (
-    <ul className="paper-picture">
-      {accounts.map(({ key, name, value, waiting, role, shortFoot }) => (
-        <li key={key}>
-          <strong>{name}</strong> {value}
-          {waiting !== null && ` → ${waiting}`}
-          <span>{shortFoot}</span>
-          <span>{role}</span>
-        </li>
-      ))}
-      {tellers.map((teller) => (
-        <li key={teller.client} data-look={teller.dead ? 'down' : undefined}>
-          {tellerLine(teller)}
-        </li>
-      ))}
-    </ul>
+    <thead>
+      {groupedBy !== 'nothing' && (
+        <tr>
+          <td />
+          {groups.map((group) => (
+            <th key={group.stores.join()} colSpan={group.stores.length}>
+              {series([group.captions[0] ?? [], group.company ?? []].flat())}
+            </th>
+          ))}
+        </tr>
+      )}
+      <tr>
+        <td />
+        {stores.map(({ node, remark }) => (
+          <th key={node} scope="col">
+            <strong>{nodeName(node)}</strong> {remark?.words}
+          </th>
+        ))}
+      </tr>
+    </thead>
   );
 }

@@ -9,6 +9,8 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { named } from '../../../projections/views/names.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { answer } from '../../actions/lesson/scene-player.ts';
+import { isQuestionShown, markedOf } from '../../actions/lesson/sayings.ts';
+import { choose, useTalk } from '../../actions/lesson/talk.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
@@ -19,7 +21,9 @@ import type { Arrow, PictureOptions, Tags } from './picture-options.ts';
 export function useLessonOptions(): Partial<PictureOptions> {
   const live = useLive();
   const state = useScene();
-  const hasTools = useRoute((route) => route.tools === true);
+  const isTalk = useRoute((route) => route.present === true) && !state.scene?.challenge;
+  const chosen = useTalk((talk) => talk.chosen);
+  const hasTools = useRoute((route) => route.tools === true) && !isTalk;
   const hasMany = useManyRegions();
   return useMemo(() => {
     if (state.scene === null || hasTools) return {};
@@ -27,31 +31,36 @@ export function useLessonOptions(): Partial<PictureOptions> {
     const { isPlain = false } = named(picture);
     // A lesson that names no picture and has one Region is about Raft.
     const isAboutRaft = picture === null && !hasMany;
-    const tags = tagsOf(state);
+    // A talk first says what has happened, and opens the question with the next press.
+    const asking = state.asking && (!isTalk || isQuestionShown(state));
+    const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));
     return {
       detail: isPlain ? 'plain' : isAboutRaft ? 'numbers' : 'usual',
       cast: !hasMany && (isPlain || comesBefore(state.scene.id, 'pd')) ? 'clients' : 'all',
       tags,
       arrows: isPlain ? refusalOf(live, state) : NONE,
       onNode(node) {
-        const isAnswer = state.asking && node in tags;
-        if (isAnswer) answer(node);
+        const isAnswer = asking && node in tags;
+        if (isAnswer) (isTalk ? choose : answer)(node);
         return isAnswer;
       },
     };
-  }, [live, state, hasTools, hasMany]);
+  }, [live, state, isTalk, chosen, hasTools, hasMany]);
 }
 
 /** While a question is open, its stores can be clicked. Afterward, the tags say which was chosen and which was right. */
-function tagsOf({ scene, steps, asking, phase, answers, world }: SceneState): Tags {
+function tagsOf(
+  { scene, steps, asking, phase, answers, world }: SceneState,
+  marked: string | null,
+): Tags {
   const yours = { look: 'chosen', words: t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
     return Object.fromEntries(
-      (next?.ask?.options ?? []).map(({ id }) => {
-        const isChosen = !asking && next !== undefined && answers[next.id] === id;
-        return [id, isChosen ? yours : { look: 'option', words: null }];
-      }),
+      (next?.ask?.options ?? []).map(({ id }) => [
+        id,
+        id === marked ? yours : { look: 'option', words: null },
+      ]),
     );
   const step = steps.at(-1);
   if (step === undefined || step.answer === null || world !== null) return {};

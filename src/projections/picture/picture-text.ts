@@ -1,0 +1,89 @@
+// The things of the picture as lines of text, for paper and for screen readers.
+
+import { t } from '../../language/translate.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { STATE_WORDS } from '../raft/entry-words.ts';
+import { duration, nameIn, nodeName, series, shown } from '../state/format.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { World } from '../state/world.ts';
+import { openRowsOf, timeLeft, type Card, type Tile } from './cards.ts';
+import type { Overview } from './overview.ts';
+
+/** Each store with its replica of one Region: `S3, leader, term 6, log to 9, commit 9`. */
+export function storeLines(world: World, { heads, rows }: Overview, region: RegionId): string[] {
+  const { cards } = openRowsOf(world, world.at, {
+    open: rows.filter((row) => row.region === region).map(({ startKey }) => startKey),
+    tiles: 0,
+    cells: 0,
+    chosen: [],
+    inUse: [],
+    detail: 'numbers',
+  });
+  return heads.map(({ node, status, remark }) => {
+    const card = cards.find(({ store }) => store === node);
+    const replica = card === undefined ? [t('no replica')] : [card.role, ...card.notes];
+    const state = remark === null ? [] : [remark.words];
+    return series([
+      nodeName(node),
+      ...(status === 'up' ? [replica, state] : [state, replica]).flat(),
+    ]);
+  });
+}
+
+/** The clients, and then PD. */
+export const actorLines = ({ clients, pd }: Overview): string[] => [
+  ...clients.map(({ node, doing, steps }) => {
+    const reached = steps.filter(({ state }) => state !== 'to-do').map(({ words }) => words);
+    return t('Client {name}: {does}', { name: node, does: series([doing, ...reached]) });
+  }),
+  ...(pd === null ? [] : [t('Placement driver: {does}', { does: pd.doing })]),
+  ...(pd?.members ?? []).map(({ name, words }) =>
+    t('Placement driver {name}, {state}', { name, state: words }),
+  ),
+];
+
+/** The sides of a partition, and the links that differ from the rest. */
+export function linkLines(world: World, { groups, groupedBy, faults }: Overview): string[] {
+  const sides = groups.map(({ stores }) => series(stores.map(nodeName))).join(' | ');
+  return [
+    ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
+    ...faults.map(({ from, to, words }) =>
+      t('Link between {a} and {b}: {words}', {
+        a: nameIn(world, from),
+        b: nameIn(world, to),
+        words,
+      }),
+    ),
+  ];
+}
+
+/** `ann = 100 → 70, locked by A, primary`. */
+export function tileLine({ key, state, value, next, lock, owner }: Tile): string {
+  const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
+  const waits = next !== undefined && state !== 'undone';
+  const change = waits ? ` → ${next === null ? t('deleted') : shown(next)}` : '';
+  const parts = [
+    `${shown(key)} = ${held}${change}`,
+    owner !== null && t('locked by {owner}', { owner }),
+    lock?.isPrimary === true && t('primary'),
+    (state === 'memory' || state === 'disk') && t('not applied yet'),
+  ];
+  return series(parts.filter((part) => part !== false));
+}
+
+export function logLines(world: World, { store, region, log }: Card): string[] {
+  const replica = world.replicas[store]?.[region];
+  return log.flatMap(({ index, state, label }) => {
+    const entry = replica && state !== 'missing' ? entryAt(replica.log, index) : null;
+    if (entry === null) return [];
+    const what = series([label, STATE_WORDS[state]()]);
+    return t('#{index} term {term}: {what}', { index, term: entry.term, what });
+  });
+}
+
+/** A replica has this line once its leader's heartbeats have stopped. */
+export function timerLine(world: World, { store, region }: Card): string[] {
+  const replica = world.replicas[store]?.[region];
+  if (!replica?.timer || timeLeft(world, replica, world.at, false) === 0) return [];
+  return [t('asks in {time}', { time: duration(replica.timer.endsAt - world.at) })];
+}
