@@ -42,9 +42,9 @@ test('a partition has its sides, running timers, and then a doomed entry', async
       log.filter((cell) => cell.isDoomed).map(({ label }) => `${store} ${label}`),
     );
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
-  expect(timer()).toBe(0);
+  expect(timer()).toBeNull();
   await runAll(lab, ['partition s3,c1|s1,s2,c2,pd1', 'put ann 2', 'wait 600ms']);
-  expect(timer()).toBeGreaterThan(0);
+  expect(timer()?.left).toBeGreaterThan(0);
   expect(doomed()).toEqual([]);
   expect(columnsOf(world, 1)).toMatchObject({
     faults: [],

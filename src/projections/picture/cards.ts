@@ -84,8 +84,11 @@ export interface OpenRows {
   readonly cards: readonly Card[];
 }
 
-/** A plain card has none of Raft's words except the roles. With numbers, it has terms and indexes. */
-export type Detail = 'plain' | 'usual' | 'numbers';
+/**
+ * A plain card has none of Raft's words except the roles. With `logs`, its log gets room before its keys do. With `numbers`,
+ * it also has terms, indexes and timers at all times.
+ */
+export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
 
 export interface CardOptions {
   /** The start keys of the open rows. */
@@ -265,7 +268,7 @@ function notesOf(
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
     isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
-    (hasNumbers || (detail === 'usual' && terms.some((other) => other !== term))) &&
+    (hasNumbers || (detail !== 'plain' && terms.some((other) => other !== term))) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
     hasNumbers &&
@@ -315,20 +318,30 @@ function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean
   return index <= commit ? committed !== term : committed > term;
 }
 
-/**
- * The share of a replica's election timer that is left, or of a leader's lease. Unless `isAlways` is set, it is 0 for as long
- * as heartbeats arrive.
- */
-export function timeLeft(world: World, replica: Replica, now: Micros, isAlways: boolean): number {
-  const { store, timer, sleep } = replica;
+export interface TimeLeft {
+  readonly kind: 'timer' | 'lease';
+  readonly left: Micros;
+  readonly share: number;
+}
+
+/** What is left of an election timer or a leader's lease. Unless `isAlways` is set, it is null while heartbeats come. */
+export function timeLeft(
+  world: World,
+  replica: Replica,
+  now: Micros,
+  isAlways: boolean,
+): TimeLeft | null {
+  const { store, region, leader, timer, sleep } = replica;
   const status = replicaStatus(replica, world.nodes[store]?.status === 'up');
-  const share = (from: Micros, to: Micros): number =>
-    Math.max(0, Math.min(1, (to - now) / (to - from)));
+  const running = (kind: TimeLeft['kind'], from: Micros, to: Micros): TimeLeft | null =>
+    now < to ? { kind, left: to - now, share: Math.min(1, (to - now) / (to - from)) } : null;
   if (status === 'leader') {
     const lease = isAlways ? leaseOf(world, replica) : null;
-    return lease?.state === 'valid' ? share(lease.from, lease.until) : 0;
+    return lease?.state === 'valid' ? running('lease', lease.from, lease.until) : null;
   }
-  if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status))) return 0;
-  const isOverdue = replica.leader === null || now > (heartbeatDue(world, replica) ?? now);
-  return isAlways || isOverdue ? share(timer.setAt, timer.endsAt) : 0;
+  if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))
+    return null;
+  const isLed = leader !== null && leaderOf(world, region) !== null;
+  const isOverdue = !isLed || now > (heartbeatDue(world, replica) ?? now);
+  return isAlways || isOverdue ? running('timer', timer.setAt, timer.endsAt) : null;
 }

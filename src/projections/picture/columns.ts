@@ -24,6 +24,8 @@ export interface StoreGroup {
   readonly stores: readonly NodeId[];
   /** Its captions, from the longest to the shortest. */
   readonly captions: readonly string[];
+  /** These clients and members of PD can reach this side. */
+  readonly actors?: readonly NodeId[];
   /** It names the clients and PD's members on this side, unless every side has them all. */
   readonly company?: string;
   /** The latency to the previous zone, if all links between the two have the same. */
@@ -71,12 +73,13 @@ function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null):
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
   const side = {
     stores,
+    actors: companyOf(world, stores),
     captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
     delay: null,
   };
   const everyone = Object.keys(world.nodes).length - storesOf(world).length;
   if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
-  const nodes = namesIn(world, companyOf(world, stores));
+  const nodes = namesIn(world, side.actors);
   return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
 }
 

@@ -22,7 +22,7 @@ export interface Alias extends Name {
   readonly isLarge?: true;
   /** The cards have no logs and no Raft numbers. */
   readonly isPlain?: true;
-  /** The two sides of a partition are drawn even before the network splits. */
+  /** The logs are large, and the verdict compares the sides of a partition. */
   readonly hasSides?: true;
   /** The stores are columns even before the first split. */
   readonly isWhole?: true;

@@ -74,14 +74,13 @@ export const ClusterPicture = memo(function ClusterPicture(
     isHeld: isPointedAt || keys.row !== null,
   });
   const plan = useMemo(() => {
-    const size = { width, height };
+    const size = { width, height, detail };
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
     return planRing(overview, size) ?? planColumns(overview, size, shown, open);
-  }, [overview, width, height, open, from, to]);
+  }, [overview, width, height, detail, open, from, to]);
   const { tiles, cells } = cardRoom(plan);
-  const hasNumbers = detail === 'numbers';
   const options = { open, tiles, cells, detail, inUse, chosen: attention.keys };
   const opened = usePacedModel(
     isCalm,
@@ -119,7 +118,7 @@ export const ClusterPicture = memo(function ClusterPicture(
           options={props}
         />
       </div>
-      {foot > 0 && <RegionSentence hasNumbers={hasNumbers} />}
+      {foot > 0 && <RegionSentence detail={detail} middle={plan.middle} />}
     </>
   );
 });

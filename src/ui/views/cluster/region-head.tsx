@@ -2,7 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { hasManyRegions, membersIn, replicasOf } from '../../../projections/cluster/questions.ts';
+import { series } from '../../../projections/state/format.ts';
+import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
 import { mapped, mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/views/names.ts';
@@ -17,11 +19,33 @@ import { isOnBench } from '../../navigation/route.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { replicasWords, voterSets } from '../ring/ring-model.ts';
 
 function keysWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
   if (from === null) return to === null ? t('all keys') : t('keys before {to}', { to });
   return to === null ? t('keys from {from} on', { from }) : t('keys {from} to {to}', { from, to });
+}
+
+/** In a joint configuration, it names both majorities. */
+function replicasWords(world: World, region: RegionId): string {
+  const members = membersIn(world, region);
+  const sets = majoritiesOf(members);
+  if (sets.length > 1)
+    return series(
+      sets.map(({ side, needed, voters: { length: count } }) =>
+        side === 'old'
+          ? t('old voters: {needed} of {count}', { needed, count })
+          : t('new voters: {needed} of {count}', { needed, count }),
+      ),
+    );
+  const learners = members.learners.length;
+  const voters = votersIn(members).length;
+  if (learners > 0)
+    return t(
+      '{voters, plural, one {# voter} other {# voters}}, {learners, plural, one {# learner} other {# learners}}',
+      { voters, learners },
+    );
+  const count = voters || replicasOf(world, region).length;
+  return t('{count, plural, one {# replica} other {# replicas}}', { count });
 }
 
 function headOf(world: World, _now: Micros, region: RegionId) {
@@ -32,11 +56,11 @@ function headOf(world: World, _now: Micros, region: RegionId) {
       keys: keysWords(mapped(state.region)),
       replicas: replicasWords(world, region),
     });
-  return { region, about, sets: voterSets(world, region), hasOthers: hasManyRegions(world) };
+  return { region, about, hasOthers: hasManyRegions(world) };
 }
 
 export function RegionHead(): ReactNode {
-  const { region, about, sets, hasOthers } = useModel(headOf);
+  const { region, about, hasOthers } = useModel(headOf);
   const { chooseRegion } = useTouch(useViewer((viewer) => viewer.tool));
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
@@ -71,18 +95,7 @@ export function RegionHead(): ReactNode {
       )}
     </>
   );
-  return (
-    <PictureHead title={<span className="region-title">{title}</span>} about={about}>
-      {sets.map(({ side, words }) => (
-        <span key={side} className="region-voters">
-          <svg viewBox="0 0 20 14" aria-hidden="true">
-            <rect className={`voters-${side}`} x="1" y="1" width="18" height="12" rx="3" />
-          </svg>
-          {words}
-        </span>
-      ))}
-    </PictureHead>
-  );
+  return <PictureHead title={<span className="region-title">{title}</span>} about={about} />;
 }
 
 const regionList = (world: World) =>

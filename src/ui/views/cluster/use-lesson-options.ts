@@ -28,14 +28,14 @@ export function useLessonOptions(): Partial<PictureOptions> {
   return useMemo(() => {
     if (state.scene === null || hasTools) return {};
     const picture = pictureShown(state);
-    const { isPlain = false } = named(picture);
+    const { isPlain = false, hasSides } = named(picture);
     // A lesson that names no picture and has one Region is about Raft.
     const isAboutRaft = picture === null && !hasMany;
     // A talk first says what has happened, and opens the question with the next press.
     const asking = state.asking && (!isTalk || isQuestionShown(state));
     const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));
     return {
-      detail: isPlain ? 'plain' : isAboutRaft ? 'numbers' : 'usual',
+      detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: !hasMany && (isPlain || comesBefore(state.scene.id, 'pd')) ? 'clients' : 'all',
       tags,
       arrows: isPlain ? refusalOf(live, state) : NONE,

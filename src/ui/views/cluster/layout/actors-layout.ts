@@ -9,6 +9,8 @@ import { clamp, idOf, isNarrow } from './layout.ts';
 
 const GAP = 8;
 const NARROWEST_CLIENT = 136;
+/** Without PD at the other end, a client that filled its line would look like a title. */
+const WIDEST_ALONE = 448;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
 
@@ -18,7 +20,10 @@ export interface ActorsPlan {
 }
 
 /** The cards fill lines across `area`, whose height is that of the whole picture. */
-export function planActors({ clients, pd }: Overview, area: Box): ActorsPlan {
+export function planActors(
+  { clients, pd }: Pick<Overview, 'clients' | 'pd'>,
+  area: Box,
+): ActorsPlan {
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = area.height < 560 || isNarrow(area.width) ? 60 : 76;
   const member = isNarrow(area.width) ? 62 : 72;
@@ -31,7 +36,7 @@ export function planActors({ clients, pd }: Overview, area: Box): ActorsPlan {
   let y = area.y;
   const place = (line: typeof clients, room: number): void =>
     line.forEach(({ node }, i) => {
-      const pitch = room / line.length;
+      const pitch = Math.min(pd === null ? WIDEST_ALONE : Infinity, room / line.length);
       boxes.push([node, { x: area.x + i * pitch, y, width: pitch - GAP, height }]);
     });
   let left = clients;

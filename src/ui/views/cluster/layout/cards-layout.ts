@@ -8,6 +8,8 @@ import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts
 const TILE_GAP = 4;
 export const LOW_TILE = 40;
 const NAMED_LOG = 32;
+/** In a log of this height, each entry has its index above its name. */
+export const NUMBERED_LOG = 50;
 const NAMED_CELL = 72;
 
 /** How a card of the plan's size is divided. */
@@ -24,16 +26,25 @@ export interface CardRoom {
 export function cardRoom(plan: Plan): CardRoom {
   const { width, height } = plan.card;
   const isLow = height < 74;
-  const head = isLow ? 22 : height < 96 ? 26 : 31;
-  const padding = isLow || width < 170 ? 4 : 8;
-  const log = height >= 128 && width >= 186 ? NAMED_LOG : 0;
+  const head = isLow ? 22 : height < 110 ? 26 : plan.shape === 'ring' && height >= 130 ? 40 : 31;
+  const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;
+  const log = logHeight(plan, height - head - padding);
   const usual = isNarrow(plan.width) ? 50 : clamp(54, width / 2.4, 84);
   // A low tile has its name and its value side by side.
-  const tile = height - head - padding < LOW_TILE ? 88 : usual;
+  const tile = height - head - padding - log < LOW_TILE ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
-  const lines = height - head - padding - log >= 96 ? 2 : 1;
-  const cells = log > 0 ? Math.floor((width - 2 * padding - 26) / NAMED_CELL) : width < 220 ? 3 : 5;
+  const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
+  const named = Math.floor((width - 2 * padding - 26) / NAMED_CELL);
+  const cells = log > 0 ? Math.max(plan.detail === 'logs' ? 3 : 0, named) : width < 220 ? 3 : 5;
   return { head, padding, log, perLine, tiles: perLine * lines, cells };
+}
+
+/** The tiles and the log share the height `free`. */
+function logHeight({ detail, card: { width } }: Plan, free: number): number {
+  if (detail === 'plain' || width < (detail === 'logs' ? 140 : 186)) return 0;
+  const tiles = { usual: 56, numbers: 44, logs: 24 }[detail];
+  const heights = detail === 'usual' ? [NAMED_LOG] : [NUMBERED_LOG, NAMED_LOG];
+  return heights.find((height) => height + tiles <= free) ?? 0;
 }
 
 export interface Layout {

@@ -7,14 +7,23 @@ import type { Row } from '../../../../projections/picture/rows.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';
-import { boxIn, clamp, idOf, isNarrow, LABEL_HEIGHT, marginOf, type Plan } from './layout.ts';
+import {
+  boxIn,
+  CAPTION,
+  clamp,
+  idOf,
+  isNarrow,
+  LABEL_HEIGHT,
+  marginOf,
+  type Plan,
+  type Room,
+} from './layout.ts';
 
 const NARROWEST_COLUMN = 66;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
 const THREAD = 28;
 const STRIPE = { usual: 12, thickest: 36 };
-export const CAPTION = 22;
 const FOOT = 10;
 /** More stripes than this need all the room that they can get. */
 const MANY = 12;
@@ -91,7 +100,7 @@ export function rowsThatFit(overview: Overview, size: Size): number {
 /** `rows` are those in sight, which are fewer than all while the key axis is zoomed. */
 export function planColumns(
   overview: Overview,
-  size: Size,
+  size: Room,
   rows: readonly Row[],
   open: readonly Bytes[],
 ): Plan {
@@ -119,6 +128,7 @@ export function planColumns(
   const inset = column < 150 ? 3 : 8;
   return {
     shape: 'columns',
+    detail: size.detail ?? 'usual',
     width,
     height: Math.max(size.height, Math.floor(y + FOOT)),
     boxes,

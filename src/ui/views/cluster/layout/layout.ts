@@ -1,8 +1,9 @@
 // What both layouts produce: a box for each thing, by an id that stays the same from one layout to the next.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { Card } from '../../../../projections/picture/cards.ts';
+import type { Card, Detail } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 
 export type Boxes = ReadonlyMap<string, Box>;
@@ -17,9 +18,14 @@ export const idOf = {
   leader: (region: RegionId): string => `leader/${region}`,
 } as const;
 
+export interface Room extends Size {
+  readonly detail?: Detail;
+}
+
 /** The arrangement, before the cards are filled. */
 export interface Plan {
   readonly shape: 'columns' | 'ring';
+  readonly detail: Detail;
   /** The picture scrolls if it needs more room than it has. */
   readonly width: number;
   readonly height: number;
@@ -28,6 +34,7 @@ export interface Plan {
   readonly stores: readonly NodeId[];
   /** Messages between clients and stores travel at this height. */
   readonly laneY: number;
+  /** It is 0 in a ring, where a store's name is on its card. */
   readonly storeHead: number;
   /** The height of the words above a side or a zone. */
   readonly caption: number;
@@ -37,6 +44,10 @@ export interface Plan {
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
   /** Where a store's card begins in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
+  /** The gap between the two stacks of a ring that a partition has pulled apart. */
+  readonly tear?: { readonly width: number; readonly partsActors: boolean };
+  /** A wide ring has room for its sentence here. */
+  readonly middle?: Box;
 }
 
 export const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
@@ -47,6 +58,9 @@ export const clamp = (least: number, value: number, most: number): number =>
 
 /** The height of a message's pill, of a line's label, and of a row's name on a phone. */
 export const LABEL_HEIGHT = 24;
+export const CAPTION = 22;
+/** Below a ring, a line counts the keys that have no tile. */
+export const RING_FOOT = 20;
 
 export const isNarrow = (width: number): boolean => width < 600;
 export const marginOf = (width: number): number => (isNarrow(width) ? 8 : 24);

@@ -94,7 +94,7 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
 
 /** A Region's picture draws every link between its stores. The cluster's draws only those with a fault. */
 function linkLines({
-  overview: { faults, heads, scope, groupedBy },
+  overview: { faults, heads, scope, groups, groupedBy },
   layout: { plan },
   routes,
 }: Drawn): Line[] {
@@ -115,7 +115,10 @@ function linkLines({
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
     const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);
-    if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn) return [];
+    const isApart = groups.some(
+      ({ stores }) => stores.includes(a.node) !== stores.includes(b.node),
+    );
+    if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || isApart) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
     return line(a.node, b.node, { tone: 'plain', mark: isDashed ? 'link-down' : 'link', isDashed });
   });

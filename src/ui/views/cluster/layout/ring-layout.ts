@@ -1,66 +1,137 @@
-// The layout of one Region: the stores that hold it stand in a ring, with room for their messages between them.
+// The layout of one Region: its stores form a ring, with room for their messages between them. A partition pulls the ring
+// apart into two stacks.
 
-import { range } from 'd3';
+import { max, range } from 'd3';
 import type { Overview } from '../../../../projections/picture/overview.ts';
-import type { Size } from '../../../components/use-size.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { planActors } from './actors-layout.ts';
-import { boxIn, clamp, isNarrow, marginOf, type Plan } from './layout.ts';
+import { planActors, type ActorsPlan } from './actors-layout.ts';
+import {
+  boxIn,
+  CAPTION,
+  clamp,
+  isNarrow,
+  marginOf,
+  RING_FOOT,
+  type Plan,
+  type Room,
+} from './layout.ts';
 
-const INSET = 6;
+/** A store is only a rim around its one card, and its name is on that card. */
+const RIM = 3;
+const LOWEST = 84;
+const MIDDLE = { width: 250, height: 140 };
 
-/**
- * It is null where columns say it better: they show the sides of a partition, zones, the two kinds of keys and the first
- * split, and they need less height.
- */
-export function planRing(overview: Overview, size: Size): Plan | null {
-  const { heads, stripes, rows, groupedBy, scope, remarks } = overview;
-  const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
-  if (scope === 'cluster' || groupedBy !== 'nothing' || rows.length > 1) return null;
-  if (scope === 'only-region' && isSplitting) return null;
-  const stores = heads
-    .map(({ node }) => node)
-    .filter((store) => scope === 'only-region' || stripes[store]?.[0]);
-  const narrow = isNarrow(size.width);
-  // A finger needs higher heads and tiles.
-  const [storeHead, lowest] = narrow ? [44, 78] : [34, 68];
-  const margin = marginOf(size.width);
-  const across = size.width - 2 * margin;
-  const actors = planActors(overview, { ...size, x: margin, y: 4, width: across });
-  const top = actors.bottom + 34;
-  const levels = Math.max(1, Math.ceil(stores.length / 2));
-  const room = size.height - top - 10;
-  const gap = clamp(36, (room * 0.36) / levels, 110);
-  const fitting = (room - (levels - 1) * gap) / levels - storeHead - INSET;
+/** A place goes from 0 at the left edge to 1 at the right, and its level counts from the top. */
+type Place = readonly [across: number, level: number];
+
+/** It is null where columns say it better: for zones, for both kinds of keys, at the first split, and in a low window. */
+export function planRing(overview: Overview, room: Room): Plan | null {
+  const sides = sidesOf(overview);
+  if (sides === null || sides.flat().length === 0) return null;
+  const { detail = 'usual' } = room;
+  const stores = sides.flat();
+  const isTorn = sides.length > 1;
+  const narrow = isNarrow(room.width);
+  const across = Math.min(1100, room.width - 2 * marginOf(room.width));
+  const left = (room.width - across) / 2;
+  const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : across * 0.2;
+  const width = Math.min(detail === 'plain' ? 340 : 440, (across - between) / 2);
+  const area = { x: left, y: 4, width: across, height: room.height };
+  const parted = isTorn ? actorsBySide(overview, area, narrow ? width : across / 2 - 40) : null;
+  const actors = parted ?? planActors(overview, area);
+  const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
+  const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
+  const lane = room.height < 480 || actors.boxes.length === 0 ? 16 : 34;
+  const places = isTorn ? stacked(sides) : clockwise(stores.length);
+  const levels = 1 + (max(places, ([, level]) => level) ?? 0);
+  const free = room.height - actors.bottom - lane - caption - RING_FOOT;
+  const least = isTorn ? 10 : clamp(18, (free * 0.7) / levels ** 2, 110);
+  const fitting = (free - (levels - 1) * least) / levels;
   // A phone keeps its ring and scrolls, because a bar of actions takes some of its height with every tap.
-  if (fitting < lowest && !narrow) return null;
-  const card = Math.floor(clamp(lowest, fitting, 190));
-  const height = storeHead + card + INSET;
-  const width = Math.min(440, (across - (narrow ? 28 : 190)) / 2);
-  const at = (side: number, level: number): Box => {
-    const y = top + level * (height + gap);
-    return { x: margin + side * (across - width), y, width, height };
-  };
-  // The places run clockwise from the top.
-  const isOdd = stores.length % 2;
-  const places = [
-    at(isOdd / 2, 0),
-    ...range(isOdd, levels).map((level) => at(1, level)),
-    ...range(levels - 1, 0, -1).map((level) => at(0, level)),
-  ];
+  if (fitting < LOWEST && !narrow) return null;
+  const height = Math.floor(
+    clamp(
+      detail === 'logs' ? LOWEST + 8 : LOWEST,
+      fitting,
+      detail === 'plain' ? 0.3 * width + 46 : 180,
+    ),
+  );
+  const spare = Math.max(0, free - levels * height);
+  const gap = clamp(least, spare / Math.max(1, levels - 1), isTorn ? 16 : across * 0.3);
+  // Without actors above it, the ring is centered.
+  const drop = actors.boxes.length === 0 ? Math.max(0, spare - (levels - 1) * gap) / 2 : 0;
+  const top = actors.bottom + lane + caption + drop;
   const boxes = new Map(actors.boxes);
-  stores.forEach((store, i) => boxes.set(store, places[i] ?? at(0, 0)));
+  stores.forEach((store, i) => {
+    const [part, level] = places[i] ?? [0, 0];
+    const x = left + part * (across - width);
+    boxes.set(store, { x, y: top + level * (height + gap), width, height });
+  });
+  const hasMiddle = stores.length === 3 && actors.boxes.length === 0 && gap >= 200;
+  const y = top + height + gap - MIDDLE.height;
   return {
     shape: 'ring',
-    width: size.width,
-    height: Math.max(size.height, Math.floor(top + levels * (height + gap) - gap + 10)),
+    detail,
+    width: room.width,
+    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + RING_FOOT)),
     boxes,
     stores,
-    laneY: actors.bottom + 17,
-    storeHead,
-    caption: 0,
+    laneY: actors.bottom + lane / 2,
+    storeHead: 0,
+    caption,
     gutter: 0,
-    card: { width: width - 2 * INSET, height: card, inset: INSET },
-    cardTop: (store) => boxIn(boxes, store).y + storeHead,
+    card: { width: width - 2 * RIM, height: height - 2 * RIM, inset: RIM },
+    cardTop: (store) => boxIn(boxes, store).y + RIM,
+    ...(isTorn && { tear: { width: across - 2 * width, partsActors: parted !== null } }),
+    ...(hasMiddle && { middle: { ...MIDDLE, x: (room.width - MIDDLE.width) / 2, y } }),
   };
+}
+
+/** The stores of the ring as one list, or as two in a partition. */
+function sidesOf(overview: Overview): NodeId[][] | null {
+  const { groups, stripes, rows, groupedBy, scope, remarks } = overview;
+  const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
+  if (scope === 'cluster' || groupedBy === 'zone' || groups.length > 2 || rows.length > 1)
+    return null;
+  if (scope === 'only-region' && isSplitting) return null;
+  const drawsAll = scope === 'only-region' || groupedBy === 'side';
+  return groups.map(({ stores }) => stores.filter((store) => drawsAll || stripes[store]?.[0]));
+}
+
+function clockwise(count: number): Place[] {
+  const odd = count % 2;
+  const levels = Math.ceil(count / 2);
+  return [
+    [odd / 2, 0],
+    ...range(odd, levels).map((level): Place => [1, level]),
+    ...range(levels - 1, 0, -1).map((level): Place => [0, level]),
+  ];
+}
+
+const stacked = (sides: readonly NodeId[][]): Place[] =>
+  sides.flatMap((stores, side) => stores.map((_, level): Place => [side, level]));
+
+/** Each client is above its own side. It is null unless every actor is on exactly one side, in a single line. */
+function actorsBySide(
+  { groups, clients, pd }: Overview,
+  area: Box,
+  width: number,
+): ActorsPlan | null {
+  const isOnOneSide = ({ node }: { readonly node: NodeId }): boolean =>
+    groups.filter(({ actors }) => actors?.includes(node)).length === 1;
+  if (!clients.every(isOnOneSide) || (pd !== null && (pd.members.length > 0 || !isOnOneSide(pd))))
+    return null;
+  const plans = groups.map(({ actors = [] }, side) =>
+    planActors(
+      {
+        clients: clients.filter(({ node }) => actors.includes(node)),
+        pd: pd !== null && actors.includes(pd.node) ? pd : null,
+      },
+      { ...area, x: area.x + side * (area.width - width), width },
+    ),
+  );
+  const boxes = plans.flatMap((plan) => plan.boxes);
+  if (boxes.some(([, { y }]) => y > area.y)) return null;
+  return { boxes, bottom: Math.max(...plans.map(({ bottom }) => bottom)) };
 }

@@ -1,6 +1,7 @@
 // The ways that messages and lines take through a layout, and the places along them where words cover nothing.
 
 import { interpolateBasis, range } from 'd3';
+import { equalPlain } from '../../../../base/plain.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -8,7 +9,8 @@ import { centreOf, overlaps, type Box, type Point } from '../../../drawing/geome
 import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { Layout } from './cards-layout.ts';
-import { boxIn, clamp, idOf, LABEL_HEIGHT, marginOf } from './layout.ts';
+import { around } from './glide.ts';
+import { boxIn, clamp, idOf, LABEL_HEIGHT, RING_FOOT } from './layout.ts';
 
 export interface Routes {
   /** It is null if an end is not drawn, or if the message belongs to a row that is not open. */
@@ -46,10 +48,12 @@ export const across = (from: Point, y: number, to: Point): Lane => [
 export const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });
 const footOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
 
-/** A row's name stands beside the row or above it. A ring has it in its upper corner. */
+/** A row's name stands beside the row or above it. A ring has it below its stores. */
 export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
-  if (plan.shape === 'ring')
-    return { x: marginOf(plan.width), y: plan.laneY - 12, width: 210, height: LABEL_HEIGHT };
+  if (plan.shape === 'ring') {
+    const { x, y, height } = around(plan.stores.map((store) => boxIn(boxes, store)));
+    return { x, y: y + height, width: 280, height: RING_FOOT };
+  }
   const box = boxIn(boxes, idOf.row(startKey));
   return plan.gutter > 0 ? { ...box, width: plan.gutter - 4 } : { ...box, height: LABEL_HEIGHT };
 }
@@ -64,17 +68,39 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     ...cards.map((card) => boxIn(boxes, idOf.card(card))),
     ...nodes.map((node) => {
       const box = boxIn(boxes, node);
-      if (isRing || !isStore(node)) return box;
-      return { ...box, y: box.y - caption, height: plan.storeHead + caption };
+      if (!isStore(node)) return box;
+      return {
+        ...box,
+        y: box.y - caption,
+        height: (isRing ? box.height : plan.storeHead) + caption,
+      };
     }),
     ...rows.map((row) => nameBox(layout, row)),
+    ...(plan.middle ? [plan.middle] : []),
   ];
   const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
+
+  /** The messages of a stack travel between it and the tear. This is the way there, for a message to `other`. */
+  function toTear(node: NodeId, other: NodeId): Lane {
+    const middle = plan.width / 2;
+    const centre = centreOf(boxIn(boxes, isStore(node) ? node : other));
+    const side = Math.sign(centre.x - middle);
+    const x = middle + (side * (plan.tear?.width ?? 0)) / 4;
+    if (!isStore(node)) return across(door(node), plan.laneY, { x, y: plan.laneY });
+    return [
+      { x: centre.x - (side * boxIn(boxes, node).width) / 2, y: centre.y },
+      { x, y: centre.y },
+    ];
+  }
 
   function link(from: NodeId, to: NodeId): Lane | null {
     const a = boxes.get(from);
     const b = boxes.get(to);
     if (a === undefined || b === undefined) return null;
+    if (plan.tear && (isStore(from) || isStore(to))) {
+      const way = [...toTear(from, to), ...toTear(to, from).toReversed()];
+      return way.filter((point, i) => !equalPlain(point, way[i - 1]));
+    }
     if (isRing && (isStore(from) || isStore(to))) {
       const others = plan.stores.filter((store) => store !== from && store !== to);
       const obstacles = others.map((store) => boxIn(boxes, store));

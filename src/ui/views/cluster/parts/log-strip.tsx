@@ -6,17 +6,26 @@ import type { LogCell } from '../../../../projections/picture/cards.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-words.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
+import { NUMBERED_LOG } from '../layout/cards-layout.ts';
 import { namesOf } from './place.ts';
 
 interface Props {
   readonly store: NodeId;
   readonly cells: readonly LogCell[];
-  readonly isNamed: boolean;
+  /** At a height of 0, the cells are marks in the card's head. */
+  readonly height: number;
 }
 
-export function LogStrip({ store, cells, isNamed }: Props): ReactNode {
+export function LogStrip({ store, cells, height }: Props): ReactNode {
+  const isNamed = height > 0;
+  const isNumbered = height >= NUMBERED_LOG;
   return (
-    <span className="log-strip" data-named={isNamed || undefined} data-names={`log:${store}`}>
+    <span
+      className="log-strip"
+      data-named={isNamed || undefined}
+      data-numbered={isNumbered || undefined}
+      data-names={`log:${store}`}
+    >
       <span>{t('log')}</span>
       {cells.map(({ index, state, label, isDoomed }) => (
         <i
@@ -32,7 +41,8 @@ export function LogStrip({ store, cells, isNamed }: Props): ReactNode {
           data-mark={state === 'disk' ? 'on-disk' : state}
           data-names={namesOf(`entry:${index}`, `entry:${store}/${index}`)}
         >
-          {isNamed && label}
+          {isNumbered && <small>{t('entry {index}', { index })}</small>}
+          {isNamed && (state === 'compacted' ? '…' : label)}
         </i>
       ))}
     </span>

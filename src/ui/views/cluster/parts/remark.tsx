@@ -15,6 +15,8 @@ const SIGNS: Readonly<Record<string, IconName>> = {
   destroyed: 'trash',
 };
 
+export const hasSign = ({ kind }: Remark): boolean => kind in SIGNS;
+
 export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark }): ReactNode {
   const sign = SIGNS[kind];
   return (

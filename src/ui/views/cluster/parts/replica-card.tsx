@@ -1,21 +1,20 @@
 // A replica as a card: its role, its log, its keys, and its election timer along its edge.
 
-import { memo, useRef, type ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { equalPlain } from '../../../../base/plain.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { timeLeft, type Card } from '../../../../projections/picture/cards.ts';
+import type { Card } from '../../../../projections/picture/cards.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { longName, series } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { useMotion } from '../../../state/cluster/animation.ts';
-import { useLive } from '../../../state/cluster/live.ts';
 import type { CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { KeyTile } from './key-tile.tsx';
 import { LogStrip } from './log-strip.tsx';
 import { fitting, styleOf } from './place.ts';
+import { Timer } from './timer.tsx';
 
 /** These are the same for all cards. */
 export interface CardStyle {
@@ -33,23 +32,27 @@ interface Props extends CardStyle {
   /** The boxes of its tiles, from its own corner. */
   readonly places: readonly Box[];
   readonly column: number;
+  /** In a ring, the store's name takes this much of the head. */
+  readonly indent: number;
   readonly isSelected: boolean;
   /** With reduced motion, an outline takes the place of a glide. */
   readonly isOutlined: boolean;
 }
 
 export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
-  const { card, box, places, room } = props;
+  const { card, box, places, room, indent } = props;
   const { store, region, status, role, notes, log, parts, received } = card;
   const tiles = parts.flatMap((part) => part.tiles);
-  const size = box.width < 120 ? 13 : 14;
-  const inner = box.width - 2 * room.padding - 4;
+  const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
+  const inner = box.width - 2 * room.padding - 4 - indent;
+  const timer = props.hasNumbers && inner > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color tells a follower or a candidate, so its news can take the place of that word.
   const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
-  const head = fitting([...wordings, ...alone, role], size - 1, inner);
+  const head = fitting([...wordings, ...alone, role], size - 1, inner - timer);
   const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
-  const hasMarks = textWidth(head, size, true) + 44 + 11 * log.length <= inner;
+  const free = inner - textWidth(head, size, true);
+  const hasMarks = 44 + 11 * log.length <= free;
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
     <div
@@ -65,12 +68,14 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       data-mark={status}
       data-frozen={card.isFrozen || undefined}
       data-outlined={props.isOutlined || undefined}
+      data-narrow={box.width < 220 || undefined}
       data-thin={box.height < 40 || box.width < 40 || undefined}
     >
-      <div className="replica-head" style={{ height: room.head }}>
+      <div className="replica-head" style={{ height: room.head, marginInlineStart: indent }}>
         <span className="ellipsis">{head}</span>
+        <Timer card={card} isAlways={props.hasNumbers} room={free - 8} />
         {room.log === 0 && hasMarks && log.length > 0 && (
-          <LogStrip store={store} cells={log} isNamed={false} />
+          <LogStrip store={store} cells={log} height={0} />
         )}
       </div>
       {tiles.map((tile, i) => (
@@ -91,25 +96,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         />
       ))}
       {tiles.length === 0 && <p className="replica-empty ellipsis">{card.instead}</p>}
-      {room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} isNamed />}
+      {room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} height={room.log} />}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
-      <Timer card={card} isAlways={props.hasNumbers} />
     </div>
   );
 }, equalPlain);
-
-/** Each heartbeat resets the timer, so it is drawn outside React, with a transform that needs no layout. */
-function Timer({ card: { store, region }, isAlways }: { card: Card; isAlways: boolean }) {
-  const { source } = useLive();
-  const bar = useRef<HTMLElement>(null);
-  const drawn = useRef(0);
-  useMotion((now) => {
-    const replica = source.world.replicas[store]?.[region];
-    const left = replica === undefined ? 0 : timeLeft(source.world, replica, now, isAlways);
-    if (bar.current === null || left === drawn.current) return;
-    drawn.current = left;
-    bar.current.style.scale = `${left} 1`;
-    bar.current.dataset['mark'] = left === 0 ? '' : replica?.role === 'leader' ? 'lease' : 'timer';
-  });
-  return <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />;
-}

@@ -8,15 +8,14 @@ import { rowAt } from '../../../../projections/picture/rows.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import { CAPTION } from '../layout/columns-layout.ts';
 import { tileIds } from '../layout/glide.ts';
-import { boxIn, idOf } from '../layout/layout.ts';
+import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { nameBox } from '../layout/routes.ts';
 import { styleOf } from './place.ts';
 import { ReplicaCard, type CardStyle } from './replica-card.tsx';
 import { RowName } from './row-name.tsx';
-import { StoreHeads, useSelectedNode } from './stores.tsx';
+import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
 
 interface Props extends Drawn {
   readonly look: CardStyle;
@@ -29,6 +28,7 @@ export function ReplicaTable(props: Props): ReactNode {
   const { overview, rows, layout, look, remarks, outlined } = props;
   const isWhole = overview.scope === 'cluster';
   const { plan, boxes, cards } = layout;
+  const heads = useHeads(props, props.costs);
   const store = useSelectedNode();
   const region = useViewer((viewer) => viewer.region);
   const cardsOf = ({ startKey }: OpenRow): Card[] =>
@@ -38,6 +38,7 @@ export function ReplicaTable(props: Props): ReactNode {
   const cell = (card: Card): ReactNode => {
     const box = boxIn(boxes, idOf.card(card));
     const inside = (tile: Box): Box => ({ ...tile, x: tile.x - box.x - 1, y: tile.y - box.y - 1 });
+    const name = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
     return (
       <ReplicaCard
         key={card.store}
@@ -45,6 +46,7 @@ export function ReplicaTable(props: Props): ReactNode {
         card={card}
         box={box}
         places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
+        indent={name ? name.box.width - plan.card.inset - look.room.padding : 0}
         column={plan.stores.indexOf(card.store) + 2}
         isSelected={isWhole && card.store === store && card.region === region}
         isOutlined={outlined.includes(idOf.card(card))}
@@ -63,13 +65,13 @@ export function ReplicaTable(props: Props): ReactNode {
         <span className="unseen" role="columnheader" aria-colindex={1}>
           {t('Keys')}
         </span>
-        <StoreHeads {...props} />
+        <StoreHeads {...props} heads={heads} />
       </div>
       {rows.map((row) => (
         <div key={row.startKey} role="row" aria-rowindex={rowAt(overview.rows, row.startKey) + 2}>
           <RowName
             row={row}
-            remark={remarks[row.region]}
+            remark={plan.detail === 'plain' && !isWhole ? undefined : remarks[row.region]}
             box={nameBox(layout, row)}
             isNamed={isWhole}
           />

@@ -2,6 +2,7 @@
 
 import { max, mean, range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
+import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
 import { duration, nodeName, series } from '../../../../projections/state/format.ts';
@@ -10,13 +11,13 @@ import { grown, type Box } from '../../../drawing/geometry.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
-import { CAPTION } from '../layout/columns-layout.ts';
+import { cardRoom } from '../layout/cards-layout.ts';
 import { around } from '../layout/glide.ts';
-import { boxIn } from '../layout/layout.ts';
+import { boxIn, CAPTION, isNarrow } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { fitting, styleOf } from './place.ts';
-import { Meter, RemarkWords } from './remark.tsx';
+import { hasSign, Meter, RemarkWords } from './remark.tsx';
 
 export const useSelectedNode = (): NodeId | null =>
   useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
@@ -44,25 +45,25 @@ export function StoreFrames({ overview, layout: { boxes } }: Drawn): ReactNode {
 /** A reader can count this many rows at a glance. */
 const FEW_ROWS = 3;
 
-interface HeadsProps extends Drawn {
-  /** What the tool in hand would cost on each store. */
-  readonly costs: Readonly<Record<NodeId, Remark>>;
+export interface Head {
+  readonly node: NodeId;
+  readonly remark: Remark | null;
+  /** The number of the step of Why that happens on this store. */
+  readonly step: number | null;
+  readonly box: Box;
 }
 
-export function StoreHeads({
-  overview,
-  layout: { plan, boxes, cards },
-  costs,
-}: HeadsProps): ReactNode {
-  const selected = useSelectedNode();
-  const step = useShownStep((shown) => shown.step);
+/** `costs` has what the tool in hand would cost on each store. */
+export function useHeads(
+  { overview, layout }: Drawn,
+  costs: Readonly<Record<NodeId, Remark>>,
+): Head[] {
+  const { plan, boxes } = layout;
+  const shown = useShownStep((it) => it.step);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
-  const { heads, rows } = overview;
-  const isCounted = rows.length > FEW_ROWS;
-  const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
-  const usual = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
-  return plan.stores.map((node, i) => {
-    const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
+  return plan.stores.map((node) => {
+    const { remark: own = null, replicas = 0 } =
+      overview.heads.find((it) => it.node === node) ?? {};
     const count: Remark = {
       kind: 'count',
       words: t('has {replicas}', { replicas }),
@@ -70,26 +71,53 @@ export function StoreHeads({
     };
     // A challenge may ask the visitor to find the disk that lies.
     const isSecret = isChallenge && own?.kind === 'lying';
-    const remark = costs[node] ?? (isSecret ? null : own) ?? (isCounted ? count : null);
+    const remark =
+      costs[node] ?? (isSecret ? null : own) ?? (overview.rows.length > FEW_ROWS ? count : null);
+    const step = shown?.node === node && !shown.exchange ? shown.number : null;
+    const store = boxIn(boxes, node);
+    if (plan.shape === 'columns')
+      return { node, remark, step, box: { ...store, height: plan.storeHead } };
+    const said =
+      remark === null ? 0 : textWidth(remark.words, 14, true) + (hasSign(remark) ? 38 : 20);
+    const width = Math.min(store.width - 8, 46 + said + (step === null ? 0 : 26));
+    const { head } = cardRoom(plan);
+    // A finger needs a higher button than the card's head, so it reaches above the card.
+    const height = isNarrow(plan.width) ? 44 : head;
+    const box = { x: store.x, y: store.y + plan.card.inset + 1 + head - height, width, height };
+    return { node, remark, step, box };
+  });
+}
+
+export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): ReactNode {
+  const {
+    overview,
+    layout: { plan, cards },
+  } = props;
+  const selected = useSelectedNode();
+  const { heads, rows } = overview;
+  const isCounted = rows.length > FEW_ROWS;
+  const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
+  const usual = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
+  const isOnCard = plan.shape === 'ring';
+  return props.heads.map(({ node, remark, step, box }, i) => {
+    const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
     // In one Region's picture, a store and its replica are one thing to a listener.
     const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
     const role = card && status === 'up' ? [card.role, ...card.notes] : [];
-    const box = { ...boxIn(boxes, node), height: plan.storeHead };
     return (
       <div key={node} role="columnheader" aria-colindex={i + 2}>
         <button
           type="button"
           className="store-head"
-          style={styleOf(box)}
+          style={{ ...styleOf(box), paddingTop: isOnCard ? box.height - cardRoom(plan).head : 0 }}
           aria-label={series([nodeName(node), ...role, ...(remark ? [remark.words] : [])])}
           aria-pressed={node === selected}
           data-node={node}
-          data-narrow={box.width < 150 || undefined}
+          data-narrow={(!isOnCard && box.width < 150) || undefined}
+          data-on={isOnCard ? (card?.status ?? '') : undefined}
         >
           <strong>{nodeName(node)}</strong>
-          {step?.node === node && !step.exchange && (
-            <span className="why-number">{step.number}</span>
-          )}
+          {step !== null && <span className="why-number">{step}</span>}
           {remark && <RemarkWords remark={remark} />}
           {own?.share === undefined ? (
             isCounted && <Meter share={replicas / most} usual={usual / most} tone="data" />
@@ -102,7 +130,7 @@ export function StoreHeads({
   });
 }
 
-export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
+export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
   const { groups, groupedBy } = overview;
   if (groupedBy === 'nothing') return null;
   const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
@@ -110,7 +138,7 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
     const { captions = [], delay = null, stores = [], company } = groups[i] ?? {};
     const before = areas[i - 1];
     const x = before === undefined ? area.x : before.x + before.width;
-    const gap = { ...area, x, width: area.x - x };
+    const gap = { ...around(areas), x, width: area.x - x };
     const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
     return (
       <Fragment key={stores[0]}>
@@ -118,9 +146,9 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
           <div className="zone-frame" style={styleOf(grown(around([area, caption]), 4))} />
         )}
         <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
-          <span>{fitting(captions, 14, area.width - 8)}</span>
+          <span>{fitting(captions, plan.tear ? 16 : 14, area.width - 8)}</span>
         </p>
-        {company !== undefined && (
+        {company !== undefined && !plan.tear?.partsActors && (
           <p
             className="store-group ellipsis"
             style={styleOf({ ...caption, y: caption.y - CAPTION })}
@@ -128,7 +156,9 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
             <span>{company}</span>
           </p>
         )}
-        {groupedBy === 'side' && before && <Tear gap={gap} />}
+        {groupedBy === 'side' && before && (
+          <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />
+        )}
         {delay !== null && gap.width >= 56 && (
           <p className="zone-delay" style={styleOf({ ...grown(gap, -4), height: CAPTION })}>
             {duration(delay)}
@@ -139,8 +169,8 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
   });
 }
 
-function Tear({ gap }: { readonly gap: Box }): ReactNode {
-  const teeth = range(gap.y - CAPTION, gap.y + gap.height, 14).map((y, i) => ({
+function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
+  const teeth = range(top, gap.y + gap.height, 14).map((y, i) => ({
     x: gap.x + gap.width / 2 + (i % 2 === 0 ? 5 : -5),
     y,
   }));

@@ -1,20 +1,20 @@
 // The verdict of a partition: who leads and how many stores each leader reaches, or whether the logs agree again.
 
-import { rich } from '../../../language/translate.ts';
-import { leadersOf, votingReplicas } from '../../../projections/cluster/questions.ts';
-import { groupsOf, holdsMajority, isTornInTwo } from '../../../projections/cluster/region-map.ts';
-import { canServe } from '../../../projections/cluster/store-status.ts';
-import type { Verdict } from '../../../projections/figures/kit/figure.ts';
-import { nodeName, nodeNames } from '../../../projections/state/format.ts';
-import { entryAt } from '../../../projections/state/log-window.ts';
-import type { Replica } from '../../../projections/state/raft.ts';
-import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { rich } from '../../language/translate.ts';
+import { leadersOf, votingReplicas } from '../cluster/questions.ts';
+import { groupsOf, holdsMajority, isTornInTwo } from '../cluster/region-map.ts';
+import { canServe } from '../cluster/store-status.ts';
+import type { Verdict } from '../figures/kit/figure.ts';
+import { nodeName, nodeNames } from '../state/format.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+import type { RegionId } from '../../tikv/ids.ts';
 
 /** Two logs that end in the same entry are the same. */
 const endOf = ({ log }: Replica): string => `${log.lastIndex} ${entryAt(log, log.lastIndex)?.term}`;
 
-export function sidesVerdict(world: World, _now: Micros, region: RegionId): Verdict {
+export function partitionVerdict(world: World, region: RegionId): Verdict {
   const voters = votingReplicas(world, region);
   const all = voters.length;
   const [leader, rival] = leadersOf(world, region).toSorted((a, b) => b.term - a.term);

@@ -1,0 +1,49 @@
+// A replica's election timer or lease: a bar along its card's edge, and the time that is left in words.
+
+import { useRef, type ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import { timeLeft, type Card, type TimeLeft } from '../../../../projections/picture/cards.ts';
+import { useMotion } from '../../../state/cluster/animation.ts';
+import { useLive } from '../../../state/cluster/live.ts';
+import { fitting } from './place.ts';
+
+interface Props {
+  readonly card: Card;
+  readonly isAlways: boolean;
+  /** The width that is free for its words. */
+  readonly room: number;
+}
+
+function wordings({ kind, left }: TimeLeft): string[] {
+  const time = t('{seconds}\u00a0s', { seconds: (Math.ceil(left / 100_000) / 10).toFixed(1) });
+  if (kind === 'lease') return [t('lease {time}', { time }), time, ''];
+  return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), time, ''];
+}
+
+/** Each heartbeat resets the timer, so it is drawn outside React. */
+export function Timer({ card: { store, region, status }, isAlways, room }: Props): ReactNode {
+  const { source } = useLive();
+  const bar = useRef<HTMLElement>(null);
+  const label = useRef<HTMLElement>(null);
+  const drawn = useRef(0);
+  useMotion((now) => {
+    if (bar.current === null || label.current === null) return;
+    const replica = source.world.replicas[store]?.[region];
+    const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
+    // A candidate is asking already, and its head counts the votes.
+    const hasWords = time !== null && (status === 'follower' || status === 'leader');
+    const words = hasWords ? fitting(wordings(time), 14, room) : '';
+    if (words !== label.current.textContent) label.current.textContent = words;
+    const { share = 0, kind = '' } = time ?? {};
+    if (share === drawn.current) return;
+    drawn.current = share;
+    bar.current.style.scale = `${share} 1`;
+    bar.current.dataset['mark'] = kind;
+  });
+  return (
+    <>
+      <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />
+      <span ref={label} className="replica-time" />
+    </>
+  );
+}
