@@ -34,8 +34,9 @@ import type { HeldKey, KeyName, ListedKey } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
+import { txnNotes, type TxnNotes } from './txn-notes.ts';
 
-export interface Tile extends KeyName, HeldKey {
+export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly bound: Bytes;
   /** The name of the transaction that holds the lock. */
   readonly owner: string | null;
@@ -185,7 +186,8 @@ function tileOf(
     ? heldKey(world, holder, { space, key }, now)
     : { state: 'absent', value: null };
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
-  return { space, key, bound, ...held, owner };
+  const notes = txnNotes(world, now, replica.store, { space, key, state: held.state });
+  return { space, key, bound, ...held, ...notes, owner };
 }
 
 function faceOf(

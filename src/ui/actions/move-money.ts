@@ -1,17 +1,53 @@
 // The one way to start a client's transfer, whichever button or key asks for it.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { by } from '../../lab/commands/clients.ts';
-import { bankOf } from '../../projections/bank/bank.ts';
+import { bankOf, type Bank } from '../../projections/bank/bank.ts';
+import type { World } from '../../projections/state/world.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
 import { pinsNow } from '../state/view/use-view.ts';
-import { AMOUNT, bankModel, wayOf } from '../state/cluster/bank-model.ts';
+
+/** A client's button moves this much. */
+export const AMOUNT = 30;
+
+interface Way {
+  readonly from: Bytes;
+  readonly to: Bytes;
+  readonly back: boolean;
+}
+
+/** The direction of the next transfer. It is null without two accounts. */
+function wayOf({ accounts, isMoney }: Bank): Way | null {
+  const [first, second] = accounts;
+  if (first === undefined || second === undefined || !isMoney) return null;
+  const back = Number(first.stored ?? 0) < AMOUNT && Number(second.stored ?? 0) >= AMOUNT;
+  return { from: (back ? second : first).key, to: (back ? first : second).key, back };
+}
+
+interface TellerButton {
+  readonly client: NodeId;
+  readonly move: Way | null;
+  readonly dead: boolean;
+  readonly busy: boolean;
+}
+
+/** The clients that get a button for a transfer. */
+export function tellersOf(world: World, keys: readonly Bytes[]): TellerButton[] {
+  const bank = bankOf(world, world.at, keys);
+  return bank.tellers.map(({ client, deadSince, op }) => ({
+    client,
+    move: wayOf(bank),
+    dead: deadSince !== null,
+    busy: op !== null,
+  }));
+}
 
 /** The label of a button that starts it. */
-export const moveWords = ({ back }: { readonly back: boolean }): string =>
+export const moveWords = ({ back }: Way): string =>
   back ? t('Move {amount} back', { amount: AMOUNT }) : t('Move {amount}', { amount: AMOUNT });
 
 /** The money goes from the first account to the second, or back once the first is empty. Time keeps its pace. */
@@ -38,17 +74,14 @@ export async function readAccounts(
 
 /** The clients in front of the accounts that could begin a transfer now. */
 function readyTellers({ source }: Live): NodeId[] {
-  const pinned = pinsNow();
-  if (pinned.length < 2) return [];
-  const { tellers } = bankModel(source.world, source.shownAt(), pinned, true);
-  return tellers.flatMap(({ client, move, dead, busy }) =>
+  return tellersOf(source.world, pinsNow()).flatMap(({ client, move, dead, busy }) =>
     move === null || dead || busy ? [] : [client],
   );
 }
 
 /** Key M: the focused client, else the first that is ready. */
 export function moveMoney(live: Live): void {
-  const focused = document.activeElement?.closest('[data-teller]')?.getAttribute('data-teller');
+  const focused = document.activeElement?.closest('[data-node]')?.getAttribute('data-node');
   const ready = readyTellers(live);
   const teller = ready.find((client) => client === focused) ?? ready[0];
   if (teller !== undefined) void startTransfer(live, teller);

@@ -7,7 +7,6 @@ import { mergePhases } from '../../projections/pd/merge-words.ts';
 import { overviewOf } from '../../projections/picture/overview.ts';
 import { leadWords } from '../../projections/status/lead-words.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import { bankRegions } from './bank/bank-cells.ts';
 
 test.each([
   ['pause', 'is paused', 'leader paused', 'paused'],
@@ -26,9 +25,6 @@ test.each([
   const { heads, remarks } = overviewOf(world, world.at, null);
   expect(heads.find(({ node }) => node === leader)?.remark?.words).toBe(inHead);
   expect(remarks[1]?.words).toBe(inRow);
-  expect(bankRegions(world, ['ann']).stores.find(({ store }) => store === leader)?.does).toBe(
-    inHead,
-  );
 });
 
 test('the phase Freeze of a merge lasts exactly as long as its source is frozen', async () => {

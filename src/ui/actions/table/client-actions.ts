@@ -8,7 +8,7 @@ import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showSnapshot } from '../../state/selection/versions-store.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { AMOUNT, bankModel } from '../../state/cluster/bank-model.ts';
+import { AMOUNT, tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
@@ -16,7 +16,7 @@ import { offerKillSteps } from '../offer-kill-steps.ts';
 
 export function clientEntries(world: World, client: NodeId): Entries {
   const pinned = pinsNow();
-  const tellers = pinned.length < 2 ? [] : bankModel(world, world.at, pinned, true).tellers;
+  const tellers = pinned.length < 2 ? [] : tellersOf(world, pinned);
   const teller = tellers.find((each) => each.client === client);
   const killAt = {
     label: t('Kill it during its next commit…'),

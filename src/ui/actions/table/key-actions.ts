@@ -81,9 +81,10 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
             run: () => setViewer(withoutPin(key)),
           }
         : {
-            label: t('Pin it as an account'),
-            title: t('Pin {name} as an account', { name }),
+            label: t('Pin it in the picture'),
+            title: t('Pin {name} in the picture', { name }),
             icon: 'target',
+            hint: t('Pinned keys stay in sight, and their numbers are added up as accounts.'),
             unavailable: ifFull,
             run: () => setViewer(withPins(key)),
           },

@@ -5,7 +5,7 @@ import { paragraph, perLanguage, t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { usePinned } from '../../state/view/pins.ts';
-import { DyingPanel, TransferPanel } from '../../views/bank/transfer-panel.tsx';
+import { DyingPanel, TransferPanel } from '../transfer/transfer-panel.tsx';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { WhyButton } from '../why/why-button.tsx';

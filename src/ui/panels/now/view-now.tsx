@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { useViewWords } from '../../state/selection/view-words.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { DyingPanel, TransferPanel } from '../../views/bank/transfer-panel.tsx';
+import { DyingPanel, TransferPanel } from '../transfer/transfer-panel.tsx';
 import { TxnList } from '../../views/transactions/txn-list.tsx';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';

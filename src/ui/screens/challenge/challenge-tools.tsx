@@ -19,10 +19,9 @@ import { act } from '../../actions/tools.ts';
 import { t } from '../../../language/translate.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { useActions } from '../../panels/action-bar/use-actions.ts';
-import { bankModel } from '../../state/cluster/bank-model.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
-import { moveWords, readAccounts, startTransfer } from '../../actions/move-money.ts';
+import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { isOperated } from './operator-lines.ts';
@@ -177,11 +176,11 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   });
 }
 
-/** The same actions as on the clients' cards, and the way to kill a client at an exact step. */
+/** A transfer and a read for each client, and the way to kill a client at an exact step. */
 function BankTools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const keys = useAccounts();
-  const tellers = useModel((world, now) => bankModel(world, now, keys, true).tellers, [keys]);
+  const tellers = useModel((world) => tellersOf(world, keys), [keys]);
   const [first] = tellers;
   return (
     <>

@@ -89,7 +89,7 @@ export interface ViewerState {
   readonly view: ViewName | null;
   /** The name by which a demo asked for the view. It counts until another view is chosen. */
   readonly demoView: DemoView | null;
-  /** Transactional keys that hang over their Regions as accounts. */
+  /** Transactional keys that stay in the picture, and are added up as accounts. */
   readonly pinned: readonly Bytes[];
   /** A transfer that somebody has begun to put together: the form takes it over. */
   readonly draft: {

@@ -1,4 +1,4 @@
-// Which keys hang over their Regions as accounts. They belong to one cluster, and survive a reload of the tab.
+// The pinned keys, which stay in the picture and are added up as accounts. They belong to one cluster, and survive a reload of the tab.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';

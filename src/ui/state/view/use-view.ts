@@ -3,7 +3,6 @@
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { regionOfKey } from '../../../projections/transactions/key-home.ts';
 import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -43,7 +42,7 @@ function pinsOf(
   return named(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
-/** Keys that hang over their Regions as accounts: what the viewer has pinned, or in a scene its own. */
+/** The bank's accounts: what the viewer has pinned, or in a scene its own. */
 export function usePins(): readonly Bytes[] {
   const pinned = useViewer((viewer) => viewer.pinned);
   const scene = useScene((state) => state.scene);
@@ -93,7 +92,7 @@ export function useView(): ViewName {
     scene: useScene((state) => state.scene),
     picture: useScene(pictureShown),
     tools: useRoute((route) => route.tools === true),
-    many: useModel((world) => areApart(world, pinned), [pinned]),
+    many: useManyRegions(),
     calls: useHasCalls(),
     isBank: pinned.length > 0,
   });
@@ -105,7 +104,7 @@ const factsNow = (live: Live): ViewFacts => ({
   scene: useScene.getState().scene,
   picture: pictureShown(useScene.getState()),
   tools: routeNow().tools === true,
-  many: areApart(live.source.world, pinsNow()),
+  many: hasManyRegions(live.source.world),
   calls: hasCalls(live),
   isBank: pinsNow().length > 0,
 });
@@ -118,12 +117,6 @@ export function openedByClusterTab(live: Live): ViewName | null {
   const facts = { ...factsNow(live), chosen: null };
   if (!isApart(viewOf(facts))) return null;
   return facts.many ? 'weave' : 'ring';
-}
-
-/** There are several Regions, and pinned keys in more than one. */
-function areApart(world: World, pinned: readonly Bytes[]): boolean {
-  if (!hasManyRegions(world) || pinned.length === 0) return hasManyRegions(world);
-  return new Set(pinned.map((key) => regionOfKey(world, key))).size > 1;
 }
 
 /** Views that show something else than the replicas, and so never the bank. */

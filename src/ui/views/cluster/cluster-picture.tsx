@@ -98,7 +98,7 @@ export const ClusterPicture = memo(function ClusterPicture(
       <div
         ref={element}
         className="cluster-scroll"
-        style={{ bottom: px(foot) }}
+        style={{ height: px(height) }}
         data-x={plan.width > width || undefined}
         data-y={plan.height > height || undefined}
         onKeyDown={keys.onKeyDown}

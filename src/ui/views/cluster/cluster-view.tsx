@@ -1,12 +1,15 @@
-// The tab Cluster at both of its depths: the whole cluster, or one Region. With pinned keys, it shows the bank.
+// The tab Cluster at both of its depths: the whole cluster, or one Region. With pinned keys, it is the bank.
 
-import type { ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 import { usePinned } from '../../state/view/pins.ts';
 import { useManyRegions, useRegionShown } from '../../state/view/use-view.ts';
-import { BankStage } from '../bank/bank-stage.tsx';
+import { BankFoot } from './bank-foot.tsx';
+import { BankHead } from './bank-head.tsx';
 import { ClusterHead } from './cluster-head.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { RegionHead } from './region-head.tsx';
@@ -16,27 +19,35 @@ import { useLessonOptions } from './use-lesson-options.ts';
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
   const region = useRegionShown();
   const pinned = usePinned();
+  const hasMany = useManyRegions();
   const lesson = useLessonOptions();
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
-  const hasTitle = useManyRegions() || (!phone && lesson.cast !== 'clients');
+  const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
   const hasVerdict = useHasVerdict();
   const isWhole = name === 'weave';
-  const room = { width, height, phone };
-  if (pinned.length > 0) return <BankStage {...room} keys={pinned} />;
+  const isInScene = useInScene();
+  const isBank = pinned.length > 0;
+  const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
+  // On a phone, the workbench's next step needs a line of its own.
+  const foot = !isBank ? 0 : !phone ? 72 : isInScene ? 44 : 88;
+  const usualHead = isWhole ? <ClusterHead /> : hasTitle && <RegionHead />;
+  const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
   // Both depths share one element, so that its cards glide from one layout to the other.
   return (
     <>
-      {isWhole ? <ClusterHead /> : hasTitle && <RegionHead />}
+      {isBank && (isWhole || !hasMany) ? bankHead : usualHead}
       <ClusterPicture
         width={width}
-        height={height}
+        height={height - foot}
         region={isWhole ? null : region}
         detail={hasNumbers ? 'numbers' : 'usual'}
-        hasSentence={!hasVerdict}
+        keys={keys}
+        hasSentence={!hasVerdict && !isBank}
         {...lesson}
       />
-      {hasVerdict && !isWhole && <RegionVerdict detail={lesson.detail} />}
+      {isBank && <BankFoot keys={pinned} height={foot} />}
+      {hasVerdict && !isWhole && !isBank && <RegionVerdict detail={lesson.detail} />}
     </>
   );
 }

@@ -7,18 +7,15 @@ export interface MarkPlaces {
   readonly framed?: readonly string[];
   /** Things in a drawing, each with the selector of the shape inside it that gets a stroke. */
   readonly stroked?: readonly (readonly [thing: string, shape: string])[];
-  /** Lines whose color has a meaning, so that they only get thicker. */
-  readonly thickened?: readonly string[];
 }
 
 type Finder = (parts: readonly string[]) => MarkPlaces;
 
-const CELL = ':is(.bank-cell, .bank-chip)';
 const ENTRY = ':is(.log-cell:not(.log-missing), .learn-write:not(.learn-has-no))';
 const GROUND = '> rect:first-of-type';
 
 const nodePlaces = (node: string): MarkPlaces => ({
-  framed: [`:is(.named-thing, .teller, .pd-member)${node}`],
+  framed: [`:is(.named-thing, .pd-member)${node}`],
   stroked: [[`:is(.learn-card, .side-card)${node}`, '> .card-focus']],
 });
 
@@ -28,27 +25,11 @@ const FINDERS: readonly (readonly [RegExp, Finder])[] = [
   [
     /^key:([\w./-]+)$/,
     ([key]) => ({
-      framed: [`:is(.account, .keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`],
+      framed: [`:is(.keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`],
       stroked: [[`.learn-write[data-holds='${key}']`, GROUND]],
     }),
   ],
-  [
-    /^lock:([\w./-]+)$/,
-    ([key]) => ({
-      stroked: [[`.knot[data-key='${key}']`, '> .knot-focus']],
-    }),
-  ],
-  [
-    /^txn:([\w-]+)$/,
-    ([name]) => ({
-      stroked: [[`.knot[data-name='${name}']`, '> .knot-focus']],
-      thickened: [`.thread[data-name='${name}'] .thread-line`],
-    }),
-  ],
-  [
-    /^region:r(\d+)$/,
-    ([id]) => ({ framed: [`${CELL}[data-cell$=' ${id}']`, `.keys [data-band='${id}']`] }),
-  ],
+  [/^region:r(\d+)$/, ([id]) => ({ framed: [`.keys [data-band='${id}']`] })],
   [
     /^timer:(s\d+)$/,
     ([node]) => ({
@@ -83,7 +64,7 @@ const FINDERS: readonly (readonly [RegExp, Finder])[] = [
     /^message:([a-z][a-z-]*)$/,
     ([kind]) => ({ stroked: [[`.message[data-kind='${kind}']`, '.message-focus']] }),
   ],
-  [/^(?:mark:[a-z][a-z-]*|term:\d+)$/, () => ({})],
+  [/^(?:lock:[\w./-]+|txn:[\w-]+|mark:[a-z][a-z-]*|term:\d+)$/, () => ({})],
 ];
 
 /** A picture can also name a thing itself, in `data-names`. Figures use `data-ref`, because they draw their own marks. */
@@ -91,15 +72,15 @@ export function placesOf(ref: string): Required<MarkPlaces> {
   for (const [form, find] of FINDERS) {
     const parts = form.exec(ref);
     if (parts === null) continue;
-    const { framed = [], stroked = [], thickened = [] } = find(parts.slice(1));
-    return { framed: [...framed, `[data-names~='${ref}']`], stroked, thickened };
+    const { framed = [], stroked = [] } = find(parts.slice(1));
+    return { framed: [...framed, `[data-names~='${ref}']`], stroked };
   }
-  return { framed: [], stroked: [], thickened: [] };
+  return { framed: [], stroked: [] };
 }
 
 /** One selector for everything on a stage that is this thing. It is null for a name of no known form. */
 export function selectorOf(ref: string): string | null {
-  const { framed, stroked, thickened } = placesOf(ref);
-  const things = [...framed, ...thickened, ...stroked.map(([thing]) => thing)];
+  const { framed, stroked } = placesOf(ref);
+  const things = [...framed, ...stroked.map(([thing]) => thing)];
   return things.length === 0 ? null : `.stage :is(${things.join(', ')})`;
 }

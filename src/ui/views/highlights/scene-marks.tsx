@@ -13,21 +13,18 @@ const GLOW = 'drop-shadow(0 0 2px var(--replication)) drop-shadow(0 0 5px var(--
 const MARKED = {
   frame: `outline: 3px solid ${INK}; outline-offset: var(--mark-offset, 1px);`,
   stroke: `stroke: ${INK}; stroke-width: 3px;`,
-  line: 'stroke-width: 7px;',
 };
 
 const LIT = {
   frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--replication);`,
   stroke: `${MARKED.stroke} filter: ${GLOW};`,
-  line: `${MARKED.line} filter: ${GLOW};`,
 };
 
 function styleOf(ref: string, look: typeof MARKED): string {
-  const { framed, stroked, thickened } = placesOf(ref);
+  const { framed, stroked } = placesOf(ref);
   return [
     ...framed.map((thing) => `.stage ${thing} { ${look.frame} }`),
     ...stroked.map(([thing, shape]) => `.stage ${thing} ${shape} { ${look.stroke} }`),
-    ...thickened.map((line) => `.stage ${line} { ${look.line} }`),
   ].join(' ');
 }
 

@@ -11,6 +11,7 @@ import { shortKey } from '../../../../projections/picture/rows.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
+import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
@@ -62,17 +63,19 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
   const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const beside = room - codeWidth(name, nameSize) - 6;
-  const tags = [namesOwner && owner, lock?.isPrimary === true && t('primary')].filter(Boolean);
-  const tag = [tags.join(' · '), namesOwner ? owner : null].find(
-    (words) => words && !isLow && textWidth(words, 12) <= beside,
-  );
+  const role = useIsAhead('mark:primary') ? [] : tile.role;
+  const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
+  const named = namesOwner && owner !== null && news !== tile.news[0];
+  const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
+  const tagSize = box.width < 130 ? 12 : 14;
+  const tag = tags.find((words) => !isLow && textWidth(words, tagSize, true) <= beside);
   const empty = state === 'not-kept' ? t('not kept') : next === undefined ? '–' : '';
   const now = value === null ? empty : shown(value);
   const then = next === undefined ? '' : `→${nextWords(next)}`;
   const sizeFor = (after: string): number =>
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
   const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
-  const largest = isLow ? 16 : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 32);
+  const largest = isLow ? 16 : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 42);
   return (
     <button
       type="button"
@@ -80,31 +83,36 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
       tabIndex={-1}
       style={styleOf(box)}
       aria-label={spoken(tile)}
-      aria-description={lock && then !== '' ? then : undefined}
+      aria-description={lock && series([then, role[0], tile.news[0]].flatMap((it) => it || []))}
       aria-pressed={isSelected}
       title={`${spoken(tile)}${lock ? ` ${then}` : ''}`}
       data-key={key}
       data-space={space}
       data-state={state}
       data-mark={MARKS[state]}
-      data-names={namesOf(`key:${key}`, ...(lock ? [`lock:${key}`, `txn:${owner}`] : []))}
+      data-names={namesOf(
+        `key:${key}`,
+        tile.isPrimary && 'mark:primary',
+        ...(lock ? [`lock:${key}`, `txn:${owner}`] : []),
+      )}
       data-low={isLow || undefined}
     >
       {isAfterSplit && <i className="tile-split" />}
       <span className="tile-face">
         <span className="tile-name" style={{ fontSize: nameSize }}>
           <code>{name}</code>
-          {tag && <small>{tag}</small>}
+          {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
         </span>
         <b style={{ fontSize: Math.floor(clamp(13, sizeFor(hasNext ? then : ''), largest)) }}>
           {now}
           {hasNext && <small>{then}</small>}
         </b>
-        {!hasNext && then !== '' && box.height >= 56 && (
+        {!hasNext && then !== '' && box.height >= (news ? 96 : 56) && (
           <b>
             <small>{then}</small>
           </b>
         )}
+        {news && <span className="tile-news">{news}</span>}
       </span>
       {lock && (
         <span className="padlock" data-primary={lock.isPrimary || undefined}>

@@ -1,4 +1,4 @@
-// Which keys hang over the stage as accounts.
+// The menu that pins and unpins the bank's accounts.
 
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
@@ -24,12 +24,12 @@ export function AccountsMenu() {
   const full = pinned.length >= PINS_MAX;
   return (
     <div className="accounts-menu">
-      <span id="accounts-label">{t('Accounts')}</span>
+      <span>{t('Accounts')}</span>
       <Menu
         align="end"
         opener={
           <Button
-            className="accounts-opener"
+            look="small"
             aria-label={t('Accounts: {keys}', { keys: series(pinned.map(shown)) })}
           >
             {pinned.map(shown).join(', ')}
@@ -37,7 +37,7 @@ export function AccountsMenu() {
           </Button>
         }
       >
-        <p className="menu-label">{t('Up to {count} keys on the stage', { count: PINS_MAX })}</p>
+        <p className="menu-label">{t('Pin up to {count} keys', { count: PINS_MAX })}</p>
         {keys.map(({ key, value }) => {
           const on = pinned.includes(key);
           return (

@@ -1,0 +1,80 @@
+// What a tile with enough room says about the transaction at its key. It goes by that replica's own lock and versions.
+
+import { t } from '../../language/translate.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { expiryOf, txnOf } from '../transactions/transaction.ts';
+import { txnLabel } from '../transactions/txn-words.ts';
+import { isAlive } from '../cluster/questions.ts';
+import { brief } from './entry-label.ts';
+import type { KeyName, KeyState } from './parts.ts';
+import { rowOn } from './store-keys.ts';
+
+/** Each list has several wordings, the longest first. */
+export interface TxnNotes {
+  /** It stays true after the commit, until the next transaction writes. */
+  readonly isPrimary: boolean;
+  /** The key's part in the transaction. */
+  readonly role: readonly string[];
+  /** What the transaction has done to the key. */
+  readonly news: readonly string[];
+}
+
+const NO_NOTES: TxnNotes = { isPrimary: false, role: [], news: [] };
+
+export function txnNotes(
+  world: World,
+  now: Micros,
+  store: NodeId,
+  tile: KeyName & { readonly state: KeyState },
+): TxnNotes {
+  const { space, state } = tile;
+  const row = space === 'txn' ? rowOn(world, store, tile) : undefined;
+  if (row === undefined || !('lock' in row)) return NO_NOTES;
+  if (state === 'locked' && row.lock !== null) {
+    const isPrimary = row.lock.primary === row.key;
+    return { isPrimary, role: lockRole(row.lock, isPrimary), news: lockNews(world, now, row.lock) };
+  }
+  if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
+  if (state === 'memory' || state === 'disk') return { ...NO_NOTES, news: [t('not applied yet')] };
+  return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
+}
+
+const decidingRole = (): string[] => [t('primary: decides for all'), t('primary')];
+
+function lockRole(lock: LockRow, isPrimary: boolean): string[] {
+  if (isPrimary)
+    return lock.useAsyncCommit ? [t('its lock lists all keys'), t('primary')] : decidingRole();
+  const primary = brief(lock.primary);
+  return [t('the lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
+}
+
+/** A lock's time to live matters once its client will not come back for it. */
+function lockNews(world: World, now: Micros, lock: LockRow): string[] {
+  const txn = txnLabel(world, Number(lock.startTs));
+  const owner = txnOf(world, lock.startTs);
+  const locked = t('locked by {txn}', { txn });
+  const isLeft =
+    owner === null ||
+    !isAlive(world, owner.client) ||
+    ['abandoned', 'undetermined'].includes(owner.phase);
+  const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
+  if (seconds > 0 && !isLeft) return [locked];
+  const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
+  return [`${locked} · ${life}`, life];
+}
+
+function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState): TxnNotes {
+  const [newest, before] = writes.filter(isVersion);
+  if (before === undefined) return NO_NOTES;
+  const txn = world.transactions.list.findLast(({ keys }) => keys.length > 0);
+  const isPrimary = txn?.primary === key && txn.startTs === newest?.startTs;
+  if (state === 'applied') return { ...NO_NOTES, isPrimary };
+  const was = before.shortValue ? [t('was {value}', { value: brief(before.shortValue) })] : [];
+  return {
+    isPrimary,
+    role: isPrimary && txn.path === '2pc' && txn.keys.length > 1 ? decidingRole() : [],
+    news: [[t('committed'), ...was].join(' · '), ...was],
+  };
+}

@@ -1,0 +1,40 @@
+// The row above the picture while keys are pinned: a transfer for each client, and the choice of accounts.
+
+import type { ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { moveWords, startTransfer, tellersOf } from '../../actions/move-money.ts';
+import { useOpening } from '../../actions/open-bank.ts';
+import { Button } from '../../components/button.tsx';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { AccountsMenu } from './accounts-menu.tsx';
+
+interface Props {
+  readonly keys: readonly Bytes[];
+  readonly phone: boolean;
+}
+
+export function BankHead({ keys, phone }: Props): ReactNode {
+  const live = useLive();
+  const tellers = useModel((world) => tellersOf(world, keys), [keys]);
+  const isOpening = useOpening((state) => state.isOpening);
+  return (
+    <PictureHead title={phone ? undefined : t('The bank')}>
+      {tellers.map(
+        ({ client, move, dead, busy }) =>
+          move !== null && (
+            <Button
+              key={client}
+              look="small"
+              disabled={dead || busy || isOpening}
+              onClick={() => void startTransfer(live, client)}
+            >
+              {client}: {moveWords(move)}
+            </Button>
+          ),
+      )}
+      <AccountsMenu />
+    </PictureHead>
+  );
+}
