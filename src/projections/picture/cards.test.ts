@@ -4,6 +4,7 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { World } from '../state/world.ts';
 import { openRowsOf, timeLeft } from './cards.ts';
 import { columnsOf } from './columns.ts';
+import { partitionVerdict } from './partition-verdict.ts';
 import { rowNames, shortKey, tableOf } from './rows.ts';
 
 function opened(world: World, more = {}) {
@@ -46,7 +47,7 @@ test('a partition has its sides, running timers, and then a doomed entry', async
   await runAll(lab, ['partition s3,c1|s1,s2,c2,pd1', 'put ann 2', 'wait 600ms']);
   expect(timer()?.left).toBeGreaterThan(0);
   expect(doomed()).toEqual([]);
-  expect(columnsOf(world, 1)).toMatchObject({
+  expect(columnsOf(world, world.at, 1)).toMatchObject({
     faults: [],
     groups: [
       { company: expect.stringContaining('c2'), captions: expect.arrayContaining(['a majority']) },
@@ -55,4 +56,27 @@ test('a partition has its sides, running timers, and then a doomed entry', async
   });
   await runAll(lab, ['wait 4s']);
   expect(doomed()).toEqual(['s3 ann=2']);
+});
+
+test('each side of a partition says what it can do, until the logs agree again', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  const told = () => [
+    ...columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []),
+    partitionVerdict(world, 1)
+      .parts.map(({ text }) => text)
+      .join(''),
+  ];
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
+  expect(told()).toEqual([
+    'Can go on',
+    'Can read for now',
+    'The leader, S3, has 1 of 3 stores on its side.',
+  ]);
+  await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
+  expect(told()).toEqual(['Can only wait', 'Can only wait', 'No store is the leader.']);
+  await runAll(lab, ['heal', 'wait 6s']);
+  expect(told()).toEqual(['S2 is the leader, and the log of S1 differs from its own.']);
+  await runAll(lab, ['restart s1', 'wait 3s']);
+  expect(told()).toEqual(['S2 is the leader, and all 3 logs agree.']);
 });

@@ -126,7 +126,10 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       const tiles = (replica.initialized ? keys : []).map((key, k): Tile => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
-        return { ...tileOf(world, now, replica, key), isAfterSplit };
+        const tile = tileOf(world, now, replica, key);
+        // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
+        const isSettled = options.detail === 'plain' && tile.state === 'committed';
+        return { ...tile, state: isSettled ? 'applied' : tile.state, isAfterSplit };
       });
       const part = { row: row.startKey, tiles };
       const at = cards.findLastIndex((card) => card.store === store);

@@ -59,6 +59,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
   if (load !== null && (isOld || operation === undefined))
     return {
       ...NO_WORK,
+      steps: [loadStep(open, now)],
       doing: t('runs a load: {kind}, {rate} a second', {
         kind: loadName(load.load),
         rate: load.load.rate,
@@ -69,6 +70,13 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
   const isStarting =
     operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
   return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
+}
+
+/** A wait is counted in whole seconds, so that the card does not change in every frame. */
+function loadStep([oldest]: readonly Operation[], now: Micros): Step {
+  const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
+  if (seconds < 1) return stepOf(t('waiting less than 1 s'), 'done', t('under 1 s'));
+  return stepOf(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
 }
 
 function belongsTo(

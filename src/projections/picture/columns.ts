@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { storesOf } from '../cluster/questions.ts';
+import { leadersOf, leaseOf, storesOf } from '../cluster/questions.ts';
 import { groupsOf, holdsMajority, mapRegions } from '../cluster/region-map.ts';
 import { zoneOf } from '../cluster/zone.ts';
 import { mishapWords } from '../network/link-words.ts';
@@ -24,6 +24,8 @@ export interface StoreGroup {
   readonly stores: readonly NodeId[];
   /** Its captions, from the longest to the shortest. */
   readonly captions: readonly string[];
+  /** What this side can do with the one Region that is shown, in a long and a short wording. */
+  readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
   /** These clients and members of PD can reach this side. */
   readonly actors?: readonly NodeId[];
   /** It names the clients and PD's members on this side, unless every side has them all. */
@@ -49,7 +51,7 @@ export interface Columns {
 }
 
 /** With `only`, the captions of a partition's sides are about that Region. */
-export function columnsOf(world: World, only: RegionId | null): Columns {
+export function columnsOf(world: World, now: Micros, only: RegionId | null): Columns {
   const heads = storesOf(world).map((node) => ({
     node,
     status: world.nodes[node]?.status ?? 'down',
@@ -58,12 +60,17 @@ export function columnsOf(world: World, only: RegionId | null): Columns {
   }));
   const sides = groupsOf(world);
   const isTorn = sides.length > 1;
-  const groups = isTorn ? sides.map((side) => sideOf(world, side, only)) : zonesOf(world);
+  const groups = isTorn ? sides.map((side) => sideOf(world, now, side, only)) : zonesOf(world);
   const groupedBy = isTorn ? 'side' : groups.length > 1 ? 'zone' : 'nothing';
   return { heads, groupedBy, groups, faults: faultsOf(world, groups, isTorn) };
 }
 
-function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null): StoreGroup {
+function sideOf(
+  world: World,
+  now: Micros,
+  stores: readonly NodeId[],
+  only: RegionId | null,
+): StoreGroup {
   const regions = only === null ? mapRegions(world).map(({ id }) => id) : [only];
   const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
@@ -73,6 +80,7 @@ function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null):
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
   const side = {
     stores,
+    ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
     actors: companyOf(world, stores),
     captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
     delay: null,
@@ -81,6 +89,23 @@ function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null):
   if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
   const nodes = namesIn(world, side.actors);
   return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
+}
+
+function abilityOf(
+  world: World,
+  now: Micros,
+  stores: readonly NodeId[],
+  region: RegionId,
+): NonNullable<StoreGroup['ability']> {
+  if (holdsMajority(world, region, stores))
+    return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'good' };
+  const isLeased = leadersOf(world, region).some((leader) => {
+    const lease = leaseOf(world, leader);
+    return stores.includes(leader.store) && lease?.state === 'valid' && lease.until > now;
+  });
+  return isLeased
+    ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'wait' }
+    : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };
 }
 
 /** The nodes other than stores that have an open link to one of these stores. */

@@ -84,6 +84,6 @@ export function logLines(world: World, { store, region, log }: Card): string[] {
 /** A replica has this line once its leader's heartbeats have stopped. */
 export function timerLine(world: World, { store, region }: Card): string[] {
   const replica = world.replicas[store]?.[region];
-  if (!replica?.timer || timeLeft(world, replica, world.at, false) === 0) return [];
+  if (!replica?.timer || timeLeft(world, replica, world.at, false) === null) return [];
   return [t('asks in {time}', { time: duration(replica.timer.endsAt - world.at) })];
 }

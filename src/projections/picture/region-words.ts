@@ -4,6 +4,7 @@ import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { World } from '../state/world.ts';
 import { momentOf } from '../status/moment.ts';
 import { freshWriteSentences, plainMoment } from '../status/plain-moment.ts';
+import type { Detail } from './cards.ts';
 
 interface RegionWords {
   readonly title: string;
@@ -16,14 +17,14 @@ export function regionWords(
   world: World,
   now: Micros,
   region: RegionId,
-  hasNumbers: boolean,
+  detail: Detail,
 ): RegionWords {
-  if (hasNumbers) {
+  if (detail === 'numbers') {
     const { title, lines, tone } = momentOf(world, region, now);
     // While all is well, the first sentence only names the leader, which the cards show too.
     return { title, sentences: lines, keepsLast: tone === 'calm' || tone === 'replication' };
   }
   const { title, sentences } = plainMoment(world, region);
-  const fresh = freshWriteSentences(world, region);
+  const fresh = detail === 'plain' ? [] : freshWriteSentences(world, region);
   return { title, sentences: fresh.length > 0 ? fresh : sentences };
 }

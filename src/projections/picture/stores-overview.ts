@@ -45,7 +45,7 @@ export function storesOverview(world: World, now: Micros, only: RegionId | null)
     ...EVENTFUL.flatMap((kind) => remarks.filter(([, it]) => it.kind === kind).map(([id]) => id)),
   ];
   return {
-    ...columnsOf(world, only),
+    ...columnsOf(world, now, only),
     scope: only === null ? 'cluster' : hasManyRegions(world) ? 'one-region' : 'only-region',
     clients: [],
     pd: null,

@@ -1,4 +1,4 @@
-// A selected client, opened in place: its form, Why and More. Where a view draws no card for it, it brings its own name.
+// A selected client, opened beside its card: its form, Why and More.
 
 import { useRef, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -22,13 +22,9 @@ interface Props {
 interface Placed {
   readonly left: number;
   readonly top: number;
-  /** The card's width and the height of its top part, which stays visible. Null if the form stands by itself. */
-  readonly card: { readonly width: number; readonly top: number } | null;
 }
 
 const MARGIN = 8;
-/** A card that is narrower than this has no room for two fields side by side. */
-const CARD_WIDTH = 160;
 
 function placeOf(
   frame: Element,
@@ -37,14 +33,7 @@ function placeOf(
   phone: boolean,
 ): Placed {
   const box = thingBox(frame, element?.closest('.actor') ?? element);
-  const foot = element?.querySelector('.client-foot');
   const { clientWidth, clientHeight } = frame;
-  if (box !== null && foot && !phone) {
-    const row = boxIn(frame, foot);
-    const card = boxIn(frame, element?.querySelector('.card-focus') ?? foot);
-    if (card.width >= CARD_WIDTH && row.y + form.offsetHeight <= clientHeight)
-      return { left: card.x, top: card.y, card: { width: card.width, top: row.y - card.y } };
-  }
   const stage = boxIn(frame, frame.querySelector('.stage') ?? frame);
   const height = form.parentElement?.offsetHeight ?? 0;
   // A phone has little room, so there the form takes the place of the card.
@@ -53,7 +42,6 @@ function placeOf(
   return {
     left: Math.max(MARGIN, Math.min(box?.x ?? 0, clientWidth - form.offsetWidth - 2 * MARGIN)),
     top: Math.max(0, Math.min(top, clientHeight - height)),
-    card: null,
   };
 }
 
@@ -75,27 +63,23 @@ export function OpenClient({ frame, thing }: Props) {
     const next = body.current && placeOf(frame, element.current, body.current, phone);
     if (!equalPlain(placed, next)) setPlaced(next);
   });
-  const card = placed?.card ?? null;
   return (
     <section
       ref={whole}
       className="thing-bar open-client"
       aria-label={t('Write or read with {client}', { client: node })}
       data-where={placed === null ? undefined : 'thing'}
-      data-on-card={card !== null}
-      style={{ left: placed?.left, top: placed?.top, width: card?.width, paddingTop: card?.top }}
+      style={{ left: placed?.left, top: placed?.top }}
       onKeyDown={({ key, target }) => {
         // A field keeps single keys to itself, so the page's Esc does not reach it.
         if (key === 'Escape' && target instanceof HTMLInputElement) select(null);
       }}
     >
-      {card === null && (
-        <header className="open-client-head">
-          <strong>{node}</strong>
-          {t('client')}
-          <CloseButton closes={t('Close')} onClose={() => select(null)} />
-        </header>
-      )}
+      <header className="open-client-head">
+        <strong>{node}</strong>
+        {t('client')}
+        <CloseButton closes={t('Close')} onClose={() => select(null)} />
+      </header>
       <div ref={body} className="open-client-body">
         <ClientForm client={node} />
         <ThingButtons thing={thing} more={others} />

@@ -2,9 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { MessageLook } from '../../drawing/message-look.ts';
-import { MessageMark } from '../../views/ring/message-mark.tsx';
-import { VoteMark } from '../../views/ring/vote-mark.tsx';
 
 export interface Mark {
   /** The values of `data-mark` that it explains. The first is its name. */
@@ -24,8 +21,6 @@ const mark = (names: string, words: string, drawing: ReactNode): Mark => ({
   words,
   drawing,
 });
-
-const at = (x: number, drawing: ReactNode) => <g transform={`translate(${x} 11)`}>{drawing}</g>;
 
 const box = (fill: string, stroke = 'none', dashes?: string) => (
   <rect
@@ -60,28 +55,24 @@ const both = (under: ReactNode, over: ReactNode) => (
 );
 
 const HATCH = 'url(#legend-hatch)';
-const LANES = 'M1 7H31M1 15H31';
-const CROSS = 'M12 7l8 8M20 7l-8 8';
-
-const dial = (track: string, arc: string) =>
-  both(
-    <circle cx="16" cy="11" r="6.5" fill="none" stroke={track} strokeWidth="3" />,
-    line('M16 4.5A6.5 6.5 0 1 1 9.5 11', arc, 3),
-  );
+const LINK = 'M1 11H31';
 
 const stores = (): Mark[] => [
   mark('leader', t('Leader'), box('var(--inv)', 'var(--inv)')),
   mark('follower', t('Follower'), box('var(--raised)', 'var(--ink2)')),
   // Untranslated: these are the names of marks.
-  mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--election)', '4 2.4')),
+  mark('candidate pre-candidate', t('Candidate'), box('var(--election-soft)', 'var(--election)')),
   mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
   mark('empty', t('A replica that has no data yet'), box('var(--raised)', 'var(--muted)', '3 2.5')),
   // Untranslated: these are the names of marks.
-  mark('down destroyed', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
+  mark('down destroyed', t('Down'), box('var(--paper)', 'var(--fault)', '3 2.5')),
   mark(
     'paused',
     t('Paused'),
-    both(box('var(--raised)', 'var(--ink2)'), line('M13.5 6v10M18.5 6v10', 'var(--lock)', 2.5)),
+    both(
+      box('var(--raised)', 'var(--lock)', '3 2.5'),
+      line('M13.5 6v10M18.5 6v10', 'var(--lock)', 2.5),
+    ),
   ),
   mark('key', t('A key and its value'), box('var(--cloth)', 'var(--cloth)')),
   mark('fresh', t('Just written'), box('var(--commit-soft)', 'var(--commit)')),
@@ -92,107 +83,44 @@ const stores = (): Mark[] => [
     both(box('none', 'var(--line2)', '3 2.5'), line('M11 11h10', 'var(--muted)', 2, '2 2')),
   ),
   mark(
-    'votes',
-    t('Votes: given, on the way, missing'),
-    both(
-      both(
-        at(6, <VoteMark state="has" radius={4} />),
-        at(16, <VoteMark state="coming" radius={4} />),
-      ),
-      at(26, <VoteMark state="none" radius={4} />),
-    ),
+    'timer',
+    t('Time until an election'),
+    both(box('var(--raised)', 'var(--line2)'), line('M3 20h18', 'var(--election)', 4)),
   ),
-  mark('timer', t('Time until an election'), dial('var(--cloth)', 'var(--ink2)')),
   mark(
     'lease',
     t('The leader’s lease'),
-    both(box('var(--inv)'), dial('var(--inv-line)', 'var(--inv-commit)')),
-  ),
-  mark(
-    'writing',
-    t('Writing to disk'),
-    both(
-      <rect x="10.5" y="10" width="11" height="7" fill="var(--replication)" />,
-      line('M10 6c0-2.6 12-2.6 12 0v10c0 2.6-12 2.6-12 0zM10 6c0 2.6 12 2.6 12 0', 'var(--muted)'),
-    ),
-  ),
-  mark(
-    'joint',
-    t('The old and the new voters'),
-    both(
-      <rect className="voters-new" x="9" y="2" width="22" height="18" rx="3" />,
-      <rect className="voters-old" x="1" y="5" width="20" height="12" rx="3" />,
-    ),
+    both(box('var(--inv)'), line('M3 20h18', 'var(--commit)', 4)),
   ),
 ];
 
-const PLAIN: MessageLook = {
-  body: 'disc',
-  filled: true,
-  tone: 'muted',
-  sign: null,
-  beads: 0,
-  doomed: false,
-};
-
-const message = (look: Partial<MessageLook>, x = 15) =>
-  at(x, <MessageMark look={{ ...PLAIN, ...look }} radius={5} heading={0} />);
-
-const ringed = (className: string) =>
-  both(message({}), <circle className={className} cx="15" cy="11" r="9" />);
+const pill = (hue: string, dashes?: string) =>
+  both(
+    <rect
+      x="1"
+      y="4"
+      width="30"
+      height="14"
+      rx="7"
+      fill={`var(--${hue}-soft)`}
+      stroke={`var(--${hue})`}
+      strokeDasharray={dashes}
+    />,
+    line('M7 11h11m4-3l3 3-3 3', `var(--${hue})`),
+  );
 
 const messages = (): Mark[] => [
-  mark(
-    // Untranslated: these are the names of marks.
-    'link heartbeat',
-    t('A link, with a heartbeat'),
-    both(line(LANES, 'var(--line2)'), line('M16 2v10', 'var(--muted)', 2)),
-  ),
-  mark('link-down', t('A link to a store that is down'), line(LANES, 'var(--line2)', 1.4, '2 3.5')),
-  mark(
-    'cut',
-    t('A link that is cut'),
-    both(line('M1 11H31', 'var(--fault)', 1.5, '5 3.4'), line(CROSS, 'var(--fault)', 2)),
-  ),
+  mark('link', t('A link between two stores'), line(LINK, 'var(--line2)', 2)),
+  mark('link-down', t('A link to a store that is down'), line(LINK, 'var(--line2)', 2, '4 4')),
+  mark('cut', t('A link that is cut'), line(LINK, 'var(--fault)', 2, '4 4')),
   mark(
     'tear',
     t('A partition: no message crosses it'),
     line('M19 1l-6 5 6 5-6 5 6 5', 'var(--fault)', 2),
   ),
   mark('tick', t('A heartbeat or a routine report'), line('M16 6v10', 'var(--muted)', 2)),
-  mark(
-    'message',
-    t('A message, and where it is going'),
-    both(
-      <rect
-        x="1"
-        y="4"
-        width="30"
-        height="14"
-        rx="7"
-        fill="var(--replication-soft)"
-        stroke="var(--replication)"
-      />,
-      line('M7 11h11m4-3l3 3-3 3', 'var(--replication)'),
-    ),
-  ),
-  mark('request', t('A request'), message({})),
-  mark(
-    'answer',
-    t('A reply: yes or no'),
-    both(message({ filled: false, sign: '+' }, 6), message({ filled: false, sign: '−' }, 22)),
-  ),
-  mark('client', t('To or from a client'), message({ body: 'diamond' })),
-  mark('pd', t('To or from PD'), message({ body: 'square' })),
-  mark('doomed', t('A message that will be lost'), message({ doomed: true, tone: 'fault' })),
-  mark('lost', t('A message was lost here'), line(CROSS, 'var(--fault)', 2)),
-  mark('held', t('A message that is held'), ringed('message-held')),
-  mark('delayed', t('A message that is delayed'), ringed('message-delayed')),
-  mark(
-    'twin',
-    t('A message that was sent twice'),
-    both(message({}, 11), <g opacity="0.6">{message({}, 19)}</g>),
-  ),
+  mark('message', t('A message, and where it is going'), pill('replication')),
+  mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];
 
 const logs = (): Mark[] => [

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import { cardsModel } from '../../views/cards/card-model.ts';
 import { plainVisit } from './first-visit-words.ts';
 
 async function opened(lines: readonly string[]) {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'put ann 1', 'wait 1s', ...lines]);
   const { world } = lab;
-  return { ...plainVisit(world, world.at, 1), cards: cardsModel(world, world.at, 1).cards };
+  return plainVisit(world, world.at, 1);
 }
 
 const MOVED = ['join s4', 'wait 1s', 'operator add transfer-peer 1 1 4', 'wait 3s'];
@@ -17,10 +16,9 @@ test('a new cluster keeps the same data everywhere, and loses nothing with its l
   expect((await opened(["kill {leader('r1')}", 'wait 4s'])).head).toBe('Nothing is lost.');
 });
 
-test('a running store without a replica is not said to keep the data, or to be starting', async () => {
-  const { head, cards } = await opened(MOVED);
+test('a running store without a replica is not said to keep the data', async () => {
+  const { head } = await opened(MOVED);
   expect(head).toBe('Three of four computers keep the same data.');
-  expect(cards[0]).toMatchObject({ name: 'S1', word: 'no replica', writes: [] });
 });
 
 test('several Regions are not one copy, and one that has stopped is the news', async () => {

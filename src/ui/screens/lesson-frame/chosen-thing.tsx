@@ -2,18 +2,20 @@
 // leads to its moment.
 
 import { t } from '../../../language/translate.ts';
+import { standingOf } from '../../../projections/raft/replica-status.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
 import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { ThingButtons } from '../../panels/action-bar/thing-buttons.tsx';
 import { WhyButton } from '../../panels/why/why-button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
+import { nodeStatusWord } from '../../drawing/node-status.ts';
 import { Inspector } from '../../panels/details/inspector.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { thingOf } from '../../state/selection/things.ts';
 import { select, type Selection } from '../../state/selection/viewer-store.ts';
-import { cardsModel } from '../../views/cards/card-model.ts';
 
 export function ChosenThing({ selection }: { selection: Selection }) {
   const thing = thingOf(selection);
@@ -29,12 +31,15 @@ export function ChosenThing({ selection }: { selection: Selection }) {
   );
 }
 
-/** `word` is the card's label, and `state` the fact behind it. */
-function roleOf(world: World, now: Micros, region: RegionId, node: NodeId) {
-  const card = cardsModel(world, now, region).cards.find((each) => each.node === node);
-  if (card === undefined) return { word: '', state: '' };
-  const state = card.look === 'pre-candidate' ? 'candidate' : card.look;
-  return { word: card.word, state: card.paused ? 'paused' : state };
+/** `state` is the term that the panel explains. */
+function roleOf(world: World, region: RegionId, node: NodeId) {
+  const status = world.nodes[node]?.status ?? 'down';
+  if (status !== 'up') return { word: nodeStatusWord(status), state: status };
+  const replica = world.replicas[node]?.[region];
+  if (replica === undefined) return { word: t('no replica'), state: '' };
+  const standing = standingOf(world, replica);
+  const state = standing === 'pre-candidate' ? 'candidate' : standing;
+  return { word: standingWord(standing), state };
 }
 
 const whyLabel = (state: string): string =>
@@ -44,10 +49,7 @@ const whyLabel = (state: string): string =>
   );
 
 function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }) {
-  const { word, state } = useModel(
-    (world, now, region) => roleOf(world, now, region, node),
-    [node],
-  );
+  const { word, state } = useModel((world, _now, region) => roleOf(world, region, node), [node]);
   const term = TERMS[state]?.();
   return (
     <section className="chosen" aria-label={longName(node)}>

@@ -164,6 +164,6 @@ export function regionModel(
     links: [...clientLinks(world, ring), ...ring.memberLinks, ...ring.links],
     sets: ring.sets,
     busy: [...new Set(busy)].toSorted(),
-    ...regionWords(world, now, region, options.isDense),
+    ...regionWords(world, now, region, options.isDense ? 'numbers' : 'usual'),
   };
 }

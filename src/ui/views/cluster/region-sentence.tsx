@@ -19,7 +19,7 @@ interface Props {
 
 export function RegionSentence({ detail, middle }: Props): ReactNode {
   const { title, sentences } = useModel(
-    (world, now, region) => regionWords(world, now, region, detail === 'numbers'),
+    (world, now, region) => regionWords(world, now, region, detail),
     [detail],
   );
   const { messages, playing } = useTempo();

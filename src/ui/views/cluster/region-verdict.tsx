@@ -8,11 +8,15 @@ import { regionWords } from '../../../projections/picture/region-words.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
-export function RegionVerdict({ detail }: { readonly detail: Detail | undefined }): ReactNode {
+export function RegionVerdict({
+  detail = 'usual',
+}: {
+  readonly detail: Detail | undefined;
+}): ReactNode {
   const verdict = useModel(
     (world, now, region) => {
       if (detail === 'logs') return partitionVerdict(world, region);
-      const { title, sentences, keepsLast } = regionWords(world, now, region, detail === 'numbers');
+      const { title, sentences, keepsLast } = regionWords(world, now, region, detail);
       const main = keepsLast ? sentences.slice(-1) : sentences.slice(0, 1);
       return paragraph([t('{headline}.', { headline: title }), ...main]);
     },

@@ -10,7 +10,7 @@ import { clamp, idOf, isNarrow } from './layout.ts';
 const GAP = 8;
 const NARROWEST_CLIENT = 136;
 /** Without PD at the other end, a client that filled its line would look like a title. */
-const WIDEST_ALONE = 448;
+const WIDEST_ALONE = 348;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
 

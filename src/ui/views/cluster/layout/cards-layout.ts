@@ -59,6 +59,8 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const boxes = new Map(plan.boxes);
   const { head, padding, log, perLine } = cardRoom(plan);
   const { width, height, inset } = plan.card;
+  // A lone tile that filled a plain card would look like the card itself.
+  const widest = plan.detail === 'plain' ? 160 : Infinity;
   const leaders = new Map<RegionId, NodeId>();
   for (const card of cards) {
     const { store, parts, region } = card;
@@ -75,7 +77,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       const area = {
         x: x + padding,
         y: plan.cardTop(store, row) + head,
-        width: width - 2 * padding,
+        width: Math.min(width - 2 * padding, tiles.length * widest),
         height: height - head - padding - log,
       };
       const place = grid(area, tiles.length, perLine);

@@ -37,15 +37,21 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const left = (room.width - across) / 2;
   const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : across * 0.2;
   const width = Math.min(detail === 'plain' ? 340 : 440, (across - between) / 2);
-  const area = { x: left, y: 4, width: across, height: room.height };
-  const parted = isTorn ? actorsBySide(overview, area, narrow ? width : across / 2 - 40) : null;
+  const area = { x: left, y: room.height > 660 ? 20 : 4, width: across, height: room.height };
+  const parted = isTorn
+    ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
+    : null;
   const actors = parted ?? planActors(overview, area);
   const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
   const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
-  const lane = room.height < 480 || actors.boxes.length === 0 ? 16 : 34;
   const places = isTorn ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
-  const free = room.height - actors.bottom - lane - caption - RING_FOOT;
+  const lane =
+    actors.boxes.length === 0
+      ? 16
+      : clamp(room.height < 480 ? 16 : 34, room.height / levels - 280, 64);
+  const foot = RING_FOOT + (isTorn ? CAPTION : 0);
+  const free = room.height - actors.bottom - lane - caption - foot;
   const least = isTorn ? 10 : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
   // A phone keeps its ring and scrolls, because a bar of actions takes some of its height with every tap.
@@ -74,7 +80,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     shape: 'ring',
     detail,
     width: room.width,
-    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + RING_FOOT)),
+    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + foot)),
     boxes,
     stores,
     laneY: actors.bottom + lane / 2,

@@ -10,7 +10,7 @@ import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { Layout } from './cards-layout.ts';
 import { around } from './glide.ts';
-import { boxIn, clamp, idOf, LABEL_HEIGHT, RING_FOOT } from './layout.ts';
+import { boxIn, CAPTION, clamp, idOf, LABEL_HEIGHT, RING_FOOT } from './layout.ts';
 
 export interface Routes {
   /** It is null if an end is not drawn, or if the message belongs to a row that is not open. */
@@ -52,7 +52,7 @@ const footOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height
 export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
   if (plan.shape === 'ring') {
     const { x, y, height } = around(plan.stores.map((store) => boxIn(boxes, store)));
-    return { x, y: y + height, width: 280, height: RING_FOOT };
+    return { x, y: y + height + (plan.tear ? CAPTION : 0), width: 280, height: RING_FOOT };
   }
   const box = boxIn(boxes, idOf.row(startKey));
   return plan.gutter > 0 ? { ...box, width: plan.gutter - 4 } : { ...box, height: LABEL_HEIGHT };

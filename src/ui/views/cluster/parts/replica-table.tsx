@@ -71,7 +71,9 @@ export function ReplicaTable(props: Props): ReactNode {
         <div key={row.startKey} role="row" aria-rowindex={rowAt(overview.rows, row.startKey) + 2}>
           <RowName
             row={row}
-            remark={plan.detail === 'plain' && !isWhole ? undefined : remarks[row.region]}
+            remark={
+              (plan.detail === 'plain' || plan.tear) && !isWhole ? undefined : remarks[row.region]
+            }
             box={nameBox(layout, row)}
             isNamed={isWhole}
           />

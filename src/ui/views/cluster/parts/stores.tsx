@@ -8,7 +8,7 @@ import type { Remark } from '../../../../projections/picture/parts.ts';
 import { duration, nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
-import { useScene } from '../../../state/lesson/scene-store.ts';
+import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
 import { cardRoom } from '../layout/cards-layout.ts';
@@ -22,7 +22,7 @@ import { hasSign, Meter, RemarkWords } from './remark.tsx';
 export const useSelectedNode = (): NodeId | null =>
   useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
 
-export function StoreFrames({ overview, layout: { boxes } }: Drawn): ReactNode {
+export function StoreFrames({ overview, layout: { plan, boxes, cards } }: Drawn): ReactNode {
   const selected = useSelectedNode();
   return overview.heads.map(
     ({ node, status, remark }) =>
@@ -37,7 +37,11 @@ export function StoreFrames({ overview, layout: { boxes } }: Drawn): ReactNode {
           data-names={`store:${node}`}
           data-selected={node === selected || undefined}
           data-passing
-        />
+        >
+          {plan.shape === 'ring' && !cards.some(({ store }) => store === node) && (
+            <p>{status === 'destroyed' ? t('Its keys are gone.') : t('no replica')}</p>
+          )}
+        </div>
       ),
   );
 }
@@ -130,12 +134,18 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
   });
 }
 
+/** What a side can do would give away the answer. */
+const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
+  scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
+
 export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
   const { groups, groupedBy } = overview;
+  const isSecret = useScene(hasQuestionAhead) && plan.tear !== undefined;
   if (groupedBy === 'nothing') return null;
   const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
   return areas.map((area, i) => {
-    const { captions = [], delay = null, stores = [], company } = groups[i] ?? {};
+    const { captions: all = [], delay = null, stores = [], company, ability } = groups[i] ?? {};
+    const captions = isSecret ? all.slice(-1) : all;
     const before = areas[i - 1];
     const x = before === undefined ? area.x : before.x + before.width;
     const gap = { ...around(areas), x, width: area.x - x };
@@ -154,6 +164,15 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
             style={styleOf({ ...caption, y: caption.y - CAPTION })}
           >
             <span>{company}</span>
+          </p>
+        )}
+        {ability && plan.tear && !isSecret && (
+          <p
+            className="store-group ellipsis"
+            style={styleOf({ ...caption, y: area.y + area.height + 4 })}
+            data-tone={ability.tone}
+          >
+            {fitting(ability.wordings, 16, area.width - 8)}
           </p>
         )}
         {groupedBy === 'side' && before && (
