@@ -20,6 +20,8 @@ Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
+const LEADER = '.replica-card[data-mark="leader"]';
+
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 
 /** A headless browser hides no tab, so the page is told what a real one would tell it. */
@@ -65,7 +67,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await put('before');
     await expect(page.getByText('Your program is connected')).toBeVisible();
 
-    await fromBar(page.locator('.learn-leader'), 'Kill');
+    await fromBar(page.locator(LEADER), 'Kill');
     await expect(page.getByRole('row', { name: /was killed/ })).toBeVisible();
     expect(Object.values(playground.lab.world.nodes).map(({ status }) => status)).toContain('down');
     await showView(page, 'Keys');
@@ -242,7 +244,7 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await expect(past.getByRole('heading', { name: /^You’re viewing/ })).toBeVisible();
     await past.getByRole('button', { name: 'Back to live' }).click();
 
-    await fromBar(page.locator('.learn-leader'), 'Kill');
+    await fromBar(page.locator(LEADER), 'Kill');
     await expect(late.getByRole('row', { name: /was killed/ })).toBeVisible();
     await press(late, 'Space');
     await expect(late.getByRole('heading', { name: /^Paused at/ })).toBeVisible();

@@ -92,7 +92,7 @@ function belongsTo(
 }
 
 /** Loom sees only the single calls of an outside program. */
-function programWork(world: World, call: Exchange): Work {
+export function programWork(world: World, call: Exchange): Work {
   const fate = fateOf(call);
   const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
   if (fate === 'open') return { ...work, steps: [waitingStep(call.to)] };

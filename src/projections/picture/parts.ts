@@ -95,7 +95,10 @@ export interface Wait {
 }
 
 export interface ClientCard {
+  /** It is empty for a program that has no node yet. */
   readonly node: NodeId;
+  /** Without a name, the card shows the node's id. */
+  readonly name?: string;
   readonly status: NodeStatus;
   /** It continues the client's name: “moves 30 from ann to zoe”. */
   readonly doing: string;

@@ -6,8 +6,12 @@ import type { Target } from '../state/selection/viewer-store.ts';
 export const THINGS =
   '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';
 
+/** The live cluster's thing at an element. Menus, tools and drags all ask here, so none of them acts from a detached picture. */
+export const targetOf = (element: EventTarget | null): [Target, Element] | null =>
+  element instanceof Element && element.closest('.detached-stage') ? null : drawnAt(element);
+
 /** The thing that an element is part of, and that thing's own element. */
-export function targetOf(element: EventTarget | null): [Target, Element] | null {
+export function drawnAt(element: EventTarget | null): [Target, Element] | null {
   if (!(element instanceof Element)) return null;
   const found = element.closest(THINGS);
   if (!(found instanceof HTMLElement || found instanceof SVGElement)) return null;

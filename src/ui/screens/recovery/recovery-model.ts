@@ -1,6 +1,5 @@
 // What the recovery screen shows: each Region's cost, and how its survivor fell behind.
 
-import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import {
   forecastRecovery,
@@ -17,19 +16,22 @@ import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
-import { storeNode, type Micros, type NodeId, type StoreId } from '../../../tikv/ids.ts';
+import {
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 
 export interface Column {
+  readonly region: RegionId;
   readonly name: string;
   readonly keys: string;
-  /** `S1: 1 of 3 replicas` */
+  /** `1 of 3 replicas` */
   readonly left: string;
-  /** Some raw keys that survive, with their values. */
-  readonly kept: readonly (readonly [key: string, value: string])[];
-  /** More keys survive than its card has room for. */
-  readonly hasHiddenKeys: boolean;
   readonly lost: readonly LostWrite[];
   readonly isHarmed: boolean;
   readonly outcome: string;
@@ -60,8 +62,8 @@ export interface RecoveryModel {
 }
 
 export const COLUMNS_SHOWN = 3;
-/** Keys that a replica's card has room for. */
-export const CELLS = 2;
+/** An outcome names this many writes. */
+export const WRITES_NAMED = 2;
 /** The lanes have a margin at each end: this share of what happened, and at least a millisecond. */
 const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
@@ -137,16 +139,8 @@ function columnOf(
   harmed: readonly TxnForecast[],
   failed: readonly StoreId[],
 ): Column {
-  const { region, survivor, lost, unconfirmed, reverts, hasMore, atRiskOn } = forecast;
+  const { region, survivor, lost, unconfirmed, hasMore, atRiskOn } = forecast;
   const { from, to } = mapped(region);
-  const data = Object.values(world.regions).flatMap((each) =>
-    each.data.filter(([key]) => regionHolds(region, boundOf('raw', key))),
-  );
-  // The keys that go back come first, because they are what the screen is about.
-  const values = new Map<Bytes, Bytes | null>([...reverts, ...data, ...reverts]);
-  const kept = [...values].flatMap(([key, value]) =>
-    value === null ? [] : [[shown(key), shown(value)] as const],
-  );
   // An outdated survivor may list members that have since deleted their replicas.
   const alive = region.peers.filter(({ storeId }) => {
     const store = storeNode(storeId);
@@ -156,6 +150,7 @@ function columnOf(
     );
   }).length;
   return {
+    region: region.id,
     name: survivor === null ? t('No Region') : t('Region {id}', { id: region.id }),
     keys:
       from === null
@@ -172,8 +167,6 @@ function columnOf(
             alive,
             count: region.peers.length,
           }),
-    kept: survivor === null ? [] : kept.slice(0, CELLS),
-    hasHiddenKeys: survivor !== null && kept.length > CELLS,
     lost,
     isHarmed:
       lost.length + unconfirmed.length + harmed.length > 0 ||
@@ -262,7 +255,7 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
     ];
   const last = lost.at(-1);
   const unconfirmed = listed(
-    appearing.slice(0, CELLS).map(([key, value]) => writeWords(key, value)),
+    appearing.slice(0, WRITES_NAMED).map(([key, value]) => writeWords(key, value)),
   );
   const said =
     last === undefined
@@ -284,7 +277,7 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
     ? said
     : [
         ...said,
-        appearing.length > CELLS
+        appearing.length > WRITES_NAMED
           ? t(
               '{writes}, among {count, plural, one {# write} other {# writes}}, will appear, though it was never confirmed.',
               { writes: unconfirmed, count: appearing.length },

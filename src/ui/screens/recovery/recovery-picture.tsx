@@ -1,22 +1,21 @@
 // The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
 
-import { useState, type CSSProperties } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
-import {
-  capital,
-  clock,
-  counted,
-  nodeName,
-  nodeNames,
-  shown,
-  series,
-} from '../../../projections/state/format.ts';
+import type { Card } from '../../../projections/picture/cards.ts';
+import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
+import { capital, clock, counted, nodeName, series } from '../../../projections/state/format.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
-import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds, regionsOverlap } from '../../../tikv/raftstore/region.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { CELLS, COLUMNS_SHOWN, type Column, type RecoveryModel } from './recovery-model.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
+import { idOf } from '../../views/cluster/layout/layout.ts';
+import type { Tag, Tags } from '../../views/cluster/picture-options.ts';
+import { COLUMNS_SHOWN, WRITES_NAMED, type Column, type RecoveryModel } from './recovery-model.ts';
 
 interface PictureProps {
   readonly model: RecoveryModel;
@@ -26,44 +25,11 @@ interface PictureProps {
   readonly onShow: (write: LostWrite) => void;
 }
 
-export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps) {
+export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
   const { columns } = model;
-  const rows = Math.ceil((showsAll ? columns.length : 1) / COLUMNS_SHOWN);
-  if (columns.length === 0) return <div className="recovery-picture" />;
-  return (
-    <div
-      className="recovery-picture"
-      role="group"
-      aria-label={t('The Regions without a majority')}
-      tabIndex={0}
-    >
-      {Array.from({ length: rows }, (_, row) => (
-        <Regions
-          key={row}
-          model={model}
-          isRecovered={isRecovered}
-          onShow={onShow}
-          columns={columns.slice(row * COLUMNS_SHOWN, (row + 1) * COLUMNS_SHOWN)}
-        />
-      ))}
-      {!showsAll && columns.length > COLUMNS_SHOWN && (
-        <Button onClick={() => setShowsAll(true)}>
-          {t('Show all {count} Regions', { count: columns.length })}
-        </Button>
-      )}
-    </div>
-  );
-}
-
-function Regions({
-  model,
-  columns,
-  isRecovered,
-  onShow,
-}: PictureProps & { readonly columns: readonly Column[] }) {
-  const { survivors, forecast, restartable } = model;
-  const all = model.columns.length;
+  const all = columns.length;
+  if (all === 0) return <div className="recovery-picture" />;
   const amount = counted(all);
   const majority = isRecovered
     ? t('{all, plural, one {This Region has} other {{amount} Regions have}} a majority again.', {
@@ -75,104 +41,110 @@ function Regions({
         { all, amount },
       );
   return (
-    <section className="recovery-regions" style={{ '--columns': columns.length } as CSSProperties}>
-      <div className="recovery-row recovery-heads">
-        <span />
-        {columns.map(({ name, keys, hasHiddenKeys }) => (
-          <h3 key={keys}>
-            {name} <small>{hasHiddenKeys ? t('{keys}, not all drawn', { keys }) : keys}</small>
-          </h3>
-        ))}
-      </div>
+    <div
+      className="recovery-picture"
+      role="group"
+      aria-label={t('The Regions without a majority')}
+      tabIndex={0}
+    >
       <p className="recovery-caption">
         {sentence(
-          '<strong>What a real admin can see.</strong> {majority} Nothing shows that a write is missing.',
+          '<strong>{majority}</strong> A real admin sees only the survivors, and nothing on them shows that a write is missing.',
           { majority: capital(majority) },
         )}
       </p>
-      <div className="recovery-row recovery-stores">
-        <Who
-          name={survivors.length === 0 ? t('Nobody') : nodeNames(survivors)}
-          state={survivors.length > 1 ? t('survive') : t('survives')}
-        />
-        {columns.map(({ keys, kept, left }) => (
-          <div key={keys} className="recovery-replica">
-            <Kept kept={kept} />
-            {isRecovered ? (
-              <p>{t('recovered')}</p>
-            ) : (
-              <p>
-                <strong>{t('no leader')}</strong>
-                {left}
-              </p>
-            )}
-          </div>
-        ))}
-      </div>
+      <Survivors model={model} isRecovered={isRecovered} />
       <div className="recovery-known">
         <p className="recovery-caption">
           {sentence(
             '<strong>What only Loom knows.</strong> It remembers what the lost majority had, and what each client heard.',
           )}
         </p>
-        <div className="recovery-row recovery-stores">
-          <Who
-            name={nodeNames(forecast.failed.map(storeNode))}
-            state={restartable.length === 0 ? t('gone') : t('stopped')}
-            isBad
-          />
-          {columns.map(({ keys, kept, lost: writes }) => (
-            <div key={keys} className="recovery-replica recovery-gone">
-              <Kept kept={kept.slice(0, Math.max(0, CELLS - writes.length))} />
-              {writes.slice(-CELLS).map((write) => (
-                <button
-                  key={`${write.key} ${write.confirmedAt}`}
-                  type="button"
-                  className="recovery-cell recovery-lost"
-                  aria-label={t('Show when {write} was confirmed', {
-                    write: writeWords(write.key, write.value),
-                  })}
-                  onClick={() => onShow(write)}
-                >
-                  <code>{shown(write.key)}</code>
-                  <b>{write.value === null ? t('deleted') : shown(write.value)}</b>
-                </button>
-              ))}
-              {writes.length > CELLS && <p>+{writes.length - CELLS}</p>}
-            </div>
-          ))}
-        </div>
-        <div className="recovery-row">
-          <strong className="recovery-after">{t('After recovery')}</strong>
-          {columns.map(({ name, keys, isHarmed, outcome, why }) => (
-            <div key={keys} className="recovery-outcome" data-harmed={isHarmed}>
-              <small>{series([name, keys])}</small>
-              <h4>{outcome}</h4>
-              {why.map((line) => (
-                <p key={line}>{line}</p>
-              ))}
-            </div>
-          ))}
-        </div>
+        {columns.slice(0, showsAll ? all : COLUMNS_SHOWN).map((column) => (
+          <Outcome key={column.keys} column={column} onShow={onShow} />
+        ))}
+        {!showsAll && all > COLUMNS_SHOWN && (
+          <Button onClick={() => setShowsAll(true)}>
+            {t('Show all {count} Regions', { count: all })}
+          </Button>
+        )}
       </div>
-    </section>
+    </div>
   );
 }
 
-const Who = ({ name, state, isBad = false }: { name: string; state: string; isBad?: boolean }) => (
-  <p className="recovery-who" data-bad={isBad}>
-    <strong>{name}</strong>
-    {state}
-  </p>
-);
+/** The picture follows the cluster through the recovery, while its tags keep to the forecast. */
+function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactNode {
+  const { source } = useLive();
+  const { at } = useModel(({ records }, now) => ({ records, at: now }), []);
+  const open = useMemo(
+    () => ({
+      keys: lostWritesOf(model.forecast).map(({ space, key }) => boundOf(space, key)),
+      regions: model.columns.map(({ region }) => region),
+    }),
+    [model],
+  );
+  return (
+    <DetachedPicture
+      {...open}
+      world={source.world}
+      at={at}
+      region={null}
+      cast="stores"
+      detail="plain"
+      hasMessages={false}
+      tagsOf={(cards) => survivorTags(model, cards, isRecovered)}
+    />
+  );
+}
 
-const Kept = ({ kept }: Pick<Column, 'kept'>) =>
-  kept.map(([key, value]) => (
-    <span key={key} className="recovery-cell">
-      <code>{key}</code>
-      <b>{value}</b>
-    </span>
-  ));
+function survivorTags(
+  { forecast }: RecoveryModel,
+  cards: readonly Card[],
+  isRecovered: boolean,
+): Tags {
+  const tags: Record<string, Tag> = {};
+  for (const card of cards) {
+    const rescue = forecast.regions.find(
+      ({ survivor, region }) => survivor === card.store && regionsOverlap(region, card),
+    );
+    if (rescue === undefined || rescue.atRiskOn !== null) continue;
+    const lost = rescue.lost.filter(({ space, key }) => regionHolds(card, boundOf(space, key)));
+    const last = lost.at(-1);
+    const state = isRecovered ? t('recovered') : t('survives');
+    const words =
+      last &&
+      t('{state} without {count, plural, one {{write}} other {# writes}}', {
+        state,
+        count: lost.length,
+        write: writeWords(last.key, last.value),
+      });
+    tags[idOf.card(card)] = { look: 'note', words: words ?? state, ...(last && { tone: 'fault' }) };
+  }
+  return tags;
+}
+
+function Outcome({ column, onShow }: { column: Column } & Pick<PictureProps, 'onShow'>): ReactNode {
+  const { name, keys, left, lost, isHarmed, outcome, why } = column;
+  return (
+    <section className="recovery-outcome" data-harmed={isHarmed}>
+      <h3>{series([name, keys, left])}</h3>
+      <h4>{outcome}</h4>
+      {why.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+      {lost.slice(-WRITES_NAMED).map((write) => (
+        <button
+          key={`${write.key} ${write.confirmedAt}`}
+          type="button"
+          onClick={() => onShow(write)}
+        >
+          {t('Show when {write} was confirmed', { write: writeWords(write.key, write.value) })}
+        </button>
+      ))}
+    </section>
+  );
+}
 
 /** The part of a lane that the name of a write may take. (recovery.css) */
 const NAME_SHARE = 0.075;

@@ -5,13 +5,14 @@ import { must } from '../../../base/assert.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { changeWords, type ChangeWords } from '../../../lab/what-if/change-words.ts';
 import { changedCommand } from '../../../lab/what-if/change.ts';
-import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
+import type { Filmed, Frame, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { t } from '../../../language/translate.ts';
 import { versionsNow } from '../../../projections/transactions/key-home.ts';
-import { hasManyRegions, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
+import { hasManyRegions, leaderOf } from '../../../projections/cluster/questions.ts';
+import type { Cast } from '../../../projections/picture/overview.ts';
 import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
 import { duration, listed, nodeName, seconds, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -44,16 +45,14 @@ export const changeInScene = (
 export const worldAt = ({ frames }: Filmed, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;
 
-const CARDS_MAX = 5;
+const isOnlyRaft = ({ world }: Frame): boolean =>
+  !hasManyRegions(world) &&
+  world.transactions.list.length === 0 &&
+  Object.values(world.nodes).every(({ kind, status }) => kind === 'store' || status === 'up');
 
-/** Store cards show the raw writes of one Region. Everything else goes on the board. */
-export const fitsCards = ({ yours, other }: Playable): boolean =>
-  [yours, other].every(
-    ({ world }) =>
-      !hasManyRegions(world) &&
-      world.transactions.list.length === 0 &&
-      storesOf(world).length <= CARDS_MAX,
-  );
+/** The bands show the raw requests to one Region, so its stores get all the room. */
+export const castOf = ({ yours, other }: Playable): Cast =>
+  [...yours.frames, ...other.frames].every(isOnlyRaft) ? 'stores' : 'all';
 
 export interface Stretch {
   readonly from: Micros;

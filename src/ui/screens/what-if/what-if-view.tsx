@@ -24,14 +24,13 @@ import { noteDone } from '../../actions/history-note.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceOfRun } from '../../state/lesson/scene-voice.ts';
-import { BoardPicture } from './board-picture.tsx';
-import { CardPicture } from './card-picture.tsx';
 import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
+import { HistoryPicture } from './history-picture.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import {
-  fitsCards,
+  castOf,
   changeInScene,
   isOwnRun,
   nameOf,
@@ -286,9 +285,9 @@ interface PicturesProps extends Omit<KeepProps, 'isStale'> {
 function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const scene = useScene();
   const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
-  const isCards = fitsCards(result);
+  const cast = useMemo(() => castOf(result), [result]);
   return (
-    <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
+    <div className="what-if-pictures" data-shown={shown} data-cast={cast}>
       {(shown === 'both' ? SIDES : [shown]).map((side) => {
         const props = {
           world: worldAt(result[side], at),
@@ -302,7 +301,7 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
             <h3>
               {nameOf(scene, result, side)} <span>{seconds(at)}</span>
             </h3>
-            {isCards ? <CardPicture {...props} at={at} /> : <BoardPicture {...props} />}
+            <HistoryPicture {...props} at={at} cast={cast} />
           </section>
         );
       })}

@@ -5,14 +5,14 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Point } from '../../drawing/geometry.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
-import { useFrame, useLive } from './live.ts';
+import { useFrame, useShown } from './live.ts';
 
 /** With reduced motion, a picture is redrawn at most this often. */
 const CALM_MS = 250;
 
 /** Draws after every render, and in every frame unless the reader prefers reduced motion. */
 export function useMotion(draw: (now: Micros) => void): void {
-  const { source } = useLive();
+  const source = useShown();
   const calm = useReducedMotion();
   const drawnAt = useRef(0);
   useFrame((now, wallMs) => {

@@ -6,6 +6,7 @@ import {
   useContext,
   useEffect,
   useLayoutEffect,
+  useMemo,
   useRef,
   useState,
   useSyncExternalStore,
@@ -19,6 +20,7 @@ import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { onFrame, stir, type FrameListener } from './frame-loop.ts';
 import { newestLines, type Looking } from './look-back.ts';
 import { regionShown } from './readings.ts';
+import { useDetached, type Detached } from '../selection/detached.ts';
 import { useViewer } from '../selection/viewer-store.ts';
 import type { WorldSource } from './world-source.ts';
 
@@ -35,6 +37,16 @@ export const LiveContext = createContext<Live | null>(null);
 export const useLive = (): Live => must(useContext(LiveContext), 'the session');
 
 export const useSession = (): Session => useLive().session;
+
+/** The world and the instant to draw. They are the live cluster's, except in a detached picture. */
+export function useShown(): Pick<WorldSource, 'world' | 'shownAt'> {
+  const { source } = useLive();
+  const detached = useDetached();
+  return useMemo(
+    () => (detached === null ? source : { world: detached.world, shownAt: () => detached.at }),
+    [source, detached],
+  );
+}
 
 export function useSessionState(): SessionState {
   const { session } = useLive();
@@ -63,7 +75,7 @@ export const useLiveModel = <T>(make: Make<T>, of: readonly unknown[] = [make]):
   useMade(useLive().source.subscribe, make, of, true);
 
 interface Made<T> {
-  readonly version: number;
+  readonly version: number | Detached;
   readonly of: readonly unknown[];
   readonly region: RegionId | null;
   readonly value: T;
@@ -76,15 +88,16 @@ function useMade<T>(
   live = false,
 ): T {
   const { source } = useLive();
+  const detached = useDetached();
   const region = useViewer((viewer) => viewer.region);
   const last = useRef<Made<T> | null>(null);
   return useSyncExternalStore(subscribe, () => {
     const kept = last.current;
-    const version = live ? source.liveVersion : source.version;
+    const version = live ? source.liveVersion : (detached ?? source.version);
     const same = kept !== null && kept.version === version && kept.region === region;
     if (same && of.every((each, i) => Object.is(each, kept.of[i]))) return kept.value;
-    const world = live ? source.live : source.world;
-    const now = live ? source.liveAt() : source.shownAt();
+    const world = live ? source.live : (detached ?? source).world;
+    const now = live ? source.liveAt() : (detached?.at ?? source.shownAt());
     const made = make(world, now, regionShown(world, region));
     const value = kept !== null && equalPlain(kept.value, made) ? kept.value : made;
     if (value !== kept?.value) source.noteRender();
@@ -107,10 +120,11 @@ export function useIsPast(): boolean {
 
 /** Draws once an animation frame while anything changes, outside React. */
 export function useFrame(draw: FrameListener): void {
+  const detached = useDetached();
   const latest = useRef(draw);
   // A frame can come before a passive effect, and would then draw with the last render's layout.
   useLayoutEffect(() => {
-    latest.current = draw;
+    latest.current = (now, wallMs) => draw(detached?.at ?? now, wallMs);
     stir();
   });
   const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
@@ -131,7 +145,7 @@ export function useFrame(draw: FrameListener): void {
 
 /** Draws once per animation frame, and immediately after React has rendered its target again, so it is never a frame late. */
 export function useFrameAndLayout(draw: (now: Micros) => void): void {
-  const { source } = useLive();
+  const source = useShown();
   useFrame(draw);
   useLayoutEffect(() => draw(source.shownAt()));
 }

@@ -7,6 +7,7 @@ import type { PdCommand } from '../../../tikv/pd/command.ts';
 import { named, type DemoView, type ViewName } from '../../../projections/views/names.ts';
 import { readText, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
+import { blankWhenDetached } from './detached.ts';
 
 /** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
 export type Selection = Selectable & {
@@ -127,7 +128,7 @@ function firstTheme(): ViewerState['theme'] {
   return isDark ? 'dark' : 'light';
 }
 
-export const useViewer = create<ViewerState>()(() => ({
+const viewerStore = create<ViewerState>()(() => ({
   timelineOpen: false,
   theme: firstTheme(),
   selection: null,
@@ -147,6 +148,12 @@ export const useViewer = create<ViewerState>()(() => ({
   said: null,
   failure: null,
 }));
+
+export const useViewer = blankWhenDetached(viewerStore, {
+  selection: null,
+  region: null,
+  tool: null,
+});
 
 export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
   named(demoView).view === view ? demoView : null;

@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { blankWhenDetached } from './detached.ts';
 
 export interface WhyMarks {
   /** The moments of its steps, oldest first. They are numbered from 1. */
@@ -34,4 +35,7 @@ export interface ShownStep {
 }
 
 /** It is null while Why is closed, and while the playhead is not at a step. */
-export const useShownStep = create<{ readonly step: ShownStep | null }>()(() => ({ step: null }));
+export const useShownStep = blankWhenDetached(
+  create<{ readonly step: ShownStep | null }>()(() => ({ step: null })),
+  { step: null },
+);

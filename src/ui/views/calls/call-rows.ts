@@ -143,7 +143,7 @@ function requestRow(
   };
 }
 
-export function toneOf({ exchange: { message } }: CallRequest): Row['tone'] {
+export function toneOf({ exchange: { message } }: Pick<CallRequest, 'exchange'>): Row['tone'] {
   if (message.type === 'pd-request') return 'pd';
   if (message.type === 'kv-request')
     return /get|scan/.test(message.request.type) ? 'replication' : 'commit';

@@ -2,10 +2,11 @@
 
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { targetOf } from '../../actions/thing-element.ts';
+import { drawnAt } from '../../actions/thing-element.ts';
 import { choose, touch } from '../../actions/touch.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useSplitAim } from '../../state/selection/aim-store.ts';
+import { useDetached, type Detached } from '../../state/selection/detached.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../state/selection/why-marks.ts';
 import { cardRoom } from './layout/cards-layout.ts';
@@ -35,6 +36,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const { overview, rows, options } = props;
   const hasNumbers = options.detail === 'numbers';
   const live = useLive();
+  const detached = useDetached();
   const extras = useExtras();
   const frame = useGlide(props.layout, props.setting);
   const { layout } = frame;
@@ -43,6 +45,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
   const lines = linesOf(drawn, step, options.arrows);
+  const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
   const remarks = { ...overview.remarks, ...costs.regions };
   const [drag, beginDrag] = useDrag();
@@ -64,7 +67,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       data-shape={plan.shape}
       data-gliding={frame.glide !== null || undefined}
       onPointerDown={beginDrag}
-      onClick={(event) => click(live, drawn, options, event)}
+      onClick={(event) => click(detached ?? live, drawn, options, event)}
     >
       <div className="cluster-ground" />
       <StoreGroups {...drawn} />
@@ -83,28 +86,39 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         outlined={frame.outlined}
       />
       <LineLayer lines={lines}>
-        <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
+        {options.hasMessages !== false && (
+          <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
+        )}
       </LineLayer>
-      {options.tags && <TagLayer tags={options.tags} boxes={layout.boxes} />}
+      {tags && <TagLayer tags={tags} boxes={layout.boxes} />}
       {drag !== null && <DragLine drag={drag} width={plan.width} />}
     </div>
   );
 });
 
 /** A tool acts on the store around a key. Without a tool, a click on a stripe opens its row. */
-function click(live: Live, drawn: Drawn, { onNode }: PictureOptions, event: MouseEvent): void {
+function click(
+  on: Live | Detached,
+  drawn: Drawn,
+  { onNode }: PictureOptions,
+  event: MouseEvent,
+): void {
   const { target, currentTarget, shiftKey } = event;
-  const [thing, element] = targetOf(target) ?? [];
-  const [aimed] = targetOf(element?.closest('.replica-card') ?? target) ?? [];
+  const [thing, element] = drawnAt(target) ?? [];
+  const [aimed] = drawnAt(element?.closest('.replica-card') ?? target) ?? [];
   if (aimed?.type === 'node' && onNode?.(aimed.node)) return;
-  if (aimed !== undefined && touch(live, aimed, shiftKey)) return;
+  const isLive = 'session' in on;
+  if (isLive && aimed !== undefined && touch(on, aimed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
   const closed = extrasNow()?.closedRows(drawn);
   const stripe = closed?.find(({ box }) => y >= box.y && y < box.y + box.height);
-  if (isGround && stripe !== undefined) setViewer({ region: stripe.row.region, selection: null });
-  else if (thing !== undefined) choose(live, thing, shiftKey);
+  if (isGround && stripe !== undefined) {
+    const { region } = stripe.row;
+    if (isLive) setViewer({ region, selection: null });
+    else on.openRow(region);
+  } else if (isLive && thing !== undefined) choose(on, thing, shiftKey);
 }
 
 /** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */

@@ -39,12 +39,14 @@ export const ClusterPicture = memo(function ClusterPicture(
   const { source } = useLive();
   const isCalm = useModel(isLarge);
   const extras = useExtras();
-  const overview = usePacedModel(
+  const whole = usePacedModel(
     isCalm,
     (world, now) =>
       extras?.overviewOf(world, now, region, cast) ?? storesOverview(world, now, region),
     [extras, region, cast],
   );
+  const { clients } = props;
+  const overview = useMemo(() => (clients ? { ...whole, clients } : whole), [whole, clients]);
   const { rows, inUse } = overview;
   const attention = useAttention(props.keys);
   const keys = useTableKeys(element, rows);
@@ -56,7 +58,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
     regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
   const chosen = [
-    ...[keys.row ?? [], attention.keys]
+    ...[keys.row ?? [], rowsOf(props.regions ?? []), attention.keys]
       .flat()
       .flatMap((it) => rows[rowAt(rows, it)]?.startKey ?? []),
     ...rowsOf(attention.regions),

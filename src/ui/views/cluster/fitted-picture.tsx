@@ -4,12 +4,15 @@ import type { ReactNode } from 'react';
 import { typeScale, useSize } from '../../components/use-size.ts';
 import { ClusterPicture } from './cluster-picture.tsx';
 import type { PictureOptions } from './picture-options.ts';
+import { useDetached } from '../../state/selection/detached.ts';
 
 export function FittedPicture(options: PictureOptions): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const scale = typeScale();
+  // A lesson's marks apply to every `.stage`, and they are about the live cluster.
+  const className = useDetached() === null ? 'stage' : 'detached-stage';
   return (
-    <div className="stage" ref={ref}>
+    <div className={className} ref={ref}>
       {size !== null && (
         <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
       )}

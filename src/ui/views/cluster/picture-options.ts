@@ -1,9 +1,9 @@
 // What a screen can ask of the picture. Every option has a default, which is the workbench's.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Detail } from '../../../projections/picture/cards.ts';
+import type { Card, Detail } from '../../../projections/picture/cards.ts';
 import type { Cast } from '../../../projections/picture/overview.ts';
-import type { Tone } from '../../../projections/picture/parts.ts';
+import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 
 /** A frame around a thing, and a few words on its edge. */
@@ -32,7 +32,14 @@ export interface PictureOptions {
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
+  /** The rows of these Regions open before all others, as far as they fit. */
+  readonly regions?: readonly RegionId[];
+  /** These cards take the place of the cluster's clients. */
+  readonly clients?: readonly ClientCard[];
+  readonly hasMessages?: boolean;
   readonly tags?: Tags;
+  /** It takes the place of `tags` where they depend on the cards that are drawn. */
+  readonly tagsOf?: (cards: readonly Card[]) => Tags;
   readonly arrows?: readonly Arrow[];
   /** A Region's picture has a sentence, unless the screen says one of its own. */
   readonly hasSentence?: boolean;

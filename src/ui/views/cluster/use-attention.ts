@@ -12,6 +12,7 @@ import { useModel } from '../../state/cluster/live.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
 import { nextOpened, OPEN_FOR_MS, type Opened, type RowWishes } from './layout/open-rows.ts';
+import { useDetached } from '../../state/selection/detached.ts';
 
 export interface Attention {
   readonly regions: readonly RegionId[];
@@ -26,7 +27,8 @@ export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 
 export function useAttention(given: readonly Bytes[] = NONE): Attention {
   const selection = useViewer((viewer) => viewer.selection);
   const region = useViewer((viewer) => viewer.region);
-  const highlight = useScene(highlightShown);
+  const isDetached = useDetached() !== null;
+  const highlight = useScene((scene) => (isDetached ? NONE : highlightShown(scene)));
   return useModel(
     (world) => {
       const named = (form: RegExp): string[] => highlight.flatMap((it) => form.exec(it)?.[1] ?? []);

@@ -25,7 +25,7 @@ export const Actors = ({ overview: { clients, pd }, layout: { boxes } }: Drawn):
 );
 
 function Client({ client, box }: { readonly client: ClientCard; readonly box: Box }): ReactNode {
-  const { node, status, doing, steps } = client;
+  const { node, name = node, status, doing, steps } = client;
   // A finger could not tell two buttons apart on one card.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
@@ -41,13 +41,16 @@ function Client({ client, box }: { readonly client: ClientCard; readonly box: Bo
       <button
         type="button"
         className="actor-main"
-        aria-label={t('Client {name}: {does}', { name: node, does })}
+        aria-label={
+          name === node ? t('Client {name}: {does}', { name, does }) : series([name, does])
+        }
         aria-pressed={isSelected}
         title={doing}
-        data-node={node}
+        disabled={node === ''}
+        data-node={node || undefined}
       >
         <span className="actor-head ellipsis">
-          <strong>{node}</strong> {doing}
+          <strong>{name}</strong> {doing}
         </span>
         {startTs === null && (
           <span className="actor-steps">

@@ -14,7 +14,7 @@ import { centreOf, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { progressOf, spotOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useMotion, useVisible } from '../../../state/cluster/animation.ts';
-import { useLive } from '../../../state/cluster/live.ts';
+import { useShown } from '../../../state/cluster/live.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
@@ -44,7 +44,7 @@ interface Props extends Drawn {
 }
 
 export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactNode {
-  const { source } = useLive();
+  const source = useShown();
   const tempo = useTempo();
   const selected = useViewer(({ selection }) =>
     selection?.type === 'message' ? selection.id : '',

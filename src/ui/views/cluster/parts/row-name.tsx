@@ -11,6 +11,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { fitting, styleOf } from './place.ts';
 import { Meter, RemarkWords } from './remark.tsx';
+import { useDetached } from '../../../state/selection/detached.ts';
 
 interface Props {
   readonly row: OpenRow;
@@ -30,6 +31,7 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );
+  const isDetached = useDetached() !== null;
   const isInline = box.width > 200;
   const names = rowNames(row);
   const name = fitting(names, 15, isInline ? 130 : box.width - 14);
@@ -43,7 +45,12 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
       data-inline={isInline || undefined}
       data-thin={(!isInline && box.height < 60) || undefined}
     >
-      {isNamed ? (
+      {isNamed && isDetached ? (
+        <>
+          <span className="row-keys">{name}</span>
+          <span>{t('Region {region}', { region })}</span>
+        </>
+      ) : isNamed ? (
         <>
           <button
             type="button"

@@ -4,7 +4,7 @@ import { useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { timeLeft, type Card, type TimeLeft } from '../../../../projections/picture/cards.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
-import { useLive } from '../../../state/cluster/live.ts';
+import { useShown } from '../../../state/cluster/live.ts';
 import { fitting } from './place.ts';
 
 interface Props {
@@ -22,7 +22,7 @@ function wordings({ kind, left }: TimeLeft): string[] {
 
 /** Each heartbeat resets the timer, so it is drawn outside React. */
 export function Timer({ card: { store, region, status }, isAlways, room }: Props): ReactNode {
-  const { source } = useLive();
+  const source = useShown();
   const bar = useRef<HTMLElement>(null);
   const label = useRef<HTMLElement>(null);
   const drawn = useRef(0);

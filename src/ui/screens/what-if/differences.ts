@@ -1,0 +1,123 @@
+// What differs between two histories at one instant: the nodes, the replicas, and each replica's keys.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { keyPairs } from '../../../lab/what-if/data.ts';
+import { t } from '../../../language/translate.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
+import { hasManyRegions, isAlive, leaderOf } from '../../../projections/cluster/questions.ts';
+import type { Card } from '../../../projections/picture/cards.ts';
+import { brief } from '../../../projections/picture/entry-label.ts';
+import type { HeldKey, ListedKey } from '../../../projections/picture/parts.ts';
+import { heldKey } from '../../../projections/picture/replica-keys.ts';
+import { replicasOn, rowAt, tableOf } from '../../../projections/picture/rows.ts';
+import { roleOf } from '../../../projections/raft/replica-status.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { series } from '../../../projections/state/format.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import { nodeStatusWord } from '../../drawing/node-status.ts';
+import { idOf } from '../../views/cluster/layout/layout.ts';
+
+type Key = Pick<ListedKey, 'space' | 'key' | 'bound'>;
+
+export interface Contrast {
+  readonly world: World;
+  readonly beside: World;
+  /** Readers get another value for these keys, or only one history has a lock on them. */
+  readonly keys: readonly Key[];
+  /** The number of keys whose values differ. */
+  readonly changed: number;
+  /** The Regions of those keys, and then those with another leader. */
+  readonly regions: readonly RegionId[];
+}
+
+export function contrastOf(world: World, beside: World): Contrast {
+  const pairs = keyPairs(world, beside);
+  const keys = pairs
+    .filter(({ yours, other }) => yours.value !== other.value || yours.locked !== other.locked)
+    .map(({ yours: { space, key } }) => ({ space, key, bound: boundOf(space, key) }));
+  const { rows } = tableOf(world);
+  const regions = [
+    ...keys.flatMap(({ bound }) => rows[rowAt(rows, bound)] ?? []),
+    ...rows.filter(
+      ({ region }) => leaderOf(world, region)?.store !== leaderOf(beside, region)?.store,
+    ),
+  ].map(({ region }) => region);
+  const changed = pairs.filter(({ yours, other }) => yours.value !== other.value).length;
+  return { world, beside, keys, changed, regions: [...new Set(regions)] };
+}
+
+/** What the other history has in place of each thing that differs, by the id of its box. A key's card speaks for it. */
+export function differencesOf(
+  contrast: Contrast,
+  cards: readonly Card[],
+): Map<string, string | null> {
+  const { world, beside } = contrast;
+  const found = new Map<string, string | null>();
+  for (const node of Object.keys(world.nodes)) {
+    const here = nodeFacts(world, node);
+    const words = nodeFacts(beside, node).find((fact, i) => fact !== here[i]);
+    if (words !== undefined) found.set(node, words);
+  }
+  for (const card of cards) {
+    const { store } = card;
+    if ((beside.nodes[store]?.status ?? 'destroyed') === 'destroyed') continue;
+    const id = hasManyRegions(world) ? idOf.card(card) : store;
+    const keys = keyDifferences(contrast, card);
+    const words = [found.get(id) ?? roleDifference(contrast, card) ?? [], ...keys.values()].flat();
+    if (words.length > 0)
+      found.set(id, series(words.length > 2 ? [...words.slice(0, 2), '…'] : words));
+    for (const bound of keys.keys()) found.set(idOf.tile(store, bound), null);
+  }
+  return found;
+}
+
+/** The most important fact comes first. */
+function nodeFacts(world: World, node: NodeId): string[] {
+  const { kind, status } = world.nodes[node] ?? {};
+  if (status === undefined) return [t('not there')];
+  const asked = world.clients[node]?.open[0]?.request;
+  const count = replicasOn(world, node).length;
+  const work = asked ? t('asks to {request}', { request: requestWords(asked) }) : t('idle');
+  const holds = t('{count, plural, one {# replica} other {# replicas}}', { count });
+  return [nodeStatusWord(status), kind === 'store' ? holds : work];
+}
+
+/** Replicas are matched by their keys, because the histories may give their Regions different ids. */
+function replicaAt(world: World, store: NodeId, bound: Bytes): Replica | undefined {
+  const { rows, replicas } = tableOf(world);
+  return replicas.get(store)?.[rowAt(rows, bound)];
+}
+
+function roleDifference({ world, beside }: Contrast, { store, startKey }: Card): string | null {
+  const [here, there] = [world, beside].map((each) => replicaAt(each, store, startKey));
+  if (here === undefined || there === undefined) return t('not there');
+  const runsInBoth = isAlive(world, store) && isAlive(beside, store);
+  return runsInBoth && roleOf(here) !== roleOf(there) ? standingWord(roleOf(there)) : null;
+}
+
+/** A key that only the other history has gets words too, although it has no tile. */
+function keyDifferences({ world, beside, keys }: Contrast, card: Card): Map<Bytes, string> {
+  const drawn = card.parts.flatMap(({ tiles }) => tiles);
+  const found = new Map<Bytes, string>();
+  for (const key of [...drawn, ...keys.filter(({ bound }) => regionHolds(card, bound))]) {
+    const [here, there] = [world, beside].map((each) => {
+      const replica = replicaAt(each, card.store, key.bound);
+      return replica && heldKey(each, replica, key, each.at);
+    });
+    const words = here && there && keyDifference(brief(key.key), here, there);
+    if (words) found.set(key.bound, words);
+  }
+  return found;
+}
+
+function keyDifference(key: string, here: HeldKey, there: HeldKey): string | null {
+  if (here.state === 'not-kept' || there.state === 'not-kept') return null;
+  if (there.lock && !here.lock) return t('{list} locked', { list: key });
+  if (here.value !== there.value)
+    return there.value === null ? t('no {key}', { key }) : `${key} = ${brief(there.value)}`;
+  return here.lock && !there.lock ? t('{key} not locked', { key }) : null;
+}

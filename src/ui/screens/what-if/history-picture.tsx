@@ -1,0 +1,74 @@
+// One history at the playhead, with a tag on everything that differs in the other history.
+
+import { useMemo, type ReactNode } from 'react';
+import { isPartial } from '../../../lab/what-if/data.ts';
+import { t } from '../../../language/translate.ts';
+import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import type { Card } from '../../../projections/picture/cards.ts';
+import { capital } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { regionShown } from '../../state/cluster/readings.ts';
+import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
+import type { PictureOptions, Tag, Tags } from '../../views/cluster/picture-options.ts';
+import { contrastOf, differencesOf, type Contrast } from './differences.ts';
+import { stateOf } from './what-if-model.ts';
+
+interface Props extends Required<Pick<PictureOptions, 'cast'>> {
+  readonly world: World;
+  /** The other history at the same instant. */
+  readonly beside: World;
+  /** What tags call the other history. It is null if that is on the screen too. */
+  readonly besideName: string | null;
+  readonly at: Micros;
+  readonly chosen: NodeId | null;
+  readonly onChoose: (node: NodeId) => void;
+}
+
+export function HistoryPicture(props: Props): ReactNode {
+  const { world, beside, besideName, chosen, onChoose } = props;
+  const contrast = useMemo(() => contrastOf(world, beside), [world, beside]);
+  const keys = useMemo(() => contrast.keys.map(({ bound }) => bound), [contrast]);
+  const { look, words: state } = useMemo(() => stateOf(world), [world]);
+  const tagsOf = (cards: readonly Card[]): Tags => {
+    const tags: Record<string, Tag> = {};
+    for (const [id, words] of differencesOf(contrast, cards))
+      tags[id] = {
+        look: 'note',
+        tone: 'data',
+        words: besideName && words && `${besideName}: ${words}`,
+      };
+    if (chosen !== null) tags[chosen] = { look: 'chosen', words: tags[chosen]?.words ?? null };
+    return tags;
+  };
+  return (
+    <>
+      <p className="what-if-state ellipsis">
+        <strong>
+          {t('{headline}.', { headline: look === 'locked' ? state : capital(state) })}
+        </strong>{' '}
+        {besideName !== null && verdictOf(contrast)}
+      </p>
+      <DetachedPicture
+        world={world}
+        at={props.at}
+        region={hasManyRegions(world) ? null : regionShown(world, null)}
+        cast={props.cast}
+        detail="plain"
+        keys={keys}
+        regions={contrast.regions}
+        tagsOf={tagsOf}
+        hasSentence={false}
+        onNode={(node) => {
+          onChoose(node);
+          return true;
+        }}
+      />
+    </>
+  );
+}
+
+function verdictOf({ world, beside, changed: count }: Contrast): string | null {
+  if (count > 0) return t('{count, plural, one {# key differs} other {# keys differ}}.', { count });
+  return isPartial(world, beside) ? null : t('The data is the same in both.');
+}

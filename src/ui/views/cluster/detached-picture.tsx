@@ -1,0 +1,22 @@
+// The picture of a given moment, for a dialog that covers the live cluster. A click reaches only `onNode`, or opens a row.
+
+import { useMemo, useState, type ReactNode } from 'react';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { DetachedContext, type Detached } from '../../state/selection/detached.ts';
+import { FittedPicture } from './fitted-picture.tsx';
+import type { PictureOptions } from './picture-options.ts';
+
+type Props = PictureOptions & Pick<Detached, 'world' | 'at'>;
+
+export function DetachedPicture({ world, at, regions, ...options }: Props): ReactNode {
+  const [opened, openRow] = useState<RegionId | null>(null);
+  // The live world changes in place, so only its count of records tells that it has changed.
+  const { records } = world;
+  const detached = useMemo(() => ({ world, at, records, openRow }), [world, at, records]);
+  const open = useMemo(() => [opened ?? [], regions ?? []].flat(), [opened, regions]);
+  return (
+    <DetachedContext value={detached}>
+      <FittedPicture {...options} regions={open} />
+    </DetachedContext>
+  );
+}
