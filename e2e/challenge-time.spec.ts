@@ -38,12 +38,7 @@ test('Speed up runs to the win, also from a pause, and time is slow again afterw
 test('a frozen leader’s card still says that it leads', async ({ page }) => {
   await attempt(page, 'two-leaders', ['pause s1', 'campaign s2', 'speed max']);
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
-  const words = page.locator('.learn-leader .learn-word');
-  await expect(words).toHaveText(['leader, paused', 'leader']);
-  // Axe does not measure the contrast of text in a drawing.
-  const [frozen, running] = await words.evaluateAll((all) =>
-    all.map((word) => getComputedStyle(word).fill),
-  );
-  expect(frozen).toBe(running);
+  await expect(page.locator('.replica-card[data-mark=leader]')).toHaveText([/^leader/, /^leader/]);
+  await expect(page.locator('.store-head[data-node=s1]')).toContainText('paused');
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -223,11 +223,9 @@ test('every stop of the Tab key can be seen', async ({ page }) => {
       const element = document.activeElement;
       if (element === null || element === document.body) return null;
       const style = getComputedStyle(element);
-      const ring = element.querySelector(':scope > .card-focus, :scope > .message-focus');
       const visible =
         (style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) >= 2) ||
-        style.boxShadow !== 'none' ||
-        (ring !== null && getComputedStyle(ring).stroke !== 'none');
+        style.boxShadow !== 'none';
       const name = element.getAttribute('aria-label') ?? element.textContent?.trim() ?? '';
       return { name: `${element.tagName} ${name.slice(0, 40)}`, visible };
     });

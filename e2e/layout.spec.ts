@@ -26,13 +26,13 @@ for (const exercise of builtInExercises().filter(
   });
 
 const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
-  ['overlapping cards', '.learn-card { transform: translate(300px, 300px) }', /S1.* and .*S2/],
+  ['overlapping cards', '.replica-card { inset: 300px !important }', /Store 1.* and .*Store 2/],
   ['clipped text', '.lesson-head { height: 10px; overflow: hidden }', /cut off by lesson-head/],
   ['clipped text', '.lesson-head { margin-top: -50px }', /runs into lesson-head/],
   ['hidden control', '.learn-parts { translate: 200px }', /Workbench” is cut off/],
   ['hidden control', '.answers::after { content: ""; position: fixed; inset: 0 }', /is covered/],
-  ['missing cluster', '.card-ring { display: none }', /no picture/],
-  ['missing cluster', '.card-stage { flex: 0 0 40px }', /has only \d+ by 40 pixels/],
+  ['missing cluster', '.cluster-picture { display: none }', /no picture/],
+  ['missing cluster', '.stage { flex: 0 0 40px }', /has only \d+ by 40 pixels/],
 ];
 
 test('each check of the sweep notices its kind of damage', async ({ page }) => {

@@ -84,10 +84,11 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
 test('cards show the answers to a question, and the vote that was refused', async ({ page }) => {
   await page.goto(`/${fast}&${await serveCardsLesson(page)}&step=4`);
   await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
-  await page.keyboard.press('3');
+  await page.locator('[data-cell="s3 1"]').click();
   await page.evaluate(() => window.lab.play('max'));
-  await expect(page.locator('.learn-tag')).toHaveText(['next leader', 'your answer']);
-  await expect(page.locator('.refusal text')).toHaveText(['S3 asks first', 'S2 says no']);
+  await expect(page.locator('.picture-tag[data-of=s2]')).toHaveText('next leader');
+  await expect(page.locator('.picture-tag[data-of=s3]')).toHaveText('your answer');
+  await expect(page.locator('.pill')).toContainText(['S3 asks first', 'S2 says no']);
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.locator('.picture-verdict')).toContainText('It does not have joe.');
 });
@@ -105,7 +106,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
     await window.lab.run('wait 12ms');
   });
   await page.getByRole('button', { name: 'Cut' }).click();
-  await page.locator('.card-ring [data-message]').first().click({ force: true });
+  await page.locator('.cluster-picture [data-message]').first().click({ force: true });
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
   // Only the actions of the current history count, and the script cannot be changed.
   await page.keyboard.press('Control+z');

@@ -47,18 +47,18 @@ for (const id of STOPS)
 test('a chip lights its thing, and the thing lights its chip', async ({ page }) => {
   await page.goto('/?host=one&storage=memory&scene=partition&step=1');
   const chip = page.locator('.mark-chip[data-ref="store:s1"]');
-  const card = page.locator('.learn-card[data-node="s1"]');
-  const ring = card.locator('.card-focus');
-  await expect(ring).toHaveCSS('stroke-width', '3px');
-  await expect(ring).toHaveCSS('filter', 'none');
+  const card = page.locator('[data-cell="s1 1"]');
+  const ring = page.locator('.store-frame[data-menu-of=s1]');
+  await expect(ring).toHaveCSS('outline-width', '3px');
+  await expect(ring).toHaveCSS('box-shadow', 'none');
   await chip.hover();
-  await expect(ring).toHaveCSS('filter', /drop-shadow/);
+  await expect(ring).toHaveCSS('box-shadow', /7px/);
   await page.locator('.lesson-head').hover();
-  await expect(ring).toHaveCSS('filter', 'none');
-  await card.locator('.learn-name').hover();
+  await expect(ring).toHaveCSS('box-shadow', 'none');
+  await card.locator('.replica-head').hover();
   await expect(chip).toHaveAttribute('data-lit');
   // The entry lies inside the card, and the innermost thing wins.
-  await card.locator('.learn-write').nth(1).hover();
+  await card.locator('.log-strip i').nth(1).hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
   await page.locator('.lesson-head').hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveCount(0);
@@ -71,6 +71,6 @@ test('the workbench and a challenge have no verdict', async ({ page }) => {
   await page.goto('/?host=one&storage=memory&scene=partition&step=1');
   await expect(page.locator('.picture-verdict')).toContainText('all 5 logs agree');
   await page.getByRole('button', { name: 'Workbench' }).click();
-  await expect(page.locator('.bench .sides')).toBeVisible();
+  await expect(page.locator('.bench .cluster-picture')).toBeVisible();
   await expect(page.locator('.picture-verdict')).toHaveCount(0);
 });

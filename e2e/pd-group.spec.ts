@@ -9,8 +9,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 
-const member = (page: Page, node: string) =>
-  page.locator(`:is(.member-card, .pd-member, .actor-member)[data-node="${node}"]`);
+const member = (page: Page, node: string) => page.locator(`.actor-member[data-node="${node}"]`);
 
 test('members are drawn, and can be killed, paused and cut off like stores', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });

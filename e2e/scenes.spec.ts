@@ -130,16 +130,16 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await expect(page.locator('.bench')).toBeVisible();
   await showView(page, 'Cluster');
   // A hovered link must not be red like a link that is cut.
-  const lane = page.locator('[data-link=s2-s3] .lane-hit');
+  const lane = page.locator('.wire[data-link=s2-s3]');
   const red = await page.evaluate(() => {
     const probe = document.createElement('i');
-    probe.style.color = 'var(--fault-soft)';
+    probe.style.color = 'var(--fault)';
     document.body.append(probe);
     return getComputedStyle(probe).color;
   });
   await lane.hover({ force: true });
   await expect(lane).not.toHaveCSS('stroke', red);
-  await expect(lane).not.toHaveCSS('stroke', 'rgba(0, 0, 0, 0)');
+  await expect(lane).toHaveCSS('stroke-width', '3px');
   // With the Cut tool it is, because a click would cut it.
   await page.keyboard.press('x');
   await lane.hover({ force: true });

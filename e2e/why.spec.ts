@@ -115,7 +115,7 @@ test('a lesson’s kill is the lesson’s, in its one panel, and chance has no W
 }) => {
   await page.goto('/?scene=lose-the-leader&step=99&storage=memory&host=one');
   await page.locator('.lesson[data-phase=standing]').waitFor();
-  await page.locator('main .learn-leader').first().click();
+  await page.locator('main .store-head[data-on=leader]').first().click();
   await page.getByRole('button', { name: 'Why is it the leader?' }).click();
   await expect(why(page)).toContainText(/The lesson killed S\d, the leader, and S\d won/);
   await expect(

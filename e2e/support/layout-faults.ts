@@ -11,13 +11,12 @@ export interface Fault {
 /** Returns the function that lists the faults of whatever the page shows. */
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
-  const CARDS = `.side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
+  const CARDS = `.account, .teller, .bank-cell, .bank-chip, .keys-region,
     .keys-column, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
-  const PICTURES =
-    '.ring, .bank, .keys, .cluster-picture, .chronicle, .program-phone, .st, .figure';
+  const PICTURES = '.bank, .keys, .cluster-picture, .chronicle, .program-phone, .st, .figure';
   const SMALLEST_STAGE = { width: 280, height: 200 };
 
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);
@@ -145,12 +144,13 @@ export function layoutInspector(): () => Fault[] {
     const cut = lines.flatMap(({ owner, box, words }) => {
       const by = cutBy(box, owner);
       if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
-      const card = owner.closest('.account, .teller, .button, .big-button, .answer');
-      const drawn = owner.closest('.side-card, .learn-card')?.querySelector(CARDS);
-      const edge = boxOf(card ?? drawn ?? document.body);
+      const card = owner.closest(
+        '.account, .teller, .replica-card, .actor, .button, .big-button, .answer',
+      );
+      const edge = boxOf(card ?? document.body);
       const seen = seenPart(box, owner);
       const leaves = seen.left < edge.left - 1.5 || seen.right > edge.right + 1.5;
-      return leaves && owner.closest('.learn-tag') === null ? `${words} leaves its box` : [];
+      return leaves ? `${words} leaves its box` : [];
     });
     const seen = lines
       .map((line) => ({ ...line, box: seenPart(line.box, line.owner) }))

@@ -29,10 +29,7 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
 /** Draws a still picture. */
 export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
   await sendStaticPage(page, still);
-  await page
-    .locator('.store-head, .ring .card, [data-cell]')
-    .first()
-    .waitFor({ state: 'attached' });
+  await page.locator('.store-head').first().waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 }
 
@@ -83,23 +80,15 @@ export function smallTexts(page: Page): Promise<string[]> {
   });
 }
 
-/** Texts of the stage that stand on one another, and texts of a card that leave it. */
+/** Texts of the stage that lie on one another. */
 export function textsInTheWay(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
-    const seen = [
-      ...document.querySelectorAll<SVGTextElement>('.ring text, .logs text, .cluster-layer text'),
-    ]
+    const seen = [...document.querySelectorAll<SVGTextElement>('.logs text, .cluster-layer text')]
       .filter((text) => text.textContent?.trim() !== '' && text.getClientRects().length > 0)
       .filter((text) => getComputedStyle(text).visibility === 'visible')
       .map((text) => ({ text, box: text.getBoundingClientRect() }));
     seen.forEach((a, i) => {
-      const card = a.text
-        .closest('.card, .side-card, .partition-card')
-        ?.querySelector('.learn-ground, .side-ground');
-      const edge = card?.getBoundingClientRect();
-      if (edge && (a.box.right > edge.right + 0.5 || a.box.left < edge.left - 0.5))
-        found.push(`leaves its card: ${a.text.textContent}`);
       for (const b of seen.slice(i + 1)) {
         const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
         const high = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);

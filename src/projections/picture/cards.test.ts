@@ -4,6 +4,7 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { World } from '../state/world.ts';
 import { openRowsOf, timeLeft } from './cards.ts';
 import { columnsOf } from './columns.ts';
+import { overviewOf } from './overview.ts';
 import { partitionVerdict } from './partition-verdict.ts';
 import { rowNames, shortKey, tableOf } from './rows.ts';
 
@@ -79,4 +80,16 @@ test('each side of a partition says what it can do, until the logs agree again',
   expect(told()).toEqual(['S2 is the leader, and the log of S1 differs from its own.']);
   await runAll(lab, ['restart s1', 'wait 3s']);
   expect(told()).toEqual(['S2 is the leader, and all 3 logs agree.']);
+});
+
+test('a lesson before PD has every client with its cut links, and PD only while it is down', async () => {
+  const lab = await labOf();
+  const overview = () => overviewOf(lab.world, lab.world.at, 1, 'clients');
+  await runAll(lab, ['wait 4s', 'isolate c1', 'cut s2 c2']);
+  expect(overview().clients.map(({ doing }) => doing)).toEqual(['cut off', 'no link to S2']);
+  expect(overview().faults.flatMap(({ from, to }) => [from, to])).toContain('c2');
+  expect(overview().pd).toBeNull();
+  await runAll(lab, ['kill pd1', 'load uniform 5/s', 'wait 2500ms']);
+  expect(overview().pd?.status).toBe('down');
+  expect(overview().clients[0]?.steps).toMatchObject([{ words: 'A request has waited 2 s' }]);
 });

@@ -3,9 +3,10 @@
 // Untranslated file: its strings are CSS.
 
 import { useEffect } from 'react';
+import { targetOf } from '../../actions/thing-element.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
-import { placesOf, selectorOf } from './mark-places.ts';
+import { selectorOf } from './mark-places.ts';
 
 const INK = 'var(--mark, var(--ink))';
 const GLOW = 'drop-shadow(0 0 2px var(--replication)) drop-shadow(0 0 5px var(--replication))';
@@ -39,7 +40,9 @@ function chipFor(target: Element): string | null {
     const chip = chips.find(({ selector }) => thing.matches(selector));
     if (chip !== undefined) return chip.ref;
   }
-  return null;
+  // A store's head and cards lie on its frame, and are not inside it.
+  const [on] = targetOf(target.closest('[data-cell], [data-node]')) ?? [];
+  return chips.find(({ ref }) => on?.type === 'node' && ref === `store:${on.node}`)?.ref ?? null;
 }
 
 /** Chips and figures light up by themselves, so this only follows the pointer over the other pictures. */
