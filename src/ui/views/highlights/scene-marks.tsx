@@ -8,25 +8,13 @@ import { useMarks } from '../../state/selection/marks-store.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from './mark-places.ts';
 
-const INK = 'var(--mark, var(--ink))';
-const GLOW = 'drop-shadow(0 0 2px var(--replication)) drop-shadow(0 0 5px var(--replication))';
+/** A link gets thicker, and everything else gets an outline. */
+const MARKED = `outline: 3px solid var(--mark, var(--ink)); outline-offset: var(--mark-offset, 1px); --wire: 5px;`;
+const LIT = `${MARKED} box-shadow: 0 0 7px 6px var(--replication); --wire: 8px;`;
 
-const MARKED = {
-  frame: `outline: 3px solid ${INK}; outline-offset: var(--mark-offset, 1px);`,
-  stroke: `stroke: ${INK}; stroke-width: 3px;`,
-};
-
-const LIT = {
-  frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--replication);`,
-  stroke: `${MARKED.stroke} filter: ${GLOW};`,
-};
-
-function styleOf(ref: string, look: typeof MARKED): string {
-  const { framed, stroked } = placesOf(ref);
-  return [
-    ...framed.map((thing) => `.stage ${thing} { ${look.frame} }`),
-    ...stroked.map(([thing, shape]) => `.stage ${thing} ${shape} { ${look.stroke} }`),
-  ].join(' ');
+function styleOf(ref: string, look: string): string {
+  const selector = selectorOf(ref);
+  return selector === null ? '' : `${selector} { ${look} }`;
 }
 
 /** The chip that names the innermost thing around this element. */
