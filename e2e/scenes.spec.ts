@@ -294,7 +294,7 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await unexplained(page)).toEqual([]);
   await page.goto('/?scene=first-split&step=7');
   await standing(page, 7);
-  await expect(page.locator('.splits-size b')).toHaveText(['16 keys', '23 keys']);
+  await expect(page.locator('.row-size strong')).toHaveText(['16 keys', '23 keys']);
   expect(await smallTexts(page)).toEqual([]);
 });
 

@@ -47,6 +47,10 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
 const DRAWN: Partial<Record<Picture, string>> = {
   cards: '.present .learn-card',
   sides: '.sides, .cluster-picture',
+  splits: '.row-size',
+  locks: '.cluster-picture:not(:has(.row-size))',
+  zones: '.cluster-picture',
+  reads: '[data-figure=logs] [data-ref="mark:data"]',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',
   bank: '.bank',

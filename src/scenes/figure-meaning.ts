@@ -5,8 +5,9 @@ import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { FIGURES } from '../projections/figures/all.ts';
+import type { Figure } from '../projections/figures/kit/figure.ts';
 import { series } from '../projections/state/format.ts';
-import { FIGURE_NAMES, isFigure, named, type Picture } from '../projections/views/names.ts';
+import { FIGURE_NAMES, figureOf, named, type Picture } from '../projections/views/names.ts';
 import type { Handle, Scene, Step, Try } from './scene-format.ts';
 import { partsOf, pictureOf } from './scene-picture.ts';
 import { stretchesOf } from './scene-words.ts';
@@ -54,9 +55,13 @@ function notAmong(word: string, known: readonly string[], path: FieldPath, wrong
   return { path, message };
 }
 
+function figureIn(picture: Picture | null): Figure | null {
+  const name = figureOf(picture);
+  return name && FIGURES[name];
+}
+
 function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
-  const picture = pictureOf(scene, step);
-  const known = isFigure(picture) ? Object.keys(FIGURES[picture].parts) : [];
+  const known = Object.keys(figureIn(pictureOf(scene, step))?.parts ?? {});
   return firstOf(partsOf(scene, step), (part, i) =>
     notAmong(
       part,
@@ -68,7 +73,7 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
 }
 
 const marksOf = (picture: Picture | null): string[] =>
-  Object.keys((isFigure(picture) ? FIGURES[picture] : named(picture)).marks ?? {});
+  Object.keys((figureIn(picture) ?? named(picture)).marks ?? {});
 
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
   const wrong = (ref: string | null, place: FieldPath): Problem => {
@@ -87,7 +92,9 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
   const { script, challenge } = scene;
   const path = ['script', index, 'try'];
   const picture = pictureOf(scene, script[index]);
-  if (!isFigure(picture)) {
+  const figure = figureIn(picture);
+  const isPower = named(picture).hasPower && handles.every(({ on }) => on?.startsWith('power:'));
+  if (figure === null && !isPower) {
     const figures = series(FIGURE_NAMES);
     return {
       path,
@@ -110,7 +117,7 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
       const place = [...path, 'handles', i];
       const where = handle.on?.split(':')[0];
       const noPlace = t('This figure has no such place for a handle.');
-      const known = Object.keys(FIGURES[picture].handles);
+      const known = figure === null ? ['power'] : Object.keys(figure.handles);
       return (
         (where === undefined ? null : notAmong(where, known, [...place, 'on'], noPlace)) ??
         handleWrong(handle, handles.slice(0, i), from !== undefined, place)

@@ -4,7 +4,7 @@ import { figureText } from '../projections/figures/figure-text.ts';
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { isFigure, type Picture } from '../projections/views/names.ts';
+import { figureOf, type Picture } from '../projections/views/names.ts';
 import type { Scene } from './scene-format.ts';
 import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
@@ -50,6 +50,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     const before = steps[i - 1] as StepDone;
     const say = sayerOf(scene, before.bound);
     const picture = pictureOf(scene, scene.script[i - 1]);
+    const figure = figureOf(picture);
     const asked = askOf(partsOf(scene, scene.script[i - 1]), before.highlight, 1);
     questions.push({
       narration,
@@ -63,7 +64,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,
       picture,
-      figure: isFigure(picture) ? figureText(picture, lab.figureRun(), asked, true) : null,
+      figure: figure && figureText(figure, lab.figureRun(), asked, true),
     });
     narration = [];
   }

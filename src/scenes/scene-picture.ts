@@ -2,15 +2,18 @@
 
 import type { FigureAsk } from '../projections/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
-import type { Picture } from '../projections/views/names.ts';
+import { named, type Picture } from '../projections/views/names.ts';
 import type { Scene, Step } from './scene-format.ts';
 
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
   step?.picture ?? scene.picture;
 
 /** A step with a picture of its own does not take the parts of the scene's picture. */
-export const partsOf = (scene: Scene, step: Step | undefined): readonly string[] =>
-  step?.show ?? (pictureOf(scene, step) === scene.picture ? scene.show : undefined) ?? [];
+export function partsOf(scene: Scene, step: Step | undefined): readonly string[] {
+  const picture = pictureOf(scene, step);
+  const shown = step?.show ?? (picture === scene.picture ? scene.show : undefined) ?? [];
+  return [...shown, ...(named(picture).parts ?? [])];
+}
 
 /** A figure is about the first Region that the step highlights, and else about `region`. */
 export function askOf(
@@ -18,6 +21,6 @@ export function askOf(
   highlight: readonly string[],
   region: RegionId,
 ): FigureAsk {
-  const named = highlight.map((ref) => /^region:r(\d+)$/.exec(ref)?.[1]).find(Boolean);
-  return { region: named === undefined ? region : Number(named), show, highlight };
+  const marked = highlight.map((ref) => /^region:r(\d+)$/.exec(ref)?.[1]).find(Boolean);
+  return { region: marked === undefined ? region : Number(marked), show, highlight };
 }

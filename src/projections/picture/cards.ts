@@ -30,7 +30,7 @@ import { LAG_THAT_ALARMS } from '../status/alarms.ts';
 import { lastLeadership } from '../status/region-status.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
-import type { HeldKey, KeyName, ListedKey } from './parts.ts';
+import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
@@ -42,6 +42,9 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly owner: string | null;
   /** The Region is about to split just before this key. */
   readonly isAfterSplit: boolean;
+  readonly print?: SmallPrint;
+  /** What a reader found when it asked about this key's lock. */
+  readonly check?: string | null;
 }
 
 export interface LogCell {
@@ -78,6 +81,8 @@ export interface OpenRow extends Row {
   readonly isComplete: boolean;
   /** The store that leads, or else the one that led last. */
   readonly lastLeader: NodeId | null;
+  /** How many keys its Region has, and at how many it is split. */
+  readonly size?: { readonly count: number; readonly limit: number };
 }
 
 export interface OpenRows {
@@ -97,6 +102,8 @@ export interface CardOptions {
   /** How many tiles and log cells a card has room for. */
   readonly tiles: number;
   readonly cells: number;
+  /** A coming cut takes the room of this many tiles. */
+  readonly perCut?: number;
   /** These encoded keys get a tile before all others. */
   readonly chosen: readonly Bytes[];
   /** Clients are working with these encoded keys. */
@@ -153,8 +160,9 @@ function splitKeys(world: World, region: RegionId): readonly Bytes[] {
 function keysThatFit(
   all: readonly ListedKey[],
   cuts: readonly Bytes[],
-  { tiles, chosen, inUse }: CardOptions,
+  { tiles: room, perCut = 0, chosen, inUse }: CardOptions,
 ): readonly ListedKey[] {
+  const tiles = Math.max(Math.min(2, room), room - perCut * cuts.length);
   if (all.length <= tiles) return all;
   const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
   const ranked = all.map((key, place) => {
@@ -166,10 +174,13 @@ function keysThatFit(
       key.isChanging,
       true,
     ];
-    return { key, place, rank: reasons.indexOf(true) };
+    const fromCut = Math.min(all.length, ...afterCuts.map((cut) => Math.abs(place + 0.5 - cut)));
+    return { key, place, fromCut, rank: reasons.indexOf(true) };
   });
   return ranked
-    .toSorted((a, b) => a.rank - b.rank || b.key.changedAt - a.key.changedAt)
+    .toSorted(
+      (a, b) => a.rank - b.rank || a.fromCut - b.fromCut || b.key.changedAt - a.key.changedAt,
+    )
     .slice(0, tiles)
     .toSorted((a, b) => a.place - b.place)
     .map(({ key }) => key);

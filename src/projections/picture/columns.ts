@@ -115,36 +115,76 @@ const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
     .map(({ id }) => id)
     .filter((node) => stores.some((store) => ways(world, node, store).some(({ cut }) => !cut)));
 
-function zonesOf(world: World): StoreGroup[] {
+/** Stores are in one place if a message between them takes no longer than this. */
+const SAME_PLACE: Micros = 2000;
+
+/** It is null unless all links between the two sets of stores have the same latency. */
+function delayBetween(
+  world: World,
+  some: readonly NodeId[],
+  others: readonly NodeId[],
+): Micros | null {
+  const links = some.flatMap((a) => others.flatMap((b) => ways(world, a, b)));
+  const [delay = null, ...rest] = new Set(links.map(({ latency }) => latency));
+  return rest.length === 0 ? delay : null;
+}
+
+/** Before any store has a label, the latencies can still tell which stores are in one place. */
+function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
+  const near = all.map((a) =>
+    all.filter((b) => ways(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
+  );
+  const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
+  const isClear = places.length < all.length && places.flat().length === all.length;
+  // One fast or slow link is a fault, and says nothing about places.
+  const isMapped = (a: NodeId): boolean =>
+    all.every((b) => ways(world, a, b).every(({ changed }) => changed));
+  return isClear && all.every(isMapped) ? places : [all];
+}
+
+export function zonesOf(world: World): StoreGroup[] {
   const all = storesOf(world);
-  const inZone = (zone: string | null | undefined): NodeId[] =>
-    all.filter((store) => zoneOf(world, store) === zone);
   const zones = [...new Set(all.map((store) => zoneOf(world, store)))];
-  return zones.map((zone, i) => {
-    const stores = inZone(zone);
-    const links = inZone(zones[i - 1]).flatMap((a) => stores.flatMap((b) => ways(world, a, b)));
-    const [delay = null, ...others] = new Set(links.map(({ latency }) => latency));
-    return { stores, captions: [zone ?? t('no zone')], delay: others.length === 0 ? delay : null };
+  const groups =
+    zones.length === 1 && zones[0] === null
+      ? placesOf(world, all)
+      : zones.map((zone) => all.filter((store) => zoneOf(world, store) === zone));
+  return groups.map((stores, i) => {
+    const zone = zones[i] ?? null;
+    const captions =
+      zone === null ? [t('no zone label'), t('no label')] : [t('zone {zone}', { zone }), zone];
+    return { stores, captions, delay: delayBetween(world, groups[i - 1] ?? [], stores) };
   });
+}
+
+/** The latency of a link that the zones show already. Between distant zones, the link of their first stores stands for all. */
+function delayShown(
+  world: World,
+  groups: readonly StoreGroup[],
+  ends: readonly NodeId[],
+): Micros | null {
+  const [a = -1, b = -1] = ends.map((end) =>
+    groups.findIndex(({ stores }) => stores.includes(end)),
+  );
+  const [some = [], others = []] = [groups[a]?.stores, groups[b]?.stores];
+  const delay = groups.length > 1 ? delayBetween(world, some, others) : null;
+  if (a === b) return delay !== null && delay <= SAME_PLACE ? delay : null;
+  return Math.abs(a - b) > 1 && ends[0] === some[0] && ends[1] === others[0] ? null : delay;
 }
 
 const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
 
 function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
-  const groupOf = (node: NodeId): number => groups.findIndex(({ stores }) => stores.includes(node));
   const nodes = Object.keys(world.nodes);
   const sides = groups.map(({ stores }) => [...stores, ...companyOf(world, stores)]);
   return nodes.flatMap((from, i) =>
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
       const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
       if (links.length === 0) return [];
-      const a = groupOf(from);
-      const b = groupOf(to);
-      const apart = a < 0 || b < 0 ? 0 : Math.abs(a - b);
       if (isTorn && !sides.some((side) => side.includes(from) && side.includes(to))) return [];
       const usual = newLink(world, from, to).latency;
-      const drawn = apart === 1 ? groups[Math.max(a, b)]?.delay : null;
+      const drawn = isTorn ? null : delayShown(world, groups, [from, to]);
       const words = faultWords(world, links, drawn ?? usual);
       const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
       const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'wait' : 'plain';

@@ -48,6 +48,13 @@ export interface HeldKey {
   readonly lock?: { readonly startTs: number; readonly isPrimary: boolean };
 }
 
+/** What one transaction has left on a key of one replica. */
+export interface SmallPrint {
+  readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
+  /** Each line has its wordings, the longest first. */
+  readonly lines: readonly (readonly string[])[];
+}
+
 /** A state in a word or two, such as “no leader” under a Region's name or “disk full” in a store's head. */
 export interface Remark<Kind extends string = string> {
   readonly kind: Kind;

@@ -47,6 +47,15 @@ export function linkLines(world: World, { groups, groupedBy, faults }: Overview)
   const sides = groups.map(({ stores }) => series(stores.map(nodeName))).join(' | ');
   return [
     ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
+    ...groups.flatMap(({ stores, delay }, i) =>
+      delay === null
+        ? []
+        : t('Link between {a} and {b}: {words}', {
+            a: series((groups[i - 1]?.stores ?? []).map(nodeName)),
+            b: series(stores.map(nodeName)),
+            words: duration(delay),
+          }),
+    ),
     ...faults.map(({ from, to, words }) =>
       t('Link between {a} and {b}: {words}', {
         a: nameIn(world, from),
@@ -58,17 +67,19 @@ export function linkLines(world: World, { groups, groupedBy, faults }: Overview)
 }
 
 /** `ann = 100 → 70, locked by A, primary`. */
-export function tileLine({ key, state, value, next, lock, owner }: Tile): string {
+export function tileLine({ key, state, value, next, lock, owner, print, check }: Tile): string {
   const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
   const waits = next !== undefined && state !== 'undone';
   const change = waits ? ` → ${next === null ? t('deleted') : shown(next)}` : '';
   const parts = [
     `${shown(key)} = ${held}${change}`,
     owner !== null && t('locked by {owner}', { owner }),
-    lock?.isPrimary === true && t('primary'),
+    lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
+    ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
+    check ?? false,
     (state === 'memory' || state === 'disk') && t('not applied yet'),
   ];
-  return series(parts.filter((part) => part !== false));
+  return series(parts.filter((part) => typeof part === 'string'));
 }
 
 export function logLines(world: World, { store, region, log }: Card): string[] {

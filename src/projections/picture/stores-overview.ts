@@ -11,10 +11,12 @@ import type { ClientCard, PdCard, RegionRemark } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
 import { tableOf, type Row } from './rows.ts';
+import type { TopicName } from '../views/view-row.ts';
 
 export interface Overview extends Columns {
   /** It is about the whole cluster, about one Region of several, or about the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
+  readonly topic?: TopicName;
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
   readonly rows: readonly Row[];

@@ -52,6 +52,12 @@ export const familyOf = (name: ViewName | DemoView | null): ViewRow['family'] =>
 export const isFigure = (name: ViewName | DemoView | null): name is FigureName =>
   name === named(name).view && familyOf(name) === 'figure';
 
+/** The figure that draws this name, which may be an alias. */
+export function figureOf(name: ViewName | DemoView | null): FigureName | null {
+  const { view } = named(name);
+  return isFigure(view) ? view : null;
+}
+
 export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 
 /** Whether lessons and Present draw this view in place of the cluster, as they do a figure. */

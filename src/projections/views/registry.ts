@@ -11,6 +11,8 @@ const OF_KEYS = {
   manual: 'views.md#keys',
 } as const;
 
+const WITH_TOPIC = { namedIn: 'lessons', isLarge: true, isWhole: true } as const;
+
 /** A figure's marks and text form stay with its facts in `figures/`, because the first screen loads this file. */
 const figure = <Name extends string>(name: Name, entry: () => Entry) =>
   ({
@@ -23,10 +25,15 @@ const figure = <Name extends string>(name: Name, entry: () => Entry) =>
 
 /** Tabs and menus have the order of these rows. */
 export const VIEWS = {
-  logs: figure('logs', () => ({
-    label: t('Logs'),
-    title: t('Figure: each replica’s log, and what is committed'),
-  })),
+  logs: {
+    ...figure('logs', () => ({
+      label: t('Logs'),
+      title: t('Figure: each replica’s log, and what is committed'),
+    })),
+    aliases: {
+      reads: { namedIn: 'lessons', about: () => t('what a read waits for'), parts: ['read'] },
+    },
+  },
   election: figure('election', () => ({
     label: t('Election'),
     title: t('Figure: the timers and votes of an election'),
@@ -99,6 +106,27 @@ export const VIEWS = {
         namedIn: 'lessons',
         about: () => t('the whole cluster, which a lesson shows from its first split on'),
       },
+      splits: {
+        ...WITH_TOPIC,
+        topic: 'sizes',
+        about: () => t('the size of each Region'),
+        marks: { cut: () => t('the place where a Region will be cut') },
+      },
+      locks: {
+        ...WITH_TOPIC,
+        topic: 'locks',
+        about: () => t('a transaction’s locks'),
+        marks: {
+          checks: () => t('what a reader found at each key'),
+          records: () => t('the commit and rollback records'),
+        },
+      },
+      zones: {
+        ...WITH_TOPIC,
+        topic: 'zones',
+        about: () => t('the distances between zones'),
+        hasPower: true,
+      },
       transactions: {
         namedIn: 'demos',
         about: () => t('the same as `cluster`'),
@@ -160,30 +188,6 @@ export const VIEWS = {
       stale: () => t('the cached Regions that are out of date'),
       request: () => t('the newest request'),
       rejection: () => t('a store’s rejection'),
-    },
-  },
-  splits: {
-    ...OF_KEYS,
-    about: () => t('the size of each Region'),
-    marks: {
-      cut: () => t('the place where a Region will be cut'),
-    },
-  },
-  reads: {
-    ...OF_KEYS,
-    about: () => t('what a read waits for'),
-    marks: {
-      data: () => t('the value in each store’s data'),
-      read: () => t('the progress of the read'),
-      'read-index': () => t('the read index'),
-    },
-  },
-  locks: {
-    ...OF_KEYS,
-    about: () => t('a transaction’s locks'),
-    marks: {
-      checks: () => t('what a reader found at each key'),
-      records: () => t('the commit and rollback records'),
     },
   },
   chronicle: {

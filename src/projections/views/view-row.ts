@@ -16,6 +16,8 @@ interface Name {
   readonly marks?: Readonly<Record<string, () => string>>;
 }
 
+export type TopicName = 'sizes' | 'locks' | 'zones';
+
 /** An alias asks for its view with these options. */
 export interface Alias extends Name {
   /** A demo shows it in Present, and not on the workbench. */
@@ -26,6 +28,12 @@ export interface Alias extends Name {
   readonly hasSides?: true;
   /** The stores are columns even before the first split. */
   readonly isWhole?: true;
+  /** The cluster's picture also shows this, under a heading of its own. */
+  readonly topic?: TopicName;
+  /** A click on a store moves its handle `power`. */
+  readonly hasPower?: true;
+  /** The figure always shows these parts. */
+  readonly parts?: readonly string[];
   /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */
   readonly pins?: 'given' | 'in-use';
 }

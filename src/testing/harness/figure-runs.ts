@@ -15,7 +15,7 @@ import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
-import type { FigureName } from '../../projections/views/names.ts';
+import { figureOf, type FigureName } from '../../projections/views/names.ts';
 import { newRng, pick } from '../../base/rng.ts';
 import { isWholeMatrix } from './whole-matrix.ts';
 
@@ -38,7 +38,7 @@ export function sceneOf(source: SceneSource): Scene {
 /** The built-in scenes that show this figure in at least one step. */
 export const scenesWith = (name: FigureName): Scene[] =>
   SCRIPTED.filter(({ picture, script }) =>
-    script.some((step) => (step.picture ?? picture) === name),
+    script.some((step) => figureOf(step.picture ?? picture ?? null) === name),
   ).map(sceneOf);
 
 /** Calls `look` after each step that shows the figure. It must not move the lab. */
@@ -56,7 +56,7 @@ export async function atEachStep(
     },
     told(done) {
       const step = scene.script.find(({ id }) => id === done.id);
-      if (!done.ok || pictureOf(scene, step) !== name) return;
+      if (!done.ok || figureOf(pictureOf(scene, step)) !== name) return;
       const lab = must(current, 'a lab');
       const run = {
         world: lab.world,

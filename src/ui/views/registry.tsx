@@ -10,14 +10,7 @@ import { ClusterView } from './cluster/cluster-view.tsx';
 import { FigureText } from './figures/figure-text.tsx';
 import type { DrawingProps } from './figures/kit/drawing.ts';
 import { KeyPicture } from './keys/key-picture.tsx';
-import {
-  ClientMapText,
-  LocksText,
-  MapText,
-  ReadsText,
-  RowsOnDiskText,
-  SplitsText,
-} from './keys/keys-text.tsx';
+import { ClientMapText, MapText, RowsOnDiskText } from './keys/keys-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
 
 interface ViewParts {
@@ -82,18 +75,6 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
   'client-map': ofKeys(
     ClientMapText,
     later(() => import('./keys/client-map-view.tsx'), 'ClientMapView'),
-  ),
-  splits: ofKeys(
-    SplitsText,
-    later(() => import('./keys/splits-view.tsx'), 'SplitsView'),
-  ),
-  reads: ofKeys(
-    ReadsText,
-    later(() => import('./keys/reads-view.tsx'), 'ReadsView'),
-  ),
-  locks: ofKeys(
-    LocksText,
-    later(() => import('./keys/locks-view.tsx'), 'LocksView'),
   ),
   chronicle: plain(
     later(() => import('./versions/versions-view.tsx'), 'VersionsView'),

@@ -23,6 +23,8 @@ export interface Verdict {
   readonly hues: readonly Hue[];
 }
 
+export const verdict = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+
 /** What a lesson or a viewer asks of a figure. */
 export interface FigureAsk {
   readonly region: RegionId;

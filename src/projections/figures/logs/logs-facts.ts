@@ -14,6 +14,7 @@ import type { Fate, Group } from './entry-fate.ts';
 import { columnsOf, type Column } from './logs-columns.ts';
 import { prospectsOf, type Prospect } from './next-winners.ts';
 import { isSame, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
+import { readOf, regionOfRead, type Read } from './newest-read.ts';
 
 export interface Row {
   readonly store: NodeId;
@@ -49,6 +50,8 @@ export interface LogsFacts {
   readonly terms: readonly number[];
   /** It is null unless the part `client` is shown. */
   readonly writes: readonly ClientWrite[] | null;
+  /** It is null unless the part `read` is shown. */
+  readonly read: Read | null;
   readonly link: MarkedLink | null;
   readonly showsCommit: boolean;
   readonly showsWinners: boolean;
@@ -127,11 +130,14 @@ function termsIn(columns: readonly Column[]): number[] {
   return [...new Set(ranked.map(({ term }) => term))].slice(0, VIOLETS).toSorted((a, b) => a - b);
 }
 
-export function logsFacts(run: FigureRun, { region, show, highlight }: FigureAsk): LogsFacts {
+export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
   const { world } = run;
+  const { show, highlight } = ask;
+  const showsRead = show.includes('read');
+  const region = (showsRead ? regionOfRead(world) : null) ?? ask.region;
   const group = groupOf(world, region, logsOf(run, region, START));
   const leader = leaderOf(world, region)?.store ?? null;
-  const writes = show.includes('client') ? clientWritesOf(run, region) : null;
+  const writes = show.includes('client') && !showsRead ? clientWritesOf(run, region) : null;
   const lost = lostWriteIn(group);
   const end = Math.max(
     0,
@@ -152,7 +158,8 @@ export function logsFacts(run: FigureRun, { region, show, highlight }: FigureAsk
   const showsWinners = show.includes('winners');
   const stressesTerms = show.includes('terms');
   const fewColumns = columnsOf(group, wanted, FEW_COLUMNS);
-  const columns = showsWinners || stressesTerms ? fewColumns : columnsOf(group, wanted, COLUMNS);
+  const columns =
+    showsWinners || stressesTerms || showsRead ? fewColumns : columnsOf(group, wanted, COLUMNS);
   const members = membersIn(world, region);
   return {
     rows: group.logs.map((log) => rowOf(group, log, leader)),
@@ -166,8 +173,10 @@ export function logsFacts(run: FigureRun, { region, show, highlight }: FigureAsk
     prospects: prospectsOf(group, subject),
     terms: termsIn(columns),
     writes,
+    read: showsRead ? readOf(world, group.logs) : null,
     link: markedLink(world, highlight),
-    showsCommit: !show.includes('no-commit'),
+    // A read depends on what each store knows to be committed, so one band for all would mislead.
+    showsCommit: !show.includes('no-commit') && !showsRead,
     showsWinners,
     stressesTerms,
   };

@@ -12,6 +12,7 @@ export const LOGS: Figure<LogsFacts> = {
     client: () => t('A row with the client’s writes, and what it has heard about each'),
     'no-commit': () =>
       t('Leaves out what is committed, for a step that has not introduced the word'),
+    read: () => t('Each store’s data, and what the newest read waits for'),
     terms: () => t('Three columns, with the term as the largest word in each entry'),
     winners: () => t('The votes that each log would get in the next election'),
   },
@@ -30,6 +31,9 @@ export const LOGS: Figure<LogsFacts> = {
     votes: { hue: 'election', about: () => t('The votes that each log would get') },
     compacted: { hue: 'cloth', about: () => t('The entries that a log has deleted') },
     snapshot: { hue: 'replication', about: () => t('A snapshot that is on its way or installed') },
+    data: { hue: 'ink', about: () => t('The value in each store’s data') },
+    read: { hue: 'ink', about: () => t('The progress of the read') },
+    'read-index': { hue: 'replication', about: () => t('The read index') },
   },
   handles: {
     copy: () => t('The leader’s newest entry. The values are the stores that it can be dropped on'),

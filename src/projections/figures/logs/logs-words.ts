@@ -8,6 +8,7 @@ import type { Cell, Column } from './logs-columns.ts';
 import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
 import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
 import type { Prospect } from './next-winners.ts';
+import { readText, readVerdict } from './read-words.ts';
 
 const said = (hue: Hue, parts: readonly Part[]): Verdict => ({ parts, hues: [hue] });
 
@@ -132,6 +133,7 @@ function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
 
 export function logsVerdict(facts: LogsFacts): Verdict {
   const { subject, rows, showsWinners, commit } = facts;
+  if (facts.read !== null) return readVerdict(facts.read);
   if (subject?.kind === 'lost') return fateVerdict(facts, subject);
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);
@@ -219,6 +221,7 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
       ? [t('The commit index is {commit}.', { commit })]
       : []),
     ...linkText(facts),
+    ...(facts.read === null ? [] : readText(facts.read)),
     ...(writes ?? []).toReversed().map((write) =>
       t('{client} sent {write}: {heard}.', {
         client: nodeName(write.client),

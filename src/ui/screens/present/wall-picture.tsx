@@ -3,6 +3,7 @@
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { overviewOf } from '../../../projections/picture/overview.ts';
+import { overviewOn } from '../../../projections/picture/topics/topic.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useSize } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
@@ -10,6 +11,7 @@ import { useManyRegions, useRegionShown, useView } from '../../state/view/use-vi
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
+import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { wallScale } from './wall-scale.ts';
 
 interface Props {
@@ -28,12 +30,16 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
     cast: hasMany && keys.length === 0 ? 'all' : 'clients',
     keys,
     ...useLessonOptions(),
+    ...useTopicOptions(),
     hasSentence: false,
   };
-  const { region, cast } = options;
+  const { region, cast, topic } = options;
   const scale = useModel(
-    (world, now) => (size ? wallScale(overviewOf(world, now, region, cast), size, unit) : unit),
-    [region, cast, size, unit],
+    (world, now) =>
+      size
+        ? wallScale(overviewOn(topic, world, overviewOf(world, now, region, cast)), size, unit)
+        : unit,
+    [region, cast, topic, size, unit],
   );
   return (
     <div className="present-picture" ref={ref} style={{ '--type': scale } as CSSProperties}>

@@ -5,6 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { openRowsOf } from '../../../projections/picture/cards.ts';
 import { rowAt } from '../../../projections/picture/rows.ts';
 import { storesOverview } from '../../../projections/picture/stores-overview.ts';
+import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';
@@ -32,7 +33,7 @@ const IN_ROWS = '.replica-card, .row-name';
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, region, cast, detail = 'usual', hasSentence = true } = props;
+  const { width, region, cast, topic, detail = 'usual', hasSentence = true } = props;
   const foot = hasSentence && region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
   const height = props.height - foot;
   const element = useRef<HTMLDivElement>(null);
@@ -42,13 +43,17 @@ export const ClusterPicture = memo(function ClusterPicture(
   const whole = usePacedModel(
     isCalm,
     (world, now) =>
-      extras?.overviewOf(world, now, region, cast) ?? storesOverview(world, now, region),
-    [extras, region, cast],
+      overviewOn(
+        topic,
+        world,
+        extras?.overviewOf(world, now, region, cast) ?? storesOverview(world, now, region),
+      ),
+    [extras, region, cast, topic],
   );
   const { clients } = props;
   const overview = useMemo(() => (clients ? { ...whole, clients } : whole), [whole, clients]);
   const { rows, inUse } = overview;
-  const attention = useAttention(props.keys);
+  const attention = useAttention(props.keys, topic);
   const keys = useTableKeys(element, rows);
   const [zoom, setZoom] = useState({ top: 0, share: 1 });
   const from = Math.round(zoom.top * rows.length);
@@ -82,12 +87,12 @@ export const ClusterPicture = memo(function ClusterPicture(
     );
     return planRing(overview, size) ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, detail, open, from, to]);
-  const { tiles, cells } = cardRoom(plan);
-  const options = { open, tiles, cells, detail, inUse, chosen: attention.keys };
+  const { tiles, perCut, cells } = cardRoom(plan);
+  const options = { open, tiles, perCut, cells, detail, inUse, chosen: attention.keys };
   const opened = usePacedModel(
     isCalm,
-    (world, now) => openRowsOf(world, now, options),
-    Object.values(options),
+    (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),
+    [topic, ...Object.values(options)],
   );
   const layout = useMemo(() => layoutCards(plan, opened), [plan, opened]);
   const point = ({ target }: SyntheticEvent): void =>

@@ -14,6 +14,8 @@ import {
   tileLine,
   timerLine,
 } from '../../../projections/picture/picture-text.ts';
+import { topicOf } from '../../../projections/picture/topics/all.ts';
+import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import { named } from '../../../projections/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -25,10 +27,13 @@ const KEYS = 4;
 const ENTRIES = 3;
 
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
-  const chosen = scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
-  const isAboutRaft = !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
-  const overview = overviewOf(world, world.at, null, 'clients');
-  const { rows, cards } = openRowsOf(world, world.at, {
+  const topic = topicOf(picture);
+  const chosen =
+    topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
+  const isAboutRaft =
+    !topic && !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
+  const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
+  const usual = openRowsOf(world, world.at, {
     open: overview.rows.map(({ startKey }) => startKey),
     tiles: overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS,
     cells: isAboutRaft ? ENTRIES : 0,
@@ -36,6 +41,7 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
     inUse: overview.inUse,
     detail: isAboutRaft ? 'numbers' : 'plain',
   });
+  const { rows, cards } = rowsOn(topic, world, world.at, usual);
   const linesOf = (card: Card, { startKey }: OpenRow): string[] => [
     series([card.role, ...card.notes]),
     ...timerLine(world, card),
@@ -77,6 +83,7 @@ const rowLines = (row: OpenRow, { remarks }: Overview): string[] =>
   [
     rowNames(row)[0],
     t('Region {region}', { region: row.region }),
+    row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
     remarks[row.region]?.words,
     row.more > 0 && t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
   ].flatMap((line) => line || []);

@@ -15,23 +15,27 @@ import { ClusterPicture } from './cluster-picture.tsx';
 import { RegionHead } from './region-head.tsx';
 import { RegionVerdict } from './region-verdict.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
+import { TopicHead } from './topic-head.tsx';
+import { useTopicOptions } from './use-topic-options.ts';
 
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
   const region = useRegionShown();
   const pinned = usePinned();
   const hasMany = useManyRegions();
   const lesson = useLessonOptions();
+  const about = useTopicOptions();
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
   const hasVerdict = useHasVerdict();
   const isWhole = name === 'weave';
   const isInScene = useInScene();
-  const isBank = pinned.length > 0;
+  const isBank = pinned.length > 0 && about.topic === undefined;
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
   // On a phone, the workbench's next step needs a line of its own.
   const foot = !isBank ? 0 : !phone ? 72 : isInScene ? 44 : 88;
-  const usualHead = isWhole ? <ClusterHead /> : hasTitle && <RegionHead />;
+  const wholeHead = about.topic ? <TopicHead topic={about.topic} /> : <ClusterHead />;
+  const usualHead = isWhole ? wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
   // Both depths share one element, so that its cards glide from one layout to the other.
   return (
@@ -45,6 +49,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
         keys={keys}
         hasSentence={!hasVerdict && !isBank}
         {...lesson}
+        {...about}
       />
       {isBank && <BankFoot keys={pinned} height={foot} />}
       {hasVerdict && !isWhole && !isBank && <RegionVerdict detail={lesson.detail} />}

@@ -4,6 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Card, Detail } from '../../../projections/picture/cards.ts';
 import type { Cast } from '../../../projections/picture/overview.ts';
 import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
+import type { Topic } from '../../../projections/picture/topics/topic.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 
 /** A frame around a thing, and a few words on its edge. */
@@ -29,6 +30,7 @@ export interface PictureOptions {
   /** It is null for the whole cluster. */
   readonly region: RegionId | null;
   readonly detail?: Detail;
+  readonly topic?: Topic;
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
 import { keySpacesOf } from '../../../projections/picture/replica-keys.ts';
+import type { Topic } from '../../../projections/picture/topics/topic.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -24,7 +25,7 @@ export interface Attention {
 
 export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 'txn', key);
 
-export function useAttention(given: readonly Bytes[] = NONE): Attention {
+export function useAttention(given: readonly Bytes[] = NONE, topic?: Topic): Attention {
   const selection = useViewer((viewer) => viewer.selection);
   const region = useViewer((viewer) => viewer.region);
   const isDetached = useDetached() !== null;
@@ -38,6 +39,7 @@ export function useAttention(given: readonly Bytes[] = NONE): Attention {
       const keys = [
         ...(selection?.type === 'key' ? [boundOfKey(selection)] : []),
         ...given,
+        ...(topic?.keys?.(world) ?? []),
         ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
         ...named(/^(?:key|lock):(.+)$/).flatMap((key) =>
           spaces.map((it) => boundOf(it, bytesOf(key))),
@@ -47,7 +49,7 @@ export function useAttention(given: readonly Bytes[] = NONE): Attention {
       const regions = [message?.region ?? null, region, ...taught];
       return { keys, regions: regions.filter((id) => id !== null), isTaught: taught.length > 0 };
     },
-    [selection, region, highlight, given],
+    [selection, region, highlight, given, topic],
   );
 }
 

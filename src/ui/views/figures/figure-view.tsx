@@ -10,7 +10,7 @@ import {
 import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
 import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
-import type { FigureName } from '../../../projections/views/names.ts';
+import { figureOf, named, type FigureName } from '../../../projections/views/names.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';
@@ -26,6 +26,7 @@ import type { ViewProps } from '../../drawing/view-props.ts';
 import type { DrawingProps } from './kit/drawing.ts';
 import { Track, TRACK } from './kit/handle.tsx';
 import { heldOf, useFacts } from './use-figure.ts';
+import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 
 /** Below this width a figure uses its narrow layout. */
 const WIDE = 700;
@@ -42,12 +43,13 @@ function useAsk(name: FigureName): FigureAsk {
   const state = useScene();
   const region = useRegionShown();
   const { scene, steps, world } = state;
-  const isOwn = scene !== null && pictureShown(state) === name;
+  const isOwn = scene !== null && figureOf(pictureShown(state)) === name;
+  const demo = useViewer(demoViewOf);
   const step = stepShown(state);
   const highlight = (world?.step ?? steps.at(-1))?.highlight;
   return useMemo(
-    () => askOf(isOwn ? partsOf(scene, step) : [], highlight ?? [], region),
-    [isOwn, scene, step, highlight, region],
+    () => askOf(named(demo).parts ?? (isOwn ? partsOf(scene, step) : []), highlight ?? [], region),
+    [demo, isOwn, scene, step, highlight, region],
   );
 }
 
@@ -68,7 +70,7 @@ export function FigureView({ Drawing, name, width, height, scale }: FigureViewPr
   const facts = useFacts(figure, ask);
   useHues(figure, facts);
   const isSecret = isQuestionOpen(state);
-  const handles = pictureShown(state) === name ? heldOf(state) : [];
+  const handles = figureOf(pictureShown(state)) === name ? heldOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
   const reach = ({ target }: SyntheticEvent): void => {
     const held = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');

@@ -1,22 +1,15 @@
-// The pictures of a client's map, of splits, of reads and of locks, against real clusters.
+// The picture of a client's map, against real clusters.
 
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
-import { firstSplit } from '../../../lessons/scenes/first-split.ts';
-import { followerRead } from '../../../lessons/scenes/follower-read.ts';
-import { newLeaderRead } from '../../../lessons/scenes/new-leader-read.ts';
 import { splitUnderAWrite } from '../../../lessons/scenes/split-under-a-write.ts';
-import { txnAsyncRecovery } from '../../../lessons/scenes/txn-async-recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { clientMapOf } from './client-map-model.ts';
-import { locksOf } from './locks-model.ts';
-import { readsOf } from './reads-model.ts';
-import { splitsOf } from './splits-model.ts';
 
 /** The lesson's picture after each of its steps. */
 async function pictures<T>(source: SceneSource, draw: (world: World) => T) {
@@ -106,70 +99,4 @@ describe('a client’s map', () => {
     lab.take([{ n: world.records, at: world.at, id: { node: 'c1', n: 1e6 }, event } as never]);
     expect(ofC1(lab.world).cache.map(({ range }) => range)).toEqual(['[m, t)']);
   });
-});
-
-test('the first split shows keys, size and the cut, and who knows of it', async () => {
-  expect(firstSplit.picture).toBe('splits');
-  const after = await pictures(firstSplit, splitsOf);
-  const spans = (step: string) => after(step).holders.map((each) => each.spans.length);
-  expect(after('fills')).toMatchObject({
-    limit: 24,
-    regions: [{ count: 20, parts: [{ cutAt: null }] }],
-  });
-  const parts = after('too-large').regions[0]?.parts ?? [];
-  expect(parts.map(({ cutAt, keys }) => [cutAt, keys.length])).toEqual([
-    [null, 16],
-    ['log000016', 16],
-  ]);
-  expect(after('first-cut').regions.map(({ range }) => range)).toEqual([
-    '[−∞, log000016)',
-    '[log000016, +∞)',
-  ]);
-  expect(after('first-cut').regions.map((each) => each.parts.length)).toEqual([1, 1]);
-  expect([spans('first-cut'), spans('all-cut'), spans('learned')]).toEqual([
-    [2, 1, 1, 1],
-    [2, 2, 2, 1],
-    [2, 2, 2, 2],
-  ]);
-});
-
-describe('a read', () => {
-  const data = ({ rows }: ReturnType<typeof readsOf>) => rows.map((row) => row.data);
-  const waits = ({ steps }: ReturnType<typeof readsOf>) =>
-    steps.filter(({ state }) => state === 'waiting').map(({ text }) => text);
-
-  test('at a new leader waits for the empty entry', async () => {
-    const after = await pictures(newLeaderRead, readsOf);
-    expect(data(after('two'))).toEqual(['ann = 2', 'ann = 1', 'ann = 1']);
-    expect(after('waits').rows[1]?.cells.map(({ text, state }) => `${text} ${state}`)).toEqual([
-      'ann = 1 applied',
-      'ann = 2 stored',
-      'empty stored',
-    ]);
-    expect(after('waits').rows[2]?.cells.at(-1)?.state).toBe('held');
-    expect(waits(after('waits'))).toEqual(['S2 has not yet committed any entry of its term, 7']);
-    expect(after('served').steps.at(-1)?.text).toBe('c1 gets its answer: 2');
-  });
-
-  test('at a follower waits for the read index', async () => {
-    const after = await pictures(followerRead, readsOf);
-    expect(after('asks')).toMatchObject({ readIndex: 8, head: 'c1 reads ann from S3' });
-    expect(waits(after('asks'))).toEqual([]);
-    expect(waits(after('waits'))).toEqual(['S3 has applied up to 7, and waits for entry 8']);
-    expect([data(after('waits'))[2], data(after('served'))[2]]).toEqual(['ann = 1', 'ann = 2']);
-  });
-});
-
-test('the locks of an async commit decide it, and its timestamp', async () => {
-  const after = await pictures(txnAsyncRecovery, (world) => locksOf(world, world.at));
-  const of = (step: string, field: 'state' | 'check' | 'value') =>
-    after(step).cards.map((card) => card[field]);
-  expect(of('two-locks', 'state')).toEqual(['locked', 'locked', 'no lock']);
-  expect(after('dies').cards[0]?.fields).toContainEqual(['secondaries', 'bob, eve']);
-  expect(of('dies', 'check')).toEqual([null, null, null]);
-  expect(of('checks', 'check')).toEqual(Array(3).fill('c2 found the lock'));
-  expect(after('timestamp').steps.at(-1)?.text).toBe('commit_ts = max(10½, 10½, 11½) = 11½');
-  expect(of('undone', 'state')).toEqual(Array(3).fill('rolled back'));
-  expect(of('undone', 'check').at(-1)).toBe('c2 found no lock');
-  expect(of('undone', 'value')).toEqual(['80', '110', '110']);
 });

@@ -3,10 +3,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
-import { firstSplit } from '../../../lessons/scenes/first-split.ts';
-import { followerRead } from '../../../lessons/scenes/follower-read.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
-import { txnAsyncRecovery } from '../../../lessons/scenes/txn-async-recovery.ts';
 import type { Verdict } from '../../../projections/figures/kit/figure.ts';
 import { orderedMap } from '../../../projections/pd/ordered-map.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -14,17 +11,8 @@ import { playScene } from '../../../scenes/play-scene.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
 import { clientMapOf } from './client-map-model.ts';
-import {
-  clientMapVerdict,
-  locksVerdict,
-  mapVerdict,
-  readsVerdict,
-  splitsVerdict,
-} from './key-verdicts.ts';
-import { locksOf } from './locks-model.ts';
+import { clientMapVerdict, mapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
-import { readsOf } from './reads-model.ts';
-import { splitsOf } from './splits-model.ts';
 
 const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
 
@@ -60,16 +48,6 @@ test('the map counts the Regions and the stores that a scan asks', async () => {
   });
 });
 
-test('a split goes from the limit to the stores and the election', async () => {
-  expect(await verdictsOf(firstSplit, (world) => splitsVerdict(splitsOf(world)))).toMatchObject({
-    one: 'Region 1 holds 0 keys, below its limit of 24.',
-    'too-large': 'Region 1 holds 32 keys, and its limit is 24.',
-    'first-cut': '1 of 3 stores has applied the split.',
-    'all-cut': 'Every store knows Region 1001, but it has no leader.',
-    'both-led': 'Each of the 2 Regions has a leader, and is below the limit of 24 keys.',
-  });
-});
-
 test('a client’s map fills, goes out of date, and is repaired', async () => {
   const said = await verdictsOf(clientMap, (world) => clientMapVerdict(clientMapOf(world, 'c1')));
   expect(said).toMatchObject({
@@ -77,23 +55,5 @@ test('a client’s map fills, goes out of date, and is repaired', async () => {
     lookup: 'c1 knows 1 of 3 Regions, and its map is right.',
     split: 'c1’s map is wrong about 1 Region.',
     retried: 'c1 knows 4 of 4 Regions, and its map is right.',
-  });
-});
-
-test('the data of a follower that lags differs until it has caught up', async () => {
-  expect(await verdictsOf(followerRead, (world) => readsVerdict(readsOf(world)))).toMatchObject({
-    waits: 'The stores’ data differs: ann = 2 on S1 and S2, ann = 1 on S3.',
-    served: 'The stores’ data agrees: ann = 2.',
-  });
-});
-
-test('locked keys keep their values until the commit, and after a rollback', async () => {
-  const said = await verdictsOf(txnAsyncRecovery, (world) =>
-    locksVerdict(locksOf(world, world.at)),
-  );
-  expect(said).toMatchObject({
-    checks: 'With 3 locks in place, the stores hold ann = 100, bob = 100 and eve = 100.',
-    timestamp: 'After the commit, the stores hold ann = 80, bob = 110 and eve = 110.',
-    undone: 'After the rollback, the stores hold ann = 80, bob = 110 and eve = 110.',
   });
 });

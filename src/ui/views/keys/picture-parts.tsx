@@ -166,46 +166,6 @@ export function Heading(props: { left: number; title: string; under?: string | u
   );
 }
 
-/** A picture that flows like a page. It gets denser where there is little room, and scrolls if it still does not fit. */
-export function Board(props: PictureProps & { name: string; children: ReactNode }) {
-  const small = props.width < 700 || props.height < 560;
-  return (
-    <div
-      className="board"
-      role="group"
-      aria-label={props.name}
-      tabIndex={0}
-      data-small={small || undefined}
-    >
-      {props.children}
-    </div>
-  );
-}
-
-export interface ProgressStep {
-  readonly text: string;
-  readonly state: 'done' | 'waiting' | 'failed';
-}
-
-const MARKS = { done: '✓', waiting: '…', failed: '✕' } as const;
-
-/** What a client is doing, and how far it has come. */
-export function Progress({ head, steps }: { head: string; steps: readonly ProgressStep[] }) {
-  return (
-    <div className="board-progress" data-names="mark:read">
-      <strong>{head}</strong>
-      <ol>
-        {steps.map(({ text, state }) => (
-          <li key={text} data-state={state}>
-            <i aria-hidden="true">{MARKS[state]}</i>
-            {text}
-          </li>
-        ))}
-      </ol>
-    </div>
-  );
-}
-
 /** Runs console lines, as if they were typed, and lets time run. */
 export function useRunLines(): (lines: readonly string[]) => Promise<void> {
   const session = useSession();

@@ -4,6 +4,7 @@ import type { Card, OpenRows } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts';
+import { largePerLine, smallTiles, topicGrid } from './topic-tiles.ts';
 
 const TILE_GAP = 4;
 export const LOW_TILE = 40;
@@ -21,6 +22,8 @@ export interface CardRoom {
   readonly perLine: number;
   readonly tiles: number;
   readonly cells: number;
+  /** Only among small tiles does a coming cut take room, which is that of this many. */
+  readonly perCut: number;
 }
 
 export function cardRoom(plan: Plan): CardRoom {
@@ -36,12 +39,16 @@ export function cardRoom(plan: Plan): CardRoom {
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
   const named = Math.floor((width - 2 * padding - 26) / NAMED_CELL);
   const cells = log > 0 ? Math.max(plan.detail === 'logs' ? 3 : 0, named) : width < 220 ? 3 : 5;
-  return { head, padding, log, perLine, tiles: perLine * lines, cells };
+  const own = topicGrid(plan.topic, {
+    width: width - 2 * padding,
+    height: height - head - padding - log,
+  });
+  return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...own };
 }
 
 /** The tiles and the log share the height `free`. */
-function logHeight({ detail, card: { width } }: Plan, free: number): number {
-  if (detail === 'plain' || width < (detail === 'logs' ? 140 : 186)) return 0;
+function logHeight({ detail, topic, card: { width } }: Plan, free: number): number {
+  if (detail === 'plain' || topic === 'locks' || width < (detail === 'logs' ? 140 : 186)) return 0;
   const tiles = { usual: 56, numbers: 44, logs: 24 }[detail];
   const heights = detail === 'usual' ? [NAMED_LOG] : [NUMBERED_LOG, NAMED_LOG];
   return heights.find((height) => height + tiles <= free) ?? 0;
@@ -60,7 +67,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const { head, padding, log, perLine } = cardRoom(plan);
   const { width, height, inset } = plan.card;
   // A lone tile that filled a plain card would look like the card itself.
-  const widest = plan.detail === 'plain' ? 160 : Infinity;
+  const widest = plan.detail === 'plain' && !plan.topic ? 160 : Infinity;
   const leaders = new Map<RegionId, NodeId>();
   for (const card of cards) {
     const { store, parts, region } = card;
@@ -80,8 +87,13 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
         width: Math.min(width - 2 * padding, tiles.length * widest),
         height: height - head - padding - log,
       };
-      const place = grid(area, tiles.length, perLine);
-      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), place(i)));
+      const small = plan.topic === 'sizes' ? smallTiles(area, tiles, perLine) : [];
+      const place = grid(
+        area,
+        tiles.length,
+        plan.topic === 'locks' ? largePerLine(area, tiles.length) : perLine,
+      );
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? place(i)));
     }
   }
   return { plan, cards, boxes, leaders };

@@ -18,6 +18,7 @@ import {
   type Plan,
   type Room,
 } from './layout.ts';
+import { cardHeights } from './topic-tiles.ts';
 
 const NARROWEST_COLUMN = 66;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
@@ -28,8 +29,16 @@ const FOOT = 10;
 /** More stripes than this need all the room that they can get. */
 const MANY = 12;
 
-/** Zones stand further apart as the delay between them grows. */
-const distanceOf = (delay: number): number => 28 + 92 * Math.sqrt(Math.min(1, delay / 200_000));
+/** The gaps between zones grow with their delays, and share a part of the width. */
+function distanceOf({ groups }: Overview, width: number, delay: number | null): number {
+  const all = Math.max(
+    100_000,
+    sum(groups, (group) => group.delay ?? 0),
+  );
+  return (
+    (isNarrow(width) ? 18 : 28) + (width * (isNarrow(width) ? 0.03 : 0.18) * (delay ?? 0)) / all
+  );
+}
 
 /** Everything that does not depend on which rows are open. */
 function frameOf(overview: Overview, size: Size) {
@@ -38,14 +47,14 @@ function frameOf(overview: Overview, size: Size) {
   const margin = marginOf(size.width);
   const gutter = narrow
     ? 0
-    : heads.length > 6 || size.width < 800
+    : heads.length > 6 || size.width < 800 || groupedBy === 'zone'
       ? 116
       : size.width < 1000
         ? 132
         : 146;
-  const near = narrow || heads.length > 6 ? 5 : 12;
+  const near = narrow || heads.length > 6 || groupedBy === 'zone' ? 5 : 12;
   const gaps = groups.flatMap(({ stores, delay }, g) => {
-    const apart = narrow ? 18 : groupedBy === 'zone' ? distanceOf(delay ?? 0) : 44;
+    const apart = groupedBy === 'zone' ? distanceOf(overview, size.width, delay) : narrow ? 18 : 44;
     return stores.map((_, i) => (i > 0 ? near : g > 0 ? apart : 0));
   });
   const left = margin + gutter;
@@ -75,7 +84,9 @@ function frameOf(overview: Overview, size: Size) {
     laneY: actors.bottom + lane / 2,
     width: Math.max(size.width, Math.floor(taken + column * heads.length)),
     xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
-    lowest: narrow ? CARD.lowestOnPhone : CARD.lowest,
+    lowest:
+      cardHeights(overview.topic, rows.length)?.lowest ??
+      (narrow ? CARD.lowestOnPhone : CARD.lowest),
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
     room: size.height - top - storeHead - FOOT - spaces * CAPTION,
   };
@@ -109,7 +120,9 @@ export function planColumns(
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
   const highest = column < 110 || closed > MANY ? 100 : rows.length > 2 ? 120 : CARD.highest;
-  const card = Math.floor(clamp(frame.lowest, Math.min(share - THREAD, share * 0.76), highest));
+  const own = cardHeights(overview.topic, rows.length);
+  const most = own?.highest ?? Math.min(share * 0.76, highest);
+  const card = Math.floor(clamp(frame.lowest, share - THREAD, most));
   const pitch = name + card + (closed > MANY ? THREAD : clamp(THREAD, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
@@ -129,6 +142,7 @@ export function planColumns(
   return {
     shape: 'columns',
     detail: size.detail ?? 'usual',
+    topic: overview.topic,
     width,
     height: Math.max(size.height, Math.floor(y + FOOT)),
     boxes,

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Card, Detail } from '../../../../projections/picture/cards.ts';
+import type { TopicName } from '../../../../projections/views/view-row.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
@@ -26,6 +27,7 @@ export interface Room extends Size {
 export interface Plan {
   readonly shape: 'columns' | 'ring';
   readonly detail: Detail;
+  readonly topic?: TopicName | undefined;
   /** The picture scrolls if it needs more room than it has. */
   readonly width: number;
   readonly height: number;

@@ -2,8 +2,13 @@
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
-import { printable } from '../../../../base/printable.ts';
-import { codeWidth, textWidth } from '../../../../language/text-width.ts';
+import { cutsAround, printable } from '../../../../base/printable.ts';
+import {
+  codeWidth,
+  fittingLength,
+  lengthInLetters,
+  textWidth,
+} from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { KeyState } from '../../../../projections/picture/parts.ts';
@@ -15,6 +20,7 @@ import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
+import { CUT_HEIGHT } from '../layout/topic-tiles.ts';
 
 interface Props {
   readonly tile: Tile;
@@ -23,6 +29,8 @@ interface Props {
   readonly namesOwner: boolean;
   readonly isSelected: boolean;
   readonly isAfterSplit: boolean;
+  /** A small tile has only the key's name. */
+  readonly isSmall: boolean;
 }
 
 /** These are the legend's names. */
@@ -40,23 +48,25 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 const nextWords = (next: Bytes | null): string => (next === null ? t('deleted') : shown(next));
 
 /** `zoe, 100, locked by A`. */
-function spoken({ key, state, value, next = null, lock, owner }: Tile): string {
+function spoken({ key, state, value, next = null, lock, owner, print, check }: Tile): string {
   const change = nextWords(next);
   const parts = [
     shown(key),
     state === 'not-kept' ? t('not kept') : value === null ? t('no value') : shown(value),
     owner !== null && t('locked by {owner}', { owner }),
-    lock?.isPrimary === true && t('primary'),
+    lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
+    ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
+    check ?? false,
     state === 'memory' && t('in the log, in memory: {change}', { change }),
     state === 'disk' && t('in the log, on disk: {change}', { change }),
     state === 'committed' && t('just committed'),
     state === 'undone' && t('a write was just undone'),
   ];
-  return series(parts.filter((part) => part !== false));
+  return series(parts.filter((part) => typeof part === 'string'));
 }
 
-export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Props): ReactNode {
-  const { key, space, state, value, next, lock, owner } = tile;
+function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
+  const { key, state, value, next, owner } = tile;
   const isLow = box.height < LOW_TILE;
   const room = box.width - 8;
   const nameSize = box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
@@ -77,48 +87,115 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
   const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
   const largest = isLow ? 16 : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 42);
   return (
-    <button
-      type="button"
-      className="key-tile"
-      tabIndex={-1}
-      style={styleOf(box)}
-      aria-label={spoken(tile)}
-      aria-description={lock && series([then, role[0], tile.news[0]].flatMap((it) => it || []))}
-      aria-pressed={isSelected}
-      title={`${spoken(tile)}${lock ? ` ${then}` : ''}`}
-      data-key={key}
-      data-space={space}
-      data-state={state}
-      data-mark={MARKS[state]}
-      data-names={namesOf(
-        `key:${key}`,
-        tile.isPrimary && 'mark:primary',
-        ...(lock ? [`lock:${key}`, `txn:${owner}`] : []),
-      )}
-      data-low={isLow || undefined}
-    >
-      {isAfterSplit && <i className="tile-split" />}
-      <span className="tile-face">
-        <span className="tile-name" style={{ fontSize: nameSize }}>
-          <code>{name}</code>
-          {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
-        </span>
-        <b style={{ fontSize: Math.floor(clamp(13, sizeFor(hasNext ? then : ''), largest)) }}>
-          {now}
-          {hasNext && <small>{then}</small>}
-        </b>
-        {!hasNext && then !== '' && box.height >= (news ? 96 : 56) && (
-          <b>
-            <small>{then}</small>
-          </b>
-        )}
-        {news && <span className="tile-news">{news}</span>}
+    <span className="tile-face">
+      <span className="tile-name" style={{ fontSize: nameSize }}>
+        <code>{name}</code>
+        {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
       </span>
-      {lock && (
-        <span className="padlock" data-primary={lock.isPrimary || undefined}>
-          <Icon name="lock" />
-        </span>
+      <b style={{ fontSize: Math.floor(clamp(13, sizeFor(hasNext ? then : ''), largest)) }}>
+        {now}
+        {hasNext && <small>{then}</small>}
+      </b>
+      {!hasNext && then !== '' && box.height >= (news ? 96 : 56) && (
+        <b>
+          <small>{then}</small>
+        </b>
       )}
-    </button>
+      {news && <span className="tile-news">{news}</span>}
+    </span>
+  );
+}
+
+/** Keys that fill a Region differ at their ends. */
+function SmallFace({ tile: { key }, box }: Props): ReactNode {
+  const name = printable(key) || shown(key);
+  const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
+  const end = name.slice(
+    cutsAround(name, name.length - fittingLength(name, Math.min(3, letters - 1), 'end')).after,
+  );
+  return (
+    <span className="tile-face tile-name">
+      <code>{lengthInLetters(name) <= letters ? name : `…${end}`}</code>
+    </span>
+  );
+}
+
+function PrintedFace({ tile: { key, value, next, print }, box }: Props): ReactNode {
+  const size = box.width < 140 ? 12 : box.height >= 96 ? 16 : 14;
+  const room = box.width - 6;
+  return (
+    <span className="tile-face" style={{ fontSize: size }}>
+      <b style={{ fontSize: Math.floor(clamp(14, Math.min(box.height * 0.3, box.width / 8), 28)) }}>
+        <code>{shortKey(shown(key), 8)}</code> {value === null ? '–' : shown(value)}
+        {next !== undefined && <small>→{nextWords(next)}</small>}
+      </b>
+      {print?.lines.map((wordings, i) => (
+        <span key={i} className="tile-print">
+          {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+function Cut({ tile, box }: Props): ReactNode {
+  return (
+    <p className="tile-cut" style={{ top: box.y - CUT_HEIGHT - 1, height: CUT_HEIGHT }}>
+      <span className="ellipsis" data-names="mark:cut">
+        {t('cut before {key}', { key: shown(tile.key) })}
+      </span>
+    </p>
+  );
+}
+
+export function KeyTile(props: Props): ReactNode {
+  const { tile, box, isSelected, isAfterSplit, isSmall } = props;
+  const { key, space, state, next, lock, owner, print, check } = tile;
+  const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
+  const role = useIsAhead('mark:primary') ? [] : tile.role;
+  const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
+  const Face = isSmall ? SmallFace : print && box.height >= 50 ? PrintedFace : UsualFace;
+  return (
+    <>
+      {isSmall && tile.isAfterSplit && <Cut {...props} />}
+      <button
+        type="button"
+        className="key-tile"
+        tabIndex={-1}
+        style={styleOf(box)}
+        aria-label={spoken(tile)}
+        aria-description={
+          lock && series([waiting, role[0], tile.news[0]].flatMap((it) => it || []))
+        }
+        aria-pressed={isSelected}
+        title={`${spoken(tile)} ${waiting ?? ''}`.trim()}
+        data-key={key}
+        data-space={space}
+        data-state={state}
+        data-mark={MARKS[state]}
+        data-names={namesOf(
+          `key:${key}`,
+          tile.isPrimary && 'mark:primary',
+          (lock !== undefined || print?.kind === 'none') && `lock:${key}`,
+          lock !== undefined && `txn:${owner}`,
+          isRecord && 'mark:records',
+        )}
+        data-record={isRecord ? print.kind : undefined}
+        data-low={box.height < LOW_TILE || undefined}
+      >
+        {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
+        <Face {...props} />
+        {lock && (
+          <span className="padlock" data-primary={lock.isPrimary || undefined}>
+            <Icon name="lock" />
+          </span>
+        )}
+        {check && (
+          <span className="tile-check" data-names="mark:checks">
+            {check}
+          </span>
+        )}
+      </button>
+    </>
   );
 }

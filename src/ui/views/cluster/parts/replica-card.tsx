@@ -83,6 +83,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
           key={tile.bound}
           tile={tile}
           box={places[i] ?? NOWHERE}
+          isSmall={room.perCut > 0}
           namesOwner={props.namesOwners}
           isSelected={tile.bound === props.selectedKey}
           isAfterSplit={tile.isAfterSplit || tile.bound === props.aimedKey}

@@ -26,8 +26,22 @@ function moreWords({ more: count, isComplete }: OpenRow): string | null {
   return count === 0 ? null : t('{count, plural, one {# more key} other {# more keys}}', { count });
 }
 
-export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
-  const { region } = row;
+/** The meter goes on past the limit, because a Region grows until its leader checks its size. */
+function Size({ count, limit }: NonNullable<OpenRow['size']>): ReactNode {
+  const scale = Math.max(limit * 1.5, count);
+  const tone = count >= limit ? 'wait' : 'good';
+  return (
+    <span className="row-size" data-tone={tone}>
+      <strong>{t('{count, plural, one {# key} other {# keys}}', { count })}</strong>
+      <Meter share={count / scale} usual={limit / scale} tone={tone} />
+      <span>{t('limit {limit}', { limit })}</span>
+    </span>
+  );
+}
+
+export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode {
+  const { region, size } = row;
+  const remark = size && given?.kind === 'filling' ? undefined : given;
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );
@@ -74,7 +88,8 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
       {remark?.share !== undefined && !isInline && (
         <Meter share={remark.share} tone={remark.tone} />
       )}
-      {more !== null && (isInline || box.height >= 92 || !remark) && (
+      {size && <Size {...size} />}
+      {more !== null && (size ? box.height >= 170 : isInline || box.height >= 92 || !remark) && (
         <span className="row-more ellipsis">{more}</span>
       )}
     </div>

@@ -178,8 +178,12 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
         {groupedBy === 'side' && before && (
           <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />
         )}
-        {delay !== null && gap.width >= 56 && (
-          <p className="zone-delay" style={styleOf({ ...grown(gap, -4), height: CAPTION })}>
+        {delay !== null && (
+          <p
+            className="zone-delay"
+            style={styleOf({ ...grown(gap, -4), height: gap.height / 2 })}
+            data-upright={gap.width < 58 || undefined}
+          >
             {duration(delay)}
           </p>
         )}

@@ -97,6 +97,15 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   const absent = (hue: Hue, look: Look, why: readonly string[], mark: string): Face => {
     return { hue, look, main: [main], note: why, refs: [mark, ...refs] };
   };
+  const own = facts.read?.stores.find((each) => each.store === store);
+  if (own !== undefined && cell.kind === 'disk') {
+    const isSure = index <= own.commit;
+    const state = index <= own.applied ? t('applied') : isSure ? t('committed') : t('not sure');
+    const face = { main: [main], note: [`${note} · ${state}`, state], refs };
+    return isSure
+      ? { ...face, hue: termHue(facts, term), look: 'solid' }
+      : { ...face, hue: 'lock', look: 'soft' };
+  }
   switch (cell.kind) {
     case 'disk':
       return { hue: termHue(facts, term), look: 'solid', main: [main], note: [note], refs };

@@ -11,7 +11,17 @@ import { Label, Thing, Tile } from '../kit/sheet.tsx';
 import { boxOver, fitted, grown, runsOf } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
-function Tab({ box, hue, size, children }: { box: Box; hue: Hue; size: number; children: string }) {
+export function Tab({
+  box,
+  hue,
+  size,
+  children,
+}: {
+  box: Box;
+  hue: Hue;
+  size: number;
+  children: string;
+}) {
   const x = box.x + box.width / 2;
   const y = box.y + box.height / 2;
   return (
@@ -163,10 +173,12 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
             {text}
           </Label>
         </Thing>
-        {fate?.hasMajority === true && isInQuestion && (
+        {facts.read === null && fate?.hasMajority === true && isInQuestion && (
           <Majority sheet={sheet} at={at} fate={fate} />
         )}
-        {fate !== null && !isCompacted && <Foot sheet={sheet} at={at} fate={fate} />}
+        {facts.read === null && fate !== null && !isCompacted && (
+          <Foot sheet={sheet} at={at} fate={fate} />
+        )}
       </g>
     );
   });

@@ -16,6 +16,7 @@ import { areReadable, boxOver, grown, logsLayout, type Side } from './logs-layou
 import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';
+import { DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
 
 function lookOf({ status }: Row): Named['look'] {
   if (status === 'down' || status === 'destroyed') return 'down';
@@ -72,6 +73,7 @@ function sideOf(
 ): Side | null {
   if (handles.some(({ place }) => place === 'power')) return 'power';
   if (copy !== null && copy.home === null) return 'copy';
+  if (facts.read !== null) return 'data';
   if (facts.link !== null) return 'link';
   return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
 }
@@ -89,7 +91,15 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
   const held = handles.find(({ place }) => place === 'copy');
   const copy = held === undefined ? null : copyOf(facts, columns, held);
   const side = sideOf(props, copy);
-  const needs = { room, narrow, rows: rows.length, marked, side, hasClient: writes !== null };
+  const needs = {
+    room,
+    narrow,
+    rows: rows.length,
+    marked,
+    side,
+    hasClient: writes !== null,
+    hasRead: facts.read !== null,
+  };
   return { columns, copy, needs };
 }
 
@@ -104,9 +114,17 @@ function bestPlan(props: DrawingProps<LogsFacts>) {
   return canDrop && !areReadable(few.needs) ? planFor(props, fewColumns.slice(1)) : few;
 }
 
+function aboutWords({ read, rows, terms }: LogsFacts): string {
+  if (read?.stores.some(({ commit }, at) => commit < (rows[at]?.last ?? 0)))
+    return t('Not sure: the store has the entry, but does not know whether it is committed.');
+  return terms.length > 1
+    ? t('the stronger the color, the newer the term')
+    : t('one row for each store, with the newest entry at the right');
+}
+
 export function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const { facts, isMarked, isSecret, handles } = props;
-  const { rows, link } = facts;
+  const { rows, link, read } = facts;
   const { columns, copy, needs } = bestPlan(props);
   const { marked, side } = needs;
   const layout = logsLayout(needs);
@@ -126,23 +144,22 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
         <Title
           x={layout.cards.x}
           y={layout.title}
-          width={layout.side.x - layout.cards.x}
+          width={layout.side.x + (side === 'data' ? layout.side.width : 0) - layout.cards.x}
           size={20}
-          about={
-            facts.terms.length > 1
-              ? t('the stronger the color, the newer the term')
-              : t('one row for each store, with the newest entry at the right')
-          }
+          about={aboutWords(facts)}
         >
-          {t('Logs')}
+          {read === null ? t('Logs') : t('Logs and data')}
         </Title>
       )}
       <CommitBand sheet={sheet} />
+      {read !== null && <ReadIndex sheet={sheet} read={read} />}
       <ColumnFrames sheet={sheet} />
       {rows.map((row, at) => (
         <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
       ))}
       <ClientRow sheet={sheet} />
+      {read !== null && <ReadProgress sheet={sheet} read={read} />}
+      {read !== null && side === 'data' && <DataColumn sheet={sheet} read={read} />}
       {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}
       {side === 'winners' && <NextWinners sheet={sheet} />}
       {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}

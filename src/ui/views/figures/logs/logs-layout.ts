@@ -7,7 +7,7 @@ import type { Size } from '../../../components/use-size.ts';
 import { leastType } from '../kit/drawing.ts';
 
 /** What stands to the right of the logs. */
-export type Side = 'winners' | 'link' | 'power' | 'copy';
+export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data';
 
 export interface LogsNeeds {
   readonly room: Size;
@@ -17,6 +17,8 @@ export interface LogsNeeds {
   readonly marked: readonly boolean[];
   readonly side: Side | null;
   readonly hasClient: boolean;
+  /** A read's progress takes the place of the client's row and of the counts of disks. */
+  readonly hasRead: boolean;
 }
 
 interface Span {
@@ -52,6 +54,7 @@ const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number
     winners: [78, 120, 226],
     link: [84, 110, 170],
     power: [80, 100, 130],
+    data: [66, 100, 170],
     copy: [78, 90, 170],
   };
 
@@ -83,12 +86,14 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
   };
 }
 
-function down({ room, narrow, rows, hasClient }: LogsNeeds) {
-  const isLow = narrow || room.height < 300 + 44 * rows;
+function down({ room, narrow, rows, hasClient, hasRead }: LogsNeeds) {
+  const isLow = narrow || room.height < (hasRead ? 420 : 300) + 44 * rows;
   const title = isLow ? 0 : 40;
-  const [tab, heading, tag] = isLow ? [20, narrow ? 26 : 32, narrow ? 18 : 22] : [28, 36, 27];
-  const foot = narrow ? 28 : 54;
-  const client = hasClient ? (isLow ? 50 : 70) : 0;
+  const [tab, heading] = isLow ? [20, narrow ? 26 : 32] : [28, 36];
+  const tag = hasRead ? 0 : isLow ? (narrow ? 18 : 22) : 27;
+  const foot = hasRead ? 0 : narrow ? 28 : 54;
+  const [low, high] = hasRead ? [116, 170] : hasClient ? [50, 70] : [0, 0];
+  const client = isLow ? low : high;
   const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,

@@ -1,0 +1,10 @@
+// The topics by the names of their pictures.
+
+import { named, type DemoView } from '../../views/names.ts';
+import { LOCKS } from './locks.ts';
+import { SIZES } from './sizes.ts';
+import type { Topic } from './topic.ts';
+import { ZONES } from './zones.ts';
+
+export const topicOf = (picture: DemoView | null): Topic | undefined =>
+  [LOCKS, SIZES, ZONES].find(({ name }) => name === named(picture).topic);

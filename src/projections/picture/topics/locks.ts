@@ -1,0 +1,212 @@
+// The keys of the newest transaction that writes: what each lock or record says, who has checked it, and what follows.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { rich, t } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { verdict, type Verdict } from '../../figures/kit/figure.ts';
+import { listed, series, shown } from '../../state/format.ts';
+import {
+  newestValue,
+  ordinalOf,
+  type KeyVersions,
+  type LockRow,
+  type Transaction,
+} from '../../state/mvcc.ts';
+import { rowAt } from '../../state/stored.ts';
+import type { World } from '../../state/world.ts';
+import { versionsOfKey } from '../../transactions/key-home.ts';
+import type { Card, Tile } from '../cards.ts';
+import type { SmallPrint } from '../parts.ts';
+import { versionsOf } from '../store-keys.ts';
+import { withTiles, type Topic } from './topic.ts';
+
+const MOST_KEYS = 6;
+
+const newestWriter = ({ transactions }: World): Transaction | undefined =>
+  transactions.list.findLast(({ asked }) => asked.length > 0);
+
+const keysOf = ({ buffer, keys }: Transaction): Bytes[] =>
+  [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
+
+const position = (world: World, ts: PlainTs): string =>
+  ordinalOf(world.transactions, ts) ?? `${ts}`;
+
+/** The `min_commit_ts` of each lock of an async commit, in key order. */
+const minimumsOf = ({ keys }: Transaction): PlainTs[] =>
+  keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
+
+function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
+  if (primary !== key) return [t('points to {key}', { key: shown(primary) })];
+  if (!useAsyncCommit || secondaries.length === 0) return [t('primary')];
+  const keys = series(secondaries.map(shown));
+  return [t('primary, lists {keys}', { keys }), t('lists {keys}', { keys })];
+}
+
+function printOf(
+  world: World,
+  now: Micros,
+  txn: Transaction,
+  row?: KeyVersions | null,
+): SmallPrint {
+  if (row?.lock?.startTs === txn.startTs) {
+    const own = txn.keys.find(({ key }) => key === row.key);
+    const least = own?.minCommitTs === undefined ? null : position(world, own.minCommitTs);
+    // Untranslated: these are TiKV’s identifiers.
+    const fields =
+      least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
+    const expired = now >= (own?.expiresAt ?? Infinity) ? [t('expired')] : [];
+    const state = [
+      ...fields.map((field) => [field, ...expired].join(' · ')),
+      ...fields,
+      ...expired,
+    ];
+    return {
+      kind: 'lock',
+      lines: [pointerWords(row.lock, row.key), ...(state.length > 0 ? [state] : [])],
+    };
+  }
+  const write = row?.writes.find(({ startTs }) => startTs === txn.startTs);
+  if (write === undefined) {
+    // The key may have another transaction's lock.
+    return { kind: 'none', lines: row?.lock ? [] : [[t('no lock')]] };
+  }
+  // Untranslated: this is TiKV’s identifier.
+  const isRollback = write.writeType === 'Rollback';
+  if (isRollback)
+    return {
+      kind: 'rollback',
+      lines: [[t('Rollback record')], [t('a late prewrite will fail'), t('prewrites fail')]],
+    };
+  // Untranslated: this is TiKV’s identifier.
+  const field = `commit_ts ${position(world, write.commitTs)}`;
+  return { kind: 'commit', lines: [[t('Commit record')], [field]] };
+}
+
+function checkOf(
+  { checkedKeys, met, path, checked, keys }: Transaction,
+  key: Bytes,
+): string | null {
+  const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
+  // The primary is also asked while its lock is alive, which settles nothing yet.
+  if (checker === undefined || (path === 'async' && checked === null)) return null;
+  if (checked === 'committed') return t('{checker} found a decision', { checker });
+  return keys.some((each) => each.key === key && each.lockedAt !== null)
+    ? t('{checker} found the lock', { checker })
+    : t('{checker} found no lock', { checker });
+}
+
+function locksVerdict(world: World, txn: Transaction): Verdict {
+  const keys = keysOf(txn);
+  const kinds = keys.map((key) => printOf(world, world.at, txn, versionsOfKey(world, key)).kind);
+  const values = listed(
+    keys.slice(0, MOST_KEYS).map((key) => {
+      const versions = versionsOfKey(world, key);
+      const value = versions && newestValue(versions);
+      return `${shown(key)} = ${value === null ? t('none') : shown(value)}`;
+    }),
+  );
+  const count = kinds.filter((kind) => kind === 'lock').length;
+  if (txn.checked === 'missing')
+    return verdict(
+      rich('A lock was missing, so the transaction <strong>can never commit</strong>.'),
+      'fault',
+    );
+  const isChecked = txn.checked === 'locked' && keys.every((key) => txn.checkedKeys?.includes(key));
+  if (count === keys.length && isChecked)
+    return verdict(
+      rich('Every key is locked, so the transaction <strong>is committed</strong>.'),
+      'commit',
+    );
+  if (count > 0)
+    return verdict(
+      rich(
+        'With <strong>{count, plural, one {# lock} other {# locks}}</strong> in place, the stores hold {values}.',
+        { count, values },
+      ),
+      'lock',
+    );
+  if (kinds.includes('rollback'))
+    return verdict(
+      rich('After the <strong>rollback</strong>, the stores hold {values}.', { values }),
+      'fault',
+    );
+  if (!kinds.includes('commit'))
+    return verdict(rich('No key is locked yet, and the stores hold {values}.', { values }));
+  const least = minimumsOf(txn);
+  return verdict(
+    least.length <= MOST_KEYS && Math.max(...least.map(Number)) === txn.commitTs
+      ? rich('It is <strong>committed</strong>, with commit_ts = max({all}) = {at}.', {
+          all: least.map((ts) => position(world, ts)).join(', '),
+          at: position(world, txn.commitTs),
+        })
+      : rich('After the <strong>commit</strong>, the stores hold {values}.', { values }),
+    'commit',
+  );
+}
+
+export const LOCKS: Topic = {
+  name: 'locks',
+  heading(world) {
+    const txn = newestWriter(world);
+    if (txn === undefined) return { title: t('The transaction’s locks'), about: '' };
+    const { client, path } = txn;
+    const all = keysOf(txn);
+    const keys =
+      all.length > MOST_KEYS ? t('{count} keys', { count: all.length }) : listed(all.map(shown));
+    const between = minimumsOf(txn)
+      .map((ts) => position(world, ts))
+      .find((ts) => ts.endsWith('½'));
+    return {
+      title:
+        path === 'async'
+          ? t('{client} writes {keys} in an async commit', { client, keys })
+          : t('{client} writes {keys} in a transaction', { client, keys }),
+      about:
+        between === undefined
+          ? ''
+          : t('{between} means just after timestamp {ts}.', { between, ts: between.slice(0, -1) }),
+    };
+  },
+  verdict(world) {
+    const txn = newestWriter(world);
+    return txn === undefined ? verdict(rich('No key is locked.')) : locksVerdict(world, txn);
+  },
+  keys(world) {
+    const txn = newestWriter(world);
+    return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
+  },
+  // The heading says whose locks these are, so their owner needs no line.
+  overview: (_world, usual) => ({
+    ...usual,
+    clients: usual.clients.map((card) => ({
+      ...card,
+      waits: card.waits.filter(({ kind }) => kind !== 'holds'),
+    })),
+  }),
+  rows(world, now, { rows, cards }) {
+    const txn = newestWriter(world);
+    if (txn === undefined) return { rows, cards };
+    const keys = keysOf(txn);
+    const printed = (store: NodeId, tile: Tile): Tile => {
+      const { space, key, state } = tile;
+      if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
+      const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
+      return {
+        ...tile,
+        print,
+        check: checkOf(txn, key),
+      };
+    };
+    // Readers ask the leader, and the same print on every replica would bury it.
+    const isAsked = ({ store, region }: Card): boolean =>
+      rows.some((row) => row.region === region && (row.lastLeader ?? store) === store);
+    return {
+      rows,
+      cards: cards.map((card) =>
+        isAsked(card) ? withTiles(card, (tile) => printed(card.store, tile)) : card,
+      ),
+    };
+  },
+};

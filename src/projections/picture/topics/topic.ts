@@ -1,0 +1,34 @@
+// A topic adds to the picture of the cluster what one kind of lesson speaks of.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Verdict } from '../../figures/kit/figure.ts';
+import type { World } from '../../state/world.ts';
+import type { TopicName } from '../../views/view-row.ts';
+import type { Card, OpenRows, Tile } from '../cards.ts';
+import type { Overview } from '../overview.ts';
+
+export interface Topic {
+  readonly name: TopicName;
+  heading(world: World): { readonly title: string; readonly about: string };
+  verdict(world: World): Verdict;
+  /** These encoded keys always have tiles. */
+  keys?(world: World): readonly Bytes[];
+  overview?(world: World, usual: Overview): Overview;
+  rows?(world: World, now: Micros, usual: OpenRows): OpenRows;
+}
+
+export const overviewOn = (topic: Topic | undefined, world: World, usual: Overview): Overview =>
+  topic === undefined ? usual : { ...(topic.overview?.(world, usual) ?? usual), topic: topic.name };
+
+export const rowsOn = (
+  topic: Topic | undefined,
+  world: World,
+  now: Micros,
+  usual: OpenRows,
+): OpenRows => topic?.rows?.(world, now, usual) ?? usual;
+
+export const withTiles = (card: Card, change: (tile: Tile) => Tile): Card => ({
+  ...card,
+  parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.map(change) })),
+});

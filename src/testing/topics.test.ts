@@ -1,0 +1,143 @@
+// The pictures `splits`, `locks`, `zones` and `reads`, at the steps of their lessons.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import type { Lab } from '../lab/lab.ts';
+import { firstSplit } from '../lessons/scenes/first-split.ts';
+import { followerRead } from '../lessons/scenes/follower-read.ts';
+import { newLeaderRead } from '../lessons/scenes/new-leader-read.ts';
+import { threeZones } from '../lessons/scenes/three-zones.ts';
+import { txnAsyncRecovery } from '../lessons/scenes/txn-async-recovery.ts';
+import type { Verdict } from '../projections/figures/kit/figure.ts';
+import { LOGS } from '../projections/figures/logs/logs-figure.ts';
+import { readSteps } from '../projections/figures/logs/read-words.ts';
+import { openRowsOf } from '../projections/picture/cards.ts';
+import { overviewOf } from '../projections/picture/overview.ts';
+import { topicOf } from '../projections/picture/topics/all.ts';
+import { overviewOn, rowsOn } from '../projections/picture/topics/topic.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import { askOf, partsOf } from '../scenes/scene-picture.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+
+const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
+
+/** The lesson's picture after each of its steps. */
+async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(read.problem.message);
+  const drawn = new Map<string | null, T>();
+  let lab: Lab | null = null;
+  await playScene(read.scene, {
+    onRecord: (each) => void (lab = each),
+    told: ({ id }) => void (lab && drawn.set(id, draw(lab, read.scene))),
+  });
+  return (step: string) => drawn.get(step) as T;
+}
+
+function cluster({ world }: Lab, { picture }: Scene) {
+  const topic = must(topicOf(picture), 'a topic');
+  const overview = overviewOn(topic, world, overviewOf(world, world.at, null));
+  const open = overview.rows.map(({ startKey }) => startKey);
+  const options = { open, tiles: 60, cells: 3, chosen: [], inUse: [], detail: 'usual' } as const;
+  const { rows, cards } = rowsOn(topic, world, world.at, openRowsOf(world, world.at, options));
+  const tiles = cards
+    .filter(({ status }) => status === 'leader')
+    .flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
+  return { ...overview, rows, cards, tiles, verdict: textOf(topic.verdict(world)) };
+}
+
+function logs(lab: Lab, scene: Scene) {
+  const facts = LOGS.facts(lab.figureRun(), askOf(partsOf(scene, undefined), [], 1));
+  const read = must(facts.read, 'a read');
+  const steps = readSteps(read);
+  const waits = steps.filter(({ state }) => state === 'waiting').map(({ text }) => text);
+  return { ...read, steps, waits, columns: facts.columns, verdict: textOf(LOGS.verdict(facts)) };
+}
+
+test('the first split shows the size and the cut, and who knows of it', async () => {
+  const after = await pictures(firstSplit, cluster);
+  expect(after('fills').rows).toMatchObject([{ size: { count: 20, limit: 24 } }]);
+  const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
+  expect(['fills', 'too-large', 'first-cut'].map(cuts)).toMatchObject([
+    [],
+    [{ key: 'log000016' }],
+    [],
+  ]);
+  expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
+  expect(after('all-cut').clients[0]?.steps).toMatchObject([
+    { words: 'Region 1: all keys', state: 'failed' },
+  ]);
+  expect(after('learned').clients[0]?.steps.map(({ words }) => words)).toEqual([
+    'Region 1001: before log000016',
+    'Region 1: from log000016 on',
+  ]);
+  expect(
+    ['one', 'too-large', 'first-cut', 'all-cut', 'both-led'].map((id) => after(id).verdict),
+  ).toEqual([
+    'Region 1 holds 0 keys, below its limit of 24.',
+    'Region 1 holds 32 keys, and its limit is 24.',
+    '1 of 3 stores has applied the split.',
+    'Every store knows Region 1001, but it has no leader.',
+    'Each of the 2 Regions has a leader, and is below the limit of 24 keys.',
+  ]);
+});
+
+test('the locks of an async commit decide it, and its timestamp', async () => {
+  const after = await pictures(txnAsyncRecovery, cluster);
+  const kinds = (step: string) => after(step).tiles.map(({ print }) => print?.kind);
+  const checks = (step: string) => after(step).tiles.map(({ check }) => check);
+  expect(kinds('two-locks')).toEqual(['lock', 'lock', 'none']);
+  expect(after('checks').tiles[0]?.print?.lines.map(([words]) => words)).toEqual([
+    'primary, lists bob, eve',
+    'min_commit_ts 10½ · expired',
+  ]);
+  expect(checks('dies')).toEqual([null, null, null]);
+  expect(after('dies').verdict).toBe(
+    'With 3 locks in place, the stores hold ann = 100, bob = 100 and eve = 100.',
+  );
+  expect(checks('checks')).toEqual(Array(3).fill('c2 found the lock'));
+  expect(after('timestamp').verdict).toContain('commit_ts = max(10½, 10½, 11½) = 11½');
+  expect(kinds('undone')).toEqual(Array(3).fill('rollback'));
+  expect(checks('undone').at(-1)).toBe('c2 found no lock');
+  expect(after('undone').tiles.map(({ value }) => value)).toEqual(['80', '110', '110']);
+});
+
+test('zones stand apart by their delays, with or without labels', async () => {
+  const after = await pictures(threeZones, cluster);
+  for (const step of ['distances', 'labels', 'spread'])
+    expect(after(step)).toMatchObject({
+      groups: [
+        { stores: ['s1', 's2'] },
+        { stores: ['s3', 's4'], delay: 20_000 },
+        { stores: ['s5'], delay: 80_000 },
+      ],
+      faults: [{ from: 's1', to: 's5' }],
+    });
+  expect(after('distances').verdict).toContain('One zone holds 2 of 3 replicas');
+  expect(after('nearest').verdict).toMatch(/S1 and S3, with a round trip of 40\sms/);
+  expect(after('zone-lost').verdict).toMatch(/S1 and S5, with a round trip of 160\sms/);
+});
+
+test('a read at a new leader waits for the empty entry', async () => {
+  const after = await pictures(newLeaderRead, logs);
+  expect(after('two').stores.map(({ value }) => value)).toEqual(['2', '1', '1']);
+  expect(after('waits').stores[1]).toMatchObject({ commit: 7, applied: 7 });
+  expect(after('waits').columns.at(-1)?.cells).toMatchObject([
+    null,
+    { kind: 'disk' },
+    { kind: 'held' },
+  ]);
+  expect(after('waits').waits).toEqual(['S2 has not yet committed any entry of its term, 7']);
+  expect(after('served').steps.at(-1)?.text).toBe('c1 gets its answer: 2');
+});
+
+test('a read at a follower waits for the read index', async () => {
+  const after = await pictures(followerRead, logs);
+  expect(after('asks')).toMatchObject({ attempt: { store: 's3', readIndex: 8 }, waits: [] });
+  expect(after('waits').waits).toEqual(['S3 has applied up to 7, and waits for entry 8']);
+  expect(after('waits').verdict).toBe(
+    'The stores’ data differs: ann = 2 on S1 and S2, ann = 1 on S3.',
+  );
+  expect(after('served').verdict).toBe('The stores’ data agrees: ann = 2.');
+});

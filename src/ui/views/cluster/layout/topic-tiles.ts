@@ -1,0 +1,53 @@
+// The tiles of two topics: small ones that fill a card key by key, and large ones with small print.
+
+import type { Tile } from '../../../../projections/picture/cards.ts';
+import type { TopicName } from '../../../../projections/views/view-row.ts';
+import type { Size } from '../../../components/use-size.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+
+/** These sizes include the gap to the next tile. */
+const SMALL = { width: 54, narrowest: 34, height: 24 };
+const LARGE = { width: 110, height: 60 };
+const GAP = 2;
+/** The line of a coming cut needs this height for its words. */
+export const CUT_HEIGHT = 34;
+
+/** The heights that a card may have, if the topic needs others than usual. */
+export function cardHeights(
+  topic: TopicName | undefined,
+  rows: number,
+): { lowest: number; highest: number } | null {
+  if (topic === 'sizes') return { lowest: 78, highest: 364 };
+  return topic === 'locks' ? { lowest: 90, highest: rows > 1 ? 150 : 300 } : null;
+}
+
+/** How many tiles fit in an area, if the topic has tiles of its own. */
+export function topicGrid(
+  topic: TopicName | undefined,
+  { width, height }: Size,
+): { perLine: number; tiles: number; perCut: number } | null {
+  if (topic !== 'sizes' && topic !== 'locks') return null;
+  const small = width > 200 && height >= 6 * SMALL.height ? SMALL.width : SMALL.narrowest;
+  const tile = topic === 'locks' ? LARGE : { ...SMALL, width: small };
+  const perLine = Math.max(1, Math.floor((width + GAP) / tile.width));
+  const lines = Math.max(1, Math.floor((height + GAP) / tile.height));
+  return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 3 * perLine : 0 };
+}
+
+/** Large tiles stack before they share a line, because their small print needs the width. */
+export const largePerLine = ({ height }: Size, count: number): number =>
+  Math.ceil(count / Math.max(1, Math.floor((height + GAP) / LARGE.height)));
+
+/** Small tiles keep their size, so a card is seen to fill. The keys after a coming cut begin a new line. */
+export function smallTiles(area: Box, tiles: readonly Tile[], perLine: number): Box[] {
+  const dx = (area.width + GAP) / perLine;
+  let [column, y] = [0, 0];
+  const places = tiles.map(({ isAfterSplit }) => {
+    if (isAfterSplit || column === perLine) [column, y] = [0, y + SMALL.height];
+    if (isAfterSplit) y += CUT_HEIGHT;
+    return { x: area.x + dx * column++, y };
+  });
+  const squeeze = Math.min(1, (area.height + GAP) / (y + SMALL.height));
+  const size = { width: dx - GAP, height: SMALL.height * squeeze - GAP };
+  return places.map((place) => ({ ...size, x: place.x, y: area.y + place.y * squeeze }));
+}

@@ -1,0 +1,19 @@
+// The heading and the verdict of a picture with a topic.
+
+import type { ReactNode } from 'react';
+import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+
+export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
+  const heading = useModel((world) => topic.heading(world), [topic]);
+  const verdict = useModel((world) => topic.verdict(world), [topic]);
+  const refused = useScene((state) => state.refused);
+  return (
+    <PictureHead {...heading}>
+      <PictureVerdict verdict={refused ?? verdict} />
+    </PictureHead>
+  );
+}
