@@ -52,9 +52,9 @@ export const changedPast: TrueStory = {
         do: ['hold tso from s2', 'transfer-leader r1 s2'],
         until: "leader('r1') == 's2'",
         picture: 'bank',
-        highlight: ['store:s2'],
+        highlight: ['store:s2', 'pd'],
         title: 'S2 becomes the leader.',
-        say: 'The leadership moves to [S2](store:s2), as it may at any time. S2’s requests to PD are slow today.',
+        say: 'The leadership moves to [S2](store:s2), as it may at any time. S2’s requests to [PD](pd) are slow today.',
       },
       {
         id: 'commit',

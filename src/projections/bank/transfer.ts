@@ -36,8 +36,14 @@ export function transferSteps(
   accounts: readonly Bytes[],
   txn: Transaction | null,
 ): TransferStep[] {
-  if (txn !== null && onlyReads(world, txn)) return [readStep(txn, accounts)];
-  if (txn !== null && (txn.waits !== null || txn.phase === 'failed')) return stepsBehind(txn);
+  if (txn !== null && onlyReads(world, txn)) return readSteps(txn);
+  const isMove = txn === null || moveOf(world, txn) !== null;
+  // A transaction that is run by hand may read other keys than it writes, or none, and nobody starts it over.
+  const reads = isMove ? null : readSteps({ ...txn, waits: null });
+  if (txn !== null && (txn.waits !== null || txn.phase === 'failed')) {
+    const behind = stepsBehind(txn, accounts);
+    return reads === null ? behind : [...reads, ...behind.filter(({ kind }) => kind === 'meet' || kind === 'wait')];
+  }
   const keys = txn === null || txn.buffer.length === 0 ? accounts : txn.buffer.map(([key]) => key);
   const groups = byRegion(world, keys.toSorted(), txn?.primary ?? null);
   const [first = [], ...others] = groups;
@@ -62,7 +68,7 @@ export function transferSteps(
   );
   const late = path === 'async' ? groups : others;
   const steps = [
-    done('read', keys, readAt(txn)),
+...(reads ?? [done('read', keys, readAt(txn))]),
     ...{ '2pc': [...locks, commit], async: locks, '1pc': [commit] }[path],
     // Its keys are those that it does not wait for.
     done('answer', late.flat(), answeredAt),
@@ -95,21 +101,14 @@ export function moveOf(world: World, txn: Transaction): MoveRequest | null {
 export const onlyReads = (world: World, txn: Transaction): boolean =>
   txn.buffer.length === 0 && txn.keys.length === 0 && moveOf(world, txn) === null;
 
-function readStep({ reads, waits }: Transaction, accounts: readonly Bytes[]): TransferStep {
+function readSteps({ reads, waits }: Transaction): TransferStep[] {
   const keys = [...new Set([...reads, ...(waits === null ? [] : [waits])].map(({ key }) => key))];
   const at = waits === null ? (reads.at(-1)?.at ?? null) : null;
   const state = at === null ? 'now' : 'done';
-  return {
-    kind: 'read',
-    keys: keys.length > 0 ? keys : accounts,
-    at,
-    entry: null,
-    state,
-    decides: false,
-  };
+return keys.length === 0 ? [] : [{ kind: 'read', keys, at, entry: null, state, decides: false }];
 }
 
-function stepsBehind(txn: Transaction): TransferStep[] {
+function stepsBehind(txn: Transaction, accounts: readonly Bytes[]): TransferStep[] {
   const { waits, conflict } = txn;
   const met = waits ?? conflict;
   const step = (kind: StepKind, at: Micros | null, state: TransferStep['state']): TransferStep => ({
@@ -118,13 +117,13 @@ function stepsBehind(txn: Transaction): TransferStep[] {
     state,
     entry: null,
     decides: false,
-    keys: met === null || kind === 'read' ? txn.buffer.map(([key]) => key) : [met.key],
+    keys: met === null || kind === 'read' ? accounts : [met.key],
   });
   return [
     step('read', readAt(txn), 'done'),
     ...(met === null ? [] : [step('meet', waits?.since ?? conflict?.at ?? null, 'done')]),
     ...(waits === null ? [] : [step('wait', null, 'now')]),
-    step('again', null, waits === null ? 'now' : 'ahead'),
+...(met === null || txn.pessimistic ? [] : [step('again', null, waits === null ? 'now' : 'ahead')]),
   ];
 }
 

@@ -16,9 +16,10 @@ import { answerWords as programAnswerWords } from '../programs/wire-words.ts';
 import { fateOf } from '../programs/wire.ts';
 import type { Exchange } from '../state/program.ts';
 import type { ClientState, Operation } from '../state/clients.ts';
-import { nodeName } from '../state/format.ts';
+import { listed, nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
+import { txnState } from '../transactions/transaction.ts';
 import { lockWaits, silentNode } from './client-waits.ts';
 import { brief } from './entry-label.ts';
 import type { ClientCard, Step } from './parts.ts';
@@ -66,7 +67,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
       }),
     };
   if (operation === undefined || (isOld && operation !== ended.at(-1))) return null;
-  if (txn !== undefined && belongsTo(world, operation, txn)) return txnWork(world, operation, txn);
+  if (txn !== undefined && belongsTo(world, operation, txn)) return withoutSetup(txnWork(world, operation, txn), txn);
   const isStarting =
     operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
   return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
@@ -77,6 +78,13 @@ function loadStep([oldest]: readonly Operation[], now: Micros): Step {
   const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
   if (seconds < 1) return stepOf(t('waiting less than 1 s'), 'done', t('under 1 s'));
   return stepOf(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
+}
+
+/** Lessons and the bank open their accounts under this name. Its steps would give away how a transfer works. */
+function withoutSetup(work: Work, txn: Transaction): Work {
+  if (txn.name !== 'setup' || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
+  const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
+  return { ...work, doing, steps: [stepOf(t('done'), 'done')] };
 }
 
 function belongsTo(
@@ -179,6 +187,8 @@ function requestStep(operation: Operation): Step {
           'done',
           t('= {value}', { value: brief(result.value) }),
         );
+      if (result.type === 'read' && result.pairs.length === 2)
+        return { words, shortWords: listed(result.pairs.map(([, it]) => brief(it))), state: 'done' };
       // The answer of a read begins with a key or a value, which keeps its case.
       return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
     }

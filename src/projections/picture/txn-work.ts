@@ -5,7 +5,7 @@ import type { ClientOutcome, MoveRequest } from '../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../tikv/ids.ts';
 import { isAlive } from '../cluster/questions.ts';
 import type { Operation } from '../state/clients.ts';
-import { capital } from '../state/format.ts';
+import { capital, listed } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { isTorn, keysEnded, lockedKeys } from '../transactions/transaction.ts';
@@ -59,6 +59,12 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
   const isWithdrawn = request.type === 'rollback' && outcome?.status !== 'failed';
   const stages = isWithdrawn ? withRollback(planned, txn, outcome !== null) : planned;
   const steps = stages.map(({ words, shortWords, state }): Step => ({ words, shortWords, state }));
+  const got = txn !== null && request.type !== 'move' ? valuesRead(world, txn) : [];
+  if (steps[0]?.state === 'done' && got.length > 0 && got.length === stages[0]?.keys.length) {
+    const read = (values: readonly string[]): string => t('read {values}', { values: listed(values) });
+    const pairs = read(got.map((pair) => pair.join(' = ')));
+    steps[0] = stepOf(pairs, 'done', read(got.map(([, value]) => value)));
+  }
   const step = stages.findIndex(({ state }) => state === 'to-do');
   const stage = stages[step];
   const locks = lockWaits(world);
@@ -99,6 +105,18 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
       ? t('does not know if {txn} committed', { txn: txn.name })
       : known;
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
+}
+
+/** The keys and values that its client was given. More than two would not fit on a chip. */
+function valuesRead(world: World, { client, begunAt, reads }: Transaction): [string, string][] {
+  const got = new Map<string, string>();
+  for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt) continue;
+    const { result } = outcome;
+    if (result.type === 'get' && result.value !== null && reads.some(({ key }) => key === request.key))
+      got.set(brief(request.key), brief(result.value));
+  }
+  return got.size > 2 ? [] : [...got];
 }
 
 const noted = (step: string, note?: string): string =>

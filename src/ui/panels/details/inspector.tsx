@@ -4,8 +4,7 @@ import { useState, type ReactNode } from 'react';
 import { paragraph, perLanguage, t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { usePinned } from '../../state/view/pins.ts';
-import { DyingPanel, TransferPanel } from '../transfer/transfer-panel.tsx';
+import { DyingPanel, TransactionSteps } from '../transfer/transfer-panel.tsx';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { WhyButton } from '../why/why-button.tsx';
@@ -52,17 +51,9 @@ interface InspectorProps {
 const WITH_BAR: readonly Selection['type'][] = ['node', 'link', 'message', 'region'];
 
 export function Inspector({ selection, buttons }: InspectorProps) {
-  const bank = usePinned().length > 0;
   const why = !WITH_BAR.includes(selection.type) && <WhyButton selection={selection} />;
   const row = <div className="inspector-actions">{buttons ?? why}</div>;
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
-  if (selection.type === 'transaction' && bank)
-    return (
-      <>
-        <TransferPanel startTs={selection.startTs} />
-        {row}
-      </>
-    );
   if (selection.type === 'key' && selection.space !== 'raw')
     return (
       <MvccInspector key={selection.key} name={selection.key}>
@@ -88,6 +79,7 @@ function ThingInspector({ selection, buttons }: InspectorProps) {
       {inspected.remark !== null && <p className="inspector-remark">{inspected.remark}</p>}
       {inspected.entry !== null && <Quorum index={inspected.entry} />}
       {buttons}
+{selection.type === 'transaction' && <TransactionSteps startTs={selection.startTs} />}
       {selection.type === 'region' && <RegionParts region={selection.region} />}
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
       {inspected.tables.map((table) => (

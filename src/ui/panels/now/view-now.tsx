@@ -33,8 +33,8 @@ export function useViewBody(then: string | null): ViewBody {
     selection?.type === 'dying' ? selection.client : null,
   );
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
-  if (isBank)
-    return whole(dying === null ? <TransferPanel startTs={null} /> : <DyingPanel client={dying} />);
+if (dying !== null) return whole(<DyingPanel client={dying} />);
+if (isBank) return whole(<TransferPanel />);
   const Own = (hasEvent ? EventPanel : undefined) ?? Panel;
   if (Own !== undefined) return whole(<Own />);
   return {

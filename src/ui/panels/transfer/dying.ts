@@ -8,6 +8,9 @@ import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 
 type Steps = readonly Pick<TransferStep, 'kind'>[];
 
+/** A transaction that reads nothing has a place before its first step. */
+export const AT_START = -2;
+
 export interface DyingPlace {
   readonly place: CommitStep;
   readonly words: (of: StepOf, other: string) => string;
@@ -28,7 +31,7 @@ export const PLACES: readonly DyingPlace[] = [
     place: 'before-locks',
     words: () => t('before the locks'),
     ends: 'dropped',
-    follows: behind('read'),
+    follows: (steps, step) => (steps[0]?.kind === 'read' ? step === 0 : step === AT_START),
   },
   {
     place: 'between-locks',

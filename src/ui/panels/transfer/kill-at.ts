@@ -1,11 +1,14 @@
 // A click on a place where a client can die. Loom runs a transfer and kills the client there.
 // What an earlier death has left is cleaned up first.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { t } from '../../../language/translate.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
+import { moveOf } from '../../../projections/bank/transfer.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import { wordOf } from '../../../projections/wording/line-word.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -14,6 +17,16 @@ import { pinsNow } from '../../state/view/use-view.ts';
 import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { startTransfer } from '../../actions/move-money.ts';
+import { isInTransaction } from '../../actions/key-requests.ts';
+
+/** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
+export function accountsFor(world: World, client: NodeId, pinned: readonly Bytes[]): readonly Bytes[] {
+  const last = world.transactions.list.findLast((txn) => txn.client === client);
+  if (isInTransaction(world, client) && last?.buffer.length) return [];
+  if (pinned.length > 1) return pinned;
+  const move = last && moveOf(world, last);
+  return move ? [move.from, move.to] : [];
+}
 
 export async function killAt(live: Live, client: NodeId, step: CommitStep): Promise<void> {
   const { session, source } = live;
@@ -22,26 +35,26 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   if (world.clients[client]?.trap === step) return void runLine(session, `disarm ${client}`);
   // Untranslated: this is a console line.
   const line = `kill ${client} at ${step}`;
-  const { transfers } = bankOf(world, source.shownAt(), pinsNow());
+const keys = accountsFor(world, client, pinsNow());
+  const { transfers } = bankOf(world, source.shownAt(), keys);
   if (isChallengeOpen(useScene.getState())) {
     // Every command costs the learner an action, so nothing is cleaned up unasked.
     setViewer({ selection: null, panelOpen: false });
     if (!isAlive(world, client))
       return showStatus(line, t('{client} is dead. Restart it first.', { client }), true);
   } else if (transfers.some((txn) => txn.client === client)) {
-    const problem = await cleanUp(live, client);
+    const problem = await cleanUp(live, client, keys);
     if (problem !== null) return showStatus(line, problem, true);
   }
   const { answer } = await runLine(session, line);
   if (!answer.ok) return undefined;
   // A transfer that is under way may still come to that step.
-  if (source.live.clients[client]?.open.length === 0) await startTransfer(live, client);
+  if (source.live.clients[client]?.open.length === 0) await startTransfer(live, client, keys);
   return session.play();
 }
 
 /** The client lives again, and no lock of it is left: another client reads the accounts once the locks have expired. */
-async function cleanUp({ session, source }: Live, client: NodeId): Promise<string | null> {
-  const pinned = pinsNow();
+async function cleanUp({ session, source }: Live, client: NodeId, accounts: readonly Bytes[]): Promise<string | null> {
   const run = async (line: string): Promise<string | null> => {
     const answer = (await session.run(line)) as RunAnswer;
     return answer.ok ? null : answer.reason;
@@ -55,11 +68,11 @@ async function cleanUp({ session, source }: Live, client: NodeId): Promise<strin
   }
   const first = await run(quiet);
   const isHeld = () =>
-    bankOf(source.live, source.liveAt(), pinned).accounts.some(
+    bankOf(source.live, source.liveAt(), accounts).accounts.some(
       ({ state }) => state === 'locked' || state === 'expired',
     );
   if (first !== null || !isHeld()) return first;
-  const keys = pinned.map(wordOf).join(' ');
+  const keys = accounts.map(wordOf).join(' ');
   // Untranslated: this is a console line.
   return (await run('wait 4s')) ?? (await run(`read ${keys}`)) ?? run(quiet);
 }

@@ -1,4 +1,4 @@
-// A transfer in the side panel: its steps with time and log entry, and the point from which it can no longer fail. Or the places
+// A transaction in the side panel: its steps with time and log entry, and the point from which it can no longer fail. Or the places
 // between them at which its client can die, each with what becomes of the money.
 
 import { Fragment, type ReactNode } from 'react';
@@ -6,10 +6,11 @@ import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
-import { onlyReads, transferSteps } from '../../../projections/bank/transfer.ts';
-import { letterOf, transferInFocus } from '../../../projections/bank/account-words.ts';
+import { moveOf, onlyReads, transferSteps } from '../../../projections/bank/transfer.ts';
+import { letterOf, movesMoney, transferInFocus } from '../../../projections/bank/account-words.ts';
 import { keysWord } from '../../../projections/transactions/txn-words.ts';
 import { stepUnder, stepWords, transferWords } from '../../../projections/bank/transfer-words.ts';
+import type { Transaction } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
@@ -19,26 +20,39 @@ import { Icon } from '../../components/icon.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { select } from '../../state/selection/viewer-store.ts';
-import { PLACES } from './dying.ts';
+import { AT_START, PLACES } from './dying.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
-import { killAt } from './kill-at.ts';
+import { accountsFor, killAt } from './kill-at.ts';
+import { Totals } from '../../views/cluster/totals.tsx';
+import { meetingWords } from '../../../projections/bank/bank-reason.ts';
+import { clock } from '../../../projections/state/format.ts';
 import { usePinned } from '../../state/view/pins.ts';
+
+/** The keys that it writes, or is known to be about to write. */
+function writtenBy(world: World, txn: Transaction): Bytes[] {
+  if (txn.buffer.length > 0) return txn.buffer.map(([key]) => key);
+  const move = moveOf(world, txn);
+  return move === null ? txn.keys.map(({ key }) => key) : [move.from, move.to];
+}
 
 /** `startTs` null: the transfer that the stage is about, or the one that could begin. */
 function panelModel(
   world: World,
   now: Micros,
-  keys: readonly Bytes[],
+  pinned: readonly Bytes[],
   asked: { readonly startTs: number | null; readonly client: NodeId | null },
 ) {
+  const keys = asked.client === null ? pinned : accountsFor(world, asked.client, pinned);
   const bank = bankOf(world, now, keys);
+  const candidates = keys.length > 0 ? bank.transfers : world.transactions.list;
+  const last = candidates.findLast((it) => it.client === asked.client && !onlyReads(world, it));
   // The places to kill a client belong to the two-phase commit that a click on one of them runs.
-  const last = bank.transfers.findLast(({ client }) => client === asked.client);
-  const own = last?.path === '2pc' && !onlyReads(world, last) ? last : null;
+  const own = last?.path === '2pc' && last.waits === null && last.phase !== 'failed' ? last : null;
   const named = asked.startTs === null ? transferInFocus(bank) : txnOf(world, asked.startTs);
   const txn = asked.client === null ? named : own;
   const client = asked.client ?? txn?.client ?? bank.tellers[0]?.client ?? 'c1';
-  const accounts = txn === null || txn.buffer.length === 0 ? keys : txn.buffer.map(([key]) => key);
+  const example = txn ?? (keys.length === 0 ? last : undefined);
+  const accounts = example === undefined ? keys : writtenBy(world, example);
   const primary = txn?.primary ?? accounts.toSorted()[0] ?? '';
   const of = { txn, client, primary };
   const steps = transferSteps(world, accounts, txn).map((step) => ({
@@ -64,8 +78,12 @@ function panelModel(
       ends,
       words: words(of, keysWord(accounts.filter((key) => key !== primary))),
       /** Behind which step; −1: behind the commit point. Null: this transfer has no such place. */
-      behind: [-1, ...steps.keys()].find((step) => follows(steps, step)) ?? null,
+      behind: [AT_START, -1, ...steps.keys()].find((step) => follows(steps, step)) ?? null,
     })),
+    accounts,
+    isTransfer: txn !== null && movesMoney(world, txn),
+    runsTransfer: keys.length > 0,
+    meetings: txn === null ? [] : meetingWords(txn).slice(-2),
     isRuleOff: world.broken.length > 0,
     killedAt: txn?.killedAt ?? null,
     trap: world.clients[client]?.trap ?? null,
@@ -82,9 +100,40 @@ const useSteps = (startTs: number | null, client: NodeId | null): PanelModel => 
   );
 };
 
-/** `startTs`: the transaction that was chosen; null: whichever the stage is about. */
-export function TransferPanel({ startTs }: { startTs: number | null }) {
+/** The part of Details that follows a selected transaction. */
+export function TransactionSteps({ startTs }: { readonly startTs: number }): ReactNode {
   const model = useSteps(startTs, null);
+  const { client, accounts, isTransfer, meetings } = model;
+  if (model.startTs === null) return null;
+  return (
+    <div className="transfer">
+      {isTransfer && <Totals keys={accounts} hasBoth />}
+      <ol className="transfer-steps">
+        <Steps model={model} />
+      </ol>
+      {meetings.map(({ at, words }) => (
+        <p key={`${at} ${words}`} className="job-note">
+          <time>{clock(at)}</time> {words}
+        </p>
+      ))}
+      {accounts.length > 0 && (
+        <div className="transfer-actions">
+          <KillButton client={client} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+const KillButton = ({ client }: { readonly client: NodeId }): ReactNode => (
+  <Button icon="kill" onClick={() => offerKillSteps(client)}>
+    {t('Kill {client} at a step', { client })}
+  </Button>
+);
+
+/** In the bank, Now follows the transfer that the headline is about. */
+export function TransferPanel() {
+  const model = useSteps(null, null);
   const { title, under, client, startTs: shown } = model;
   const live = useLive();
   return (
@@ -94,11 +143,8 @@ export function TransferPanel({ startTs }: { startTs: number | null }) {
         <Steps model={model} />
       </ol>
       <div className="transfer-actions">
-        <Button icon="kill" onClick={() => offerKillSteps(client)}>
-          {t('Kill {client} at a step', { client })}
-        </Button>
-        {/* Details has its own button for a selected transaction. */}
-        {shown !== null && startTs === null && (
+<KillButton client={client} />
+{shown !== null && (
           <Button onClick={() => askWhy(live, { type: 'transaction', startTs: shown })}>
             {t('Why?')}
           </Button>
@@ -172,7 +218,7 @@ export function DyingPanel({ client }: { client: NodeId }) {
               data-ends={ends}
               data-here={here}
               data-armed={armed}
-              aria-label={t('Kill {client} {when}: the transfer is {outcome}', {
+              aria-label={t('Kill {client} {when}: the transaction is {outcome}', {
                 client,
                 when: words,
                 outcome,
@@ -197,11 +243,12 @@ export function DyingPanel({ client }: { client: NodeId }) {
     <section className="transfer" aria-label={title} onKeyDown={focusByArrows('.dying-place')}>
       <Head
         title={title}
-        under={t('Choose a place. Loom runs a transfer and kills {client} there.', { client })}
+        under={model.runsTransfer ? t('Choose a place. Loom runs a transfer and kills {client} there.', { client }) : t('Choose a place. {client} dies there during its next commit.', { client })}
       >
         <CloseButton closes={t('Back to the steps')} onClose={() => select(null)} />
       </Head>
       <ol className="transfer-steps transfer-plain">
+{after(AT_START)}
         <Steps model={model} after={after} plain />
       </ol>
       {model.isRuleOff && (
