@@ -10,7 +10,8 @@ import { fromClusterMenu, menuEntry, sidePanel } from './support/bench.ts';
 import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
 
 const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2 });
-const account = (page: Page, key: string) => page.locator(`[data-account="${key}"]`);
+const account = (page: Page, key: string) =>
+  page.locator(`.replica-card[data-mark=leader] [data-key="${key}"]`);
 const quiet = (page: Page) => page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
 
 /** A reader resolves locks after it has its answer, so this allows half a virtual second for that. */
@@ -24,9 +25,9 @@ async function staysLocked(page: Page): Promise<boolean> {
   return !met;
 }
 
-/** What the stage says is stored, and what a read returns. */
+/** The values on the leaders' tiles. */
 const balances = async (page: Page): Promise<string> =>
-  (await page.locator('.account-value').allTextContents()).join(' ');
+  (await page.locator('.replica-card[data-mark=leader] .key-tile b').allTextContents()).join(' ');
 
 /** Opens the bank by its button in a new cluster, at full speed from then on. */
 async function openBank(page: Page): Promise<void> {
@@ -59,9 +60,8 @@ test('one click moves money between two Regions', async ({ page }) => {
   );
   await expect(page.getByText('70 + 100 = 170')).toBeVisible();
   await expect(page.getByText('70 + 130 = 200')).toBeVisible();
-  await expect(account(page, 'bob')).toHaveAccessibleName(
-    'bob, 100, locked by transaction A; the lock points to ann',
-  );
+  await expect(account(page, 'bob')).toHaveAccessibleName('bob, 100, locked by A');
+  await expect(account(page, 'bob')).toHaveAccessibleDescription(/lock says: ask ann/);
   await expect(page.getByRole('region', { name: 'Transfer' })).toContainText('commit point');
   expect(await scrolls(page)).toBe(false);
   expect(await smallTexts(page)).toEqual([]);
@@ -74,7 +74,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   // Both at once: the second one waits, starts over, and no money is lost.
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Both clients at once' }).click();
-  await expect(page.getByRole('button', { name: /^c2: move 30/ })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'c2: Move 30' })).toBeDisabled();
   await expect(async () => {
     await run(page, 'wait 40ms');
     await frames(page, 2);
@@ -108,7 +108,7 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   const next = page.getByRole('button', {
     name: /^(Let c2 read both|Wait until the locks expire)/,
   });
-  const locked = page.locator('.account:is([data-state=locked], [data-state=expired])');
+  const locked = page.locator('.replica-card[data-mark=leader] .key-tile[data-state=locked]');
   let ann = 100;
   for (const place of [0, 1, 2, 3, 4]) {
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
@@ -123,16 +123,14 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   }
 });
 
-test('the accounts hang over one Region as a ring, and over two as columns, at every size', async ({
-  page,
-}) => {
+test('accounts that share a Region are in sight at every size', async ({ page }) => {
   const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open', 4];
   const records = await recorded(3, { clients: 2 }, [3.1, ...open, 'move 30 ann bob', 4.4]);
   await page.addInitScript(() =>
     sessionStorage.setItem('loom.pins.still', JSON.stringify({ keys: ['ann', 'bob'] })),
   );
   await showStaticPage(page, { records, at: 4_400_000 });
-  await expect(page.getByRole('region', { name: 'Log of Region 1' })).toContainText('lock');
+  await expect(page.locator('.replica-card[data-mark=leader] .log-strip')).toContainText('lock');
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
@@ -145,4 +143,42 @@ test('the accounts hang over one Region as a ring, and over two as columns, at e
     await shoot(page, `bank-ring-${width}`);
   }
   expect(await axeFindings(page)).toEqual([]);
+});
+
+test('without the bank, a selected transfer has its steps, its totals and the places to die', async ({
+  page,
+}) => {
+  await openLoom(page, '?host=one&storage=memory&seed=7');
+  await page.evaluate(() => window.lab.stop());
+  const setup = ['begin', 'put eve 100', 'put zoe 100', 'commit', 'wait 6s', 'split kim --txn'];
+  for (const line of [...setup, 'wait 5s', 'move 10 eve zoe', 'wait 2s']) await run(page, line);
+  await page.getByRole('button', { name: /^Its transaction/ }).click();
+  await page
+    .getByRole('toolbar', { name: /^Actions for/ })
+    .getByRole('button', { name: 'More' })
+    .click();
+  await menuEntry(page, 'Details').click();
+  const details = page.getByRole('region', { name: 'Inspector' });
+  await expect(details).toContainText('commit point');
+  await expect(details.getByText('90 + 110 = 200')).toHaveCount(2);
+  await shoot(page, 'transfer-details');
+  await details.getByRole('button', { name: 'Kill c1 at a step' }).click();
+  await run(page, 'speed 1s');
+  const place = page.getByRole('button', { name: /^Kill c1 before zoe’s commit/ });
+  await place.click();
+  await expect(place).toHaveAttribute('data-here', 'true');
+  await expect(account(page, 'zoe')).toHaveAttribute('data-state', 'locked');
+});
+
+test('a phone shows both accounts in a lesson and in a challenge', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const [scene, sign] of [
+    ['txn-two-keys&step=4', 'Once ann is committed.'],
+    ['wrong-total&step=2', 'Kill c1 at a step'],
+  ] as const) {
+    await openLoom(page, `?host=one&storage=memory&scene=${scene}`);
+    await expect(page.getByText(sign).first()).toBeVisible();
+    for (const key of ['ann', 'bob'])
+      await expect(account(page, key)).toBeInViewport({ ratio: 0.9 });
+  }
 });

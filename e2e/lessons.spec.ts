@@ -144,7 +144,7 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await page.evaluate(() => window.lab.run('speed 2ms'));
   await button('Next').click();
   await expect(page.getByText('Time is running.')).toBeVisible();
-  await expect(button(/^c1: move 30 from/)).toBeDisabled();
+  await expect(button('c1: Move 30')).toBeHidden();
   await expect(tools).toBeHidden();
   await page.evaluate(() => window.lab.run('speed 250ms'));
   await expect(tools.getByRole('button', { name: 'Pause' })).toBeVisible();
@@ -152,8 +152,8 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await button('Show a hint').click();
   await tools.getByRole('button', { name: 'Cut' }).click();
   await expect(tools).toContainText('Click a store or a client to cut it off');
-  await button('Select client c1').click();
-  await expect(page.locator('[data-teller=c1]')).toContainText('cut off');
+  await button(/^Client c1/).click();
+  await expect(button(/^Client c1/)).toContainText('cut off');
   await button('Start again').click();
   await expect(page.getByText('0 of 6 actions')).toBeVisible();
 

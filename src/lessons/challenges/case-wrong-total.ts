@@ -2,7 +2,8 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';
+import { BANK } from '../scenes/accounts.ts';
+import { ACCOUNTS } from '../scenes/race-setup.ts';
 
 export const caseWrongTotal = defineScene({
   format: 'loom/1',
@@ -13,7 +14,7 @@ export const caseWrongTotal = defineScene({
   ...BANK,
   cluster: { ...BANK.cluster, mutations: ['M19'] },
   script: [
-    TWO_REGIONS,
+    ACCOUNTS,
     {
       id: 'two-transfers',
       do: ['c1: move 30 ann bob', 'c2: move 50 ann bob'],

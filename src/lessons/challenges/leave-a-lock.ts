@@ -2,7 +2,8 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-import { BANK, SPLIT, TWO_REGIONS } from '../scenes/accounts.ts';
+import { BANK, SPLIT } from '../scenes/accounts.ts';
+import { ACCOUNTS } from '../scenes/race-setup.ts';
 
 export const leaveALock = defineScene({
   format: 'loom/1',
@@ -11,7 +12,7 @@ export const leaveALock = defineScene({
   minutes: 8,
   seed: 3,
   ...BANK,
-  script: [TWO_REGIONS, SPLIT],
+  script: [ACCOUNTS, SPLIT],
   challenge: {
     task: 'Leave a lock behind, and let another client clean it up.',
     solved: 'c2 cleaned up after c1.',

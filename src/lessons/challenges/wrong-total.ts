@@ -2,7 +2,8 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-import { BANK, SPLIT, TWO_REGIONS } from '../scenes/accounts.ts';
+import { BANK, SPLIT } from '../scenes/accounts.ts';
+import { ACCOUNTS } from '../scenes/race-setup.ts';
 
 const HALFWAY = [
   'kill c1 at before-secondary-commit',
@@ -19,7 +20,7 @@ export const wrongTotal = defineScene({
   minutes: 10,
   seed: 3,
   ...BANK,
-  script: [TWO_REGIONS, SPLIT],
+  script: [ACCOUNTS, SPLIT],
   challenge: {
     task: 'Make the bank’s total wrong.',
     solved: 'The total is no longer 200.',

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import { accountRole, accountSays, tellerWords, transferInFocus } from './account-words.ts';
+import { transferInFocus } from './account-words.ts';
 import { bankHeadline } from './bank-headline.ts';
 import { bankReason, meetingWords } from './bank-reason.ts';
 import { textOfParts } from '../wording/line.ts';
@@ -11,6 +11,11 @@ import { stepUnder, stepWords, transferWords } from './transfer-words.ts';
 import { explain } from '../events/all.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { newWorld } from '../state/world.ts';
+import { clientCard } from '../picture/client-card.ts';
+import { txnNotes } from '../picture/txn-notes.ts';
+import { heldKey } from '../picture/replica-keys.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { regionOfKey } from '../transactions/key-home.ts';
 import { bankOf } from './bank.ts';
 import { transferSteps } from './transfer.ts';
 
@@ -18,6 +23,19 @@ type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const KEYS = ['ann', 'bob'];
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
+
+const lastChip = ({ world }: Lab, client: string): string | undefined =>
+  clientCard(world, client, world.at).steps.at(-1)?.words;
+
+/** The longest words on the leader's tile of a key. */
+function onTile({ world }: Lab, key: string): string {
+  const leader = leaderOf(world, regionOfKey(world, key) ?? 0);
+  if (leader === null) return '';
+  const name = { space: 'txn', key } as const;
+  const { state } = heldKey(world, leader, name, world.at);
+  const { role, news } = txnNotes(world, world.at, leader, { ...name, state });
+  return [role[0], news[0]].join('; ');
+}
 
 async function bank(apart: boolean, records: JournalRecord[] = []) {
   const lab = await labOf(3, { clients: 2, settings: SETTINGS }, (more) => records.push(...more));
@@ -63,11 +81,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
   expect([...reasons]).toContain(
     'A read that finds bob locked asks ann. ann is committed, so bob counts as 130.',
   );
-  // The other client has done nothing, and says so.
-  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toEqual([
-    'A is committed',
-    'ready',
-  ]);
+  expect(onTile(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
   const txn = transferInFocus(now());
   const of = { txn, client: 'c1', primary: 'ann' };
   const steps = transferSteps(lab.world, KEYS, txn);
@@ -83,9 +97,29 @@ test('a transfer over two Regions: for a while less is stored than a read return
   for (const step of steps.filter(({ kind }) => kind !== 'read' && kind !== 'answer'))
     expect(stepUnder(lab.world, step, of)).toMatch(/^\d\.\d{3} · entry \d+ of R1(001)?$/);
   await runAll(lab, ['c2: read ann bob', 'wait 1s']);
-  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toContain(
-    'read 70 and 130',
-  );
+  expect(lastChip(lab, 'c2')).toBe('ann = 70, bob = 130');
+});
+
+test('a reader’s card has the values that it got, and the writer’s says who finished its commit', async () => {
+  const { lab } = await bank(true);
+  await runAll(lab, ['kill c1 at before-secondary-commit', 'move 30 ann bob', 'wait 5s']);
+  expect(onTile(lab, 'bob')).toBe('lock says: ask ann; locked by A · expired');
+  await runAll(lab, ['c2: begin', 'c2: get ann', 'c2: get bob', 'wait 2s']);
+  expect(lastChip(lab, 'c2')).toBe('Read ann = 70 and bob = 130');
+  expect(lastChip(lab, 'c1')).toBe('Commit bob: c2 helped');
+});
+
+test('a transaction that is run by hand has only the steps that it takes', async () => {
+  const { lab } = await bank(false);
+  const steps = (): string[] =>
+    transferSteps(lab.world, [], lab.world.transactions.list.at(-1) ?? null).map(({ kind, keys }) =>
+      [kind, ...keys].join(' '),
+    );
+  await runAll(lab, ['begin', 'put ann 1', 'wait 1s']);
+  expect(steps()).toEqual(['lock ann', 'commit ann', 'answer']);
+  await runAll(lab, ['c2: begin', 'c2: get bob', 'c2: put ann 2', 'wait 1s']);
+  await runAll(lab, ['commit', 'wait 1s', 'c2: commit', 'wait 1s']);
+  expect(steps()).toEqual(['read bob', 'meet ann']);
 });
 
 test('in one Region both keys are locked by one entry, and committed by one', async () => {
@@ -130,9 +164,9 @@ test('locks that were taken by hand hold no value, and show who waits for whom',
     ['locked', null],
   ]);
   await runAll(lab, ['lock bob &', 'wait 300ms']);
-  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toEqual([
-    'A waits for B',
-    'B holds bob',
+  expect([lastChip(lab, 'c1'), onTile(lab, 'bob')]).toEqual([
+    'Lock bob: waits for B',
+    'primary: decides for all; locked by B',
   ]);
 });
 
@@ -147,9 +181,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   expect(accounts.map(({ read }) => read).join(' ')).toBe(then);
   expect(now().transfers.at(-1)?.killedAt).toBe(step);
   if (left.endsWith('locked'))
-    expect(accountSays(accounts[1]!)).toBe(
-      'bob, 100, locked by transaction A; the lock points to ann',
-    );
+    expect(onTile(lab, 'bob')).toMatch(/^lock says: ask ann; locked by A · expires in \d s$/);
   // Whoever reads the accounts later cleans up, and finds what was foretold.
   await runAll(lab, ['wait 4s', 'c2: read ann bob', 'wait 2s']);
   expect(
@@ -167,7 +199,7 @@ function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
   return [
     bankHeadline(world, shown),
     bankReason(world, shown),
-    ...shown.accounts.map((account) => accountRole(account, false)),
+    ...keys.map((key) => onTile(lab, key)),
     ...shown.transfers.flatMap((txn) => {
       const of = { txn, client: txn.client, primary: keys[0] ?? '' };
       return [

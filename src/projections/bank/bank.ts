@@ -70,8 +70,6 @@ export interface Teller {
   readonly txn: Transaction | null;
   /** What it works on. */
   readonly op: Operation | null;
-  /** What its last operation has read, unless a transfer has begun since. */
-  readonly got: readonly (readonly [key: Bytes, value: Bytes])[];
 }
 
 export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank {
@@ -223,27 +221,16 @@ export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction):
 const TELLERS = 2;
 
 function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
-  const since = transfers.at(-1)?.begunAt ?? Infinity;
   const busy = transfers.map(({ client }) => client).toReversed();
   const clients = [...new Set([...busy, ...Object.keys(world.clients)])].slice(0, TELLERS);
   return clients.toSorted().map((client) => {
     const node = world.nodes[client];
-    const last = world.clients[client]?.ended.at(-1);
     const dead = node !== undefined && node.status !== 'up' && node.status !== 'paused';
     return {
       client,
       deadSince: dead ? node.since : null,
       txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
-      got: last !== undefined && last.startedAt >= since ? readBy(last) : [],
     };
   });
-}
-
-function readBy(op: Operation | undefined): Teller['got'] {
-  if (op?.outcome?.status !== 'ok') return [];
-  const { result } = op.outcome;
-  if (result.type === 'read') return result.pairs;
-  if (op.request.type !== 'txn-get' || result.type !== 'get' || result.value === null) return [];
-  return [[op.request.key, result.value]];
 }

@@ -200,7 +200,7 @@ function tileOf(
     ? heldKey(world, holder, { space, key }, now)
     : { state: 'absent', value: null };
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
-  const notes = txnNotes(world, now, replica.store, { space, key, state: held.state });
+  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state });
   return { space, key, bound, ...held, ...notes, owner };
 }
 

@@ -39,7 +39,10 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     ...NO_WORK,
     doing: cutWords(world, node) ?? t('is idle'),
   };
-  const doing = status === 'up' ? work.doing : status === 'paused' ? t('is paused') : t('is down');
+  // A transaction stays on the card long after its end, and must not hide why the next one would fail.
+  const cut = work.startTs !== null && client?.open.length === 0 ? cutWords(world, node) : null;
+  const doing =
+    status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
   // An answer may be waiting for a paused client.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
   return { ...work, node, status, waits, doing: clippedToLetters(doing, LONGEST_DOING) };
@@ -67,7 +70,8 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
       }),
     };
   if (operation === undefined || (isOld && operation !== ended.at(-1))) return null;
-  if (txn !== undefined && belongsTo(world, operation, txn)) return withoutSetup(txnWork(world, operation, txn), txn);
+  if (txn !== undefined && belongsTo(world, operation, txn))
+    return withoutSetup(txnWork(world, operation, txn), txn);
   const isStarting =
     operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
   return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
@@ -188,7 +192,11 @@ function requestStep(operation: Operation): Step {
           t('= {value}', { value: brief(result.value) }),
         );
       if (result.type === 'read' && result.pairs.length === 2)
-        return { words, shortWords: listed(result.pairs.map(([, it]) => brief(it))), state: 'done' };
+        return {
+          words,
+          shortWords: listed(result.pairs.map(([, it]) => brief(it))),
+          state: 'done',
+        };
       // The answer of a read begins with a key or a value, which keeps its case.
       return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
     }

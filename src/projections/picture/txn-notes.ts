@@ -1,8 +1,10 @@
 // What a tile with enough room says about the transaction at its key. It goes by that replica's own lock and versions.
 
 import { t } from '../../language/translate.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
+import { entriesAfter } from '../raft/logged-writes.ts';
+import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { expiryOf, txnOf } from '../transactions/transaction.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
@@ -13,41 +15,61 @@ import { rowOn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
-  /** It stays true after the commit, until the next transaction writes. */
-  readonly isPrimary: boolean;
+  /** It is the primary. After the commit point, only replicas with the commit say so, until the next transaction writes. */
+  readonly decides: boolean;
   /** The key's part in the transaction. */
   readonly role: readonly string[];
   /** What the transaction has done to the key. */
   readonly news: readonly string[];
 }
 
-const NO_NOTES: TxnNotes = { isPrimary: false, role: [], news: [] };
+const NO_NOTES: TxnNotes = { decides: false, role: [], news: [] };
 
 export function txnNotes(
   world: World,
   now: Micros,
-  store: NodeId,
+  replica: Replica,
   tile: KeyName & { readonly state: KeyState },
 ): TxnNotes {
   const { space, state } = tile;
-  const row = space === 'txn' ? rowOn(world, store, tile) : undefined;
+  const row = space === 'txn' ? rowOn(world, replica.store, tile) : undefined;
   if (row === undefined || !('lock' in row)) return NO_NOTES;
   if (state === 'locked' && row.lock !== null) {
-    const isPrimary = row.lock.primary === row.key;
-    return { isPrimary, role: lockRole(row.lock, isPrimary), news: lockNews(world, now, row.lock) };
+    const { key, lock } = row;
+    const isPrimary = lock.primary === key;
+    const isEnding = hasCommitToApply(world, replica, row);
+    return {
+      decides: isPrimary && !(isEnding && txnOf(world, lock.startTs)?.committedAt),
+      role: lockRole(lock, isPrimary),
+      news: isEnding ? [t('commit not applied yet')] : lockNews(world, now, lock),
+    };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
-  if (state === 'memory' || state === 'disk') return { ...NO_NOTES, news: [t('not applied yet')] };
+  if (state === 'memory' || state === 'disk')
+    return { ...NO_NOTES, news: [t('in the log, not applied yet'), t('not applied yet')] };
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
-const decidingRole = (): string[] => [t('primary: decides for all'), t('primary')];
+const hasCommitToApply = (world: World, replica: Replica, { key, lock }: KeyVersions): boolean =>
+  entriesAfter(world, replica, replica.applied).some(
+    ({ content }) =>
+      content.type === 'txn' &&
+      content.does === 'commit' &&
+      content.startTs === lock?.startTs &&
+      content.keys.includes(key),
+  );
+
+const decidingRole = (): string[] => [
+  t('primary: decides for all'),
+  t('primary: decides'),
+  t('primary'),
+];
 
 function lockRole(lock: LockRow, isPrimary: boolean): string[] {
   if (isPrimary)
     return lock.useAsyncCommit ? [t('its lock lists all keys'), t('primary')] : decidingRole();
   const primary = brief(lock.primary);
-  return [t('the lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
+  return [t('lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
 }
 
 /** A lock's time to live matters once its client will not come back for it. */
@@ -62,7 +84,11 @@ function lockNews(world: World, now: Micros, lock: LockRow): string[] {
   const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return [locked];
   const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
-  return [`${locked} · ${life}`, life];
+  return [
+    `${locked} · ${life}`,
+    life,
+    ...(seconds > 0 ? [t('{seconds} s left', { seconds })] : []),
+  ];
 }
 
 function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState): TxnNotes {
@@ -70,10 +96,10 @@ function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState
   if (before === undefined) return NO_NOTES;
   const txn = world.transactions.list.findLast(({ keys }) => keys.length > 0);
   const isPrimary = txn?.primary === key && txn.startTs === newest?.startTs;
-  if (state === 'applied') return { ...NO_NOTES, isPrimary };
+  if (state === 'applied') return { ...NO_NOTES, decides: isPrimary };
   const was = before.shortValue ? [t('was {value}', { value: brief(before.shortValue) })] : [];
   return {
-    isPrimary,
+    decides: isPrimary,
     role: isPrimary && txn.path === '2pc' && txn.keys.length > 1 ? decidingRole() : [],
     news: [[t('committed'), ...was].join(' · '), ...was],
   };

@@ -58,13 +58,7 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
   );
   const isWithdrawn = request.type === 'rollback' && outcome?.status !== 'failed';
   const stages = isWithdrawn ? withRollback(planned, txn, outcome !== null) : planned;
-  const steps = stages.map(({ words, shortWords, state }): Step => ({ words, shortWords, state }));
-  const got = txn !== null && request.type !== 'move' ? valuesRead(world, txn) : [];
-  if (steps[0]?.state === 'done' && got.length > 0 && got.length === stages[0]?.keys.length) {
-    const read = (values: readonly string[]): string => t('read {values}', { values: listed(values) });
-    const pairs = read(got.map((pair) => pair.join(' = ')));
-    steps[0] = stepOf(pairs, 'done', read(got.map(([, value]) => value)));
-  }
+  const steps = stages.map((each, i) => (txn && outcomeOf(world, txn, each, i)) ?? plainStep(each));
   const step = stages.findIndex(({ state }) => state === 'to-do');
   const stage = stages[step];
   const locks = lockWaits(world);
@@ -107,13 +101,36 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
+const plainStep = ({ words, shortWords, state }: Stage): Step => ({ words, shortWords, state });
+
+/** A finished stage says what it has read, or which other client has finished it. */
+function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number): Step | null {
+  const { state, keys, words, shortWords, locks } = stage;
+  if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
+    const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
+    const client = met?.client ?? txn.client;
+    if (client === txn.client) return null;
+    return stepOf(t('{step}: {client} helped', { step: words, client }), state, shortWords);
+  }
+  const got = index === 0 && state === 'done' && !locks ? valuesRead(world, txn) : [];
+  if (got.length === 0 || got.length !== keys.length) return null;
+  const read = (values: readonly string[]): string =>
+    t('read {values}', { values: listed(values) });
+  return stepOf(read(got.map((pair) => pair.join(' = '))), state, read(got.map(([, it]) => it)));
+}
+
 /** The keys and values that its client was given. More than two would not fit on a chip. */
 function valuesRead(world: World, { client, begunAt, reads }: Transaction): [string, string][] {
   const got = new Map<string, string>();
   for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
-    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt) continue;
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
+      continue;
     const { result } = outcome;
-    if (result.type === 'get' && result.value !== null && reads.some(({ key }) => key === request.key))
+    if (
+      result.type === 'get' &&
+      result.value !== null &&
+      reads.some(({ key }) => key === request.key)
+    )
       got.set(brief(request.key), brief(result.value));
   }
   return got.size > 2 ? [] : [...got];

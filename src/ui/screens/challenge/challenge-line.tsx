@@ -16,7 +16,7 @@ const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
   campaign: t('Click the store that should ask for votes.'),
 });
 
-/** The bank has no links to click. */
+/** Between the bank's columns, there are no links to click. */
 const cutInBank = (): string =>
   t('Click a store or a client to cut it off from everyone, or to reconnect it.');
 

@@ -212,7 +212,7 @@ function BankTools({ allow }: { allow: readonly string[] }) {
         pinsNow().length > 1 && (
           <Button
             icon="kill"
-            className="challenge-wide"
+
             onClick={() => offerKillSteps(first.client)}
           >
             {t('Kill {client} at a step', { client: first.client })}

@@ -43,12 +43,13 @@ export function BankFoot({ keys, height }: Props): ReactNode {
   );
   const isInScene = useInScene();
   const isAhead = useIsAhead('mark:total');
-  const isSecret = useIsSecret() || isAhead;
+  // A lesson with a verdict gives its own reasons.
+  const isSilent = useIsSecret() || isAhead || hasVerdict;
   useSaying({ what: headline, then: null });
   return (
     <div className="bank-foot" style={{ height: px(height) }}>
       <Totals keys={keys} />
-      {reason !== null && !isSecret && (
+      {reason !== null && !isSilent && (
         <p className="bank-reason">
           {reason} <span>{meeting}</span>
         </p>

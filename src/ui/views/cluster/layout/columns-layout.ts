@@ -60,18 +60,20 @@ function frameOf(overview: Overview, size: Size) {
   const left = margin + gutter;
   const taken = left + margin + sum(gaps);
   const column = clamp(NARROWEST_COLUMN, (size.width - taken) / Math.max(1, heads.length), 440);
-  const from = overview.clients.length > 2 ? margin : left;
+  const from = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
   const actors = planActors(overview, {
     ...size,
     x: from,
     y: 4,
     width: size.width - from - margin,
   });
-  const lane = size.height < 560 ? 32 : 46;
+  // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
+  const isTight = narrow && rows.length === 2 && size.height < 380;
+  const lane = isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
   const top = actors.bottom + lane + (faults.length > 0 && size.height >= 400 ? 26 : 0) + caption;
-  const storeHead = narrow || column < 150 ? 48 : 40;
+  const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
     actors,
@@ -87,6 +89,7 @@ function frameOf(overview: Overview, size: Size) {
     lowest:
       cardHeights(overview.topic, rows.length)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
+    thread: isTight ? 12 : THREAD,
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
     room: size.height - top - storeHead - FOOT - spaces * CAPTION,
   };
@@ -123,7 +126,7 @@ export function planColumns(
   const own = cardHeights(overview.topic, rows.length);
   const most = own?.highest ?? Math.min(share * 0.76, highest);
   const card = Math.floor(clamp(frame.lowest, share - THREAD, most));
-  const pitch = name + card + (closed > MANY ? THREAD : clamp(THREAD, share - card, 56));
+  const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
   const boxes = new Map<string, Box>(frame.actors.boxes);

@@ -77,8 +77,14 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
   const named = namesOwner && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
+  // Without a line for the news, the end of a lock's life matters more than its role.
+  const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
+  // A long tag must stay clear of the padlock.
+  const tagRoom = box.width < 170 ? beside : beside - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = tags.find((words) => !isLow && textWidth(words, tagSize, true) <= beside);
+  const tag = [...life, ...tags].find(
+    (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
+  );
   const empty = state === 'not-kept' ? t('not kept') : next === undefined ? '–' : '';
   const now = value === null ? empty : shown(value);
   const then = next === undefined ? '' : `→${nextWords(next)}`;
@@ -175,7 +181,7 @@ export function KeyTile(props: Props): ReactNode {
         data-mark={MARKS[state]}
         data-names={namesOf(
           `key:${key}`,
-          tile.isPrimary && 'mark:primary',
+          tile.decides && 'mark:primary',
           (lock !== undefined || print?.kind === 'none') && `lock:${key}`,
           lock !== undefined && `txn:${owner}`,
           isRecord && 'mark:records',
