@@ -139,12 +139,6 @@ const request = describe<ClientRequest>(
 /** What a client is asked, without the client: `get a`. */
 export const printRequest = (asked: ClientRequest): string => request.line(asked, null);
 
-/** The same without how a read is answered. */
-export function printWhat(asked: ClientRequest): string {
-  const { read: _, ...what } = { read: null, ...asked };
-  return printRequest(what);
-}
-
 const load = v.strictObject({
   kind: oneOf(['uniform', 'hot', 'append']),
   rate: whole(1, RATE_MAX),

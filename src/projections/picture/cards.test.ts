@@ -5,6 +5,7 @@ import type { World } from '../state/world.ts';
 import { openRowsOf, timeLeft } from './cards.ts';
 import { columnsOf } from './columns.ts';
 import { overviewOf } from './overview.ts';
+import { regionWords } from './region-words.ts';
 import { partitionVerdict } from './partition-verdict.ts';
 import { rowNames, shortKey, tableOf } from './rows.ts';
 
@@ -93,3 +94,15 @@ test('a lesson before PD has every client with its cut links, and PD only while 
   expect(overview().pd?.status).toBe('down');
   expect(overview().clients[0]?.steps).toMatchObject([{ words: 'A request has waited 2 s' }]);
 });
+
+test.each([[['put ann 1']], [['begin', 'put ann 1', 'commit']]])(
+  '%j is news until the next command',
+  async (lines) => {
+    const lab = await labOf();
+    const said = () => regionWords(lab.world, lab.world.at, 1, 'usual').sentences;
+    await runAll(lab, ['wait 4s', 'kill s1', ...lines, 'wait 2s']);
+    expect(said()).toEqual(['S2 and S3 have the new write.', 'Two of three are a majority.']);
+    await runAll(lab, ['get ann', 'wait 1s']);
+    expect(said().join()).not.toContain('new write');
+  },
+);

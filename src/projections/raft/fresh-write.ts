@@ -1,18 +1,14 @@
-// Which keys the newest command wrote. A picture marks them until the next command.
+// The log entry that the newest command wrote. The page points it out until the next command.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import type { NodeId } from '../../tikv/ids.ts';
-import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { leaderOf } from '../cluster/questions.ts';
 import type { Operation } from '../state/clients.ts';
+import { versionsOn } from '../state/mvcc.ts';
+import type { LogEntry } from '../state/raft.ts';
+import { writesIn } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
-
-interface StoredKey {
-  readonly space: KeySpace;
-  readonly key: Bytes;
-  readonly value: Bytes | null;
-  readonly store: NodeId;
-}
 
 /** The operation that the newest command began, if that command was a write. */
 function newestWrite({ clients, timeline }: World): Operation | undefined {
@@ -29,15 +25,27 @@ function pairsOf(request: ClientRequest): readonly (readonly [Bytes, Bytes])[] {
   return request.type === 'batch-put' ? request.pairs : [];
 }
 
-/** Returns the test for whether the newest command gave a key its value on a store. */
-export function freshWrite(world: World): (stored: StoredKey) => boolean {
+/** The last entry with data in the leader's log, if the newest command gave a key its value by it. */
+export function freshEntry(world: World, region: RegionId): LogEntry | null {
   const write = newestWrite(world);
-  if (write === undefined) return () => false;
+  const leader = leaderOf(world, region);
+  if (write === undefined || leader === null) return null;
+  const entry = leader.log.entries.findLast(
+    ({ content: { type } }) => type !== 'empty' && type !== 'admin',
+  );
+  if (entry === undefined) return null;
   const pairs = pairsOf(write.request);
-  return ({ space, key, value, store }) => {
-    if (space === 'raw') return pairs.some((pair) => pair[0] === key && pair[1] === value);
-    const row = world.transactions.versions[store]?.find((each) => each.key === key);
-    const isCommit = row?.lock === null && row.writes[0]?.writeType === 'Put';
-    return pairs.length === 0 && isCommit && row.changedAt >= write.startedAt;
+  const isCommitted = (key: Bytes): boolean => {
+    const row = versionsOn(world.transactions, leader.store, key);
+    return (
+      row?.lock === null && row.writes[0]?.writeType === 'Put' && row.changedAt >= write.startedAt
+    );
   };
+  const isFresh =
+    entry.content.type === 'txn'
+      ? pairs.length === 0 && entry.content.keys.some(isCommitted)
+      : writesIn(entry.content).some(([key, value]) =>
+          pairs.some((pair) => pair[0] === key && pair[1] === value),
+        );
+  return isFresh ? entry : null;
 }

@@ -36,7 +36,11 @@ export function recentWrites(world: World, region: RegionId, most: number): Rece
   return [...older, ...logged].slice(-most);
 }
 
-export function hasWrite(world: World, replica: Replica, { entry }: RecentWrite): HasWrite {
+export function hasWrite(
+  world: World,
+  replica: Replica,
+  { entry }: Pick<RecentWrite, 'entry'>,
+): HasWrite {
   if (entry === null) return replica.initialized ? 'yes' : 'no';
   const state = entryState(world, replica, entry.index);
   if (state === 'compacted') return 'yes';

@@ -12,7 +12,6 @@ import { storeStatus } from '../cluster/store-status.ts';
 import { transactionsInSight } from '../transactions/transaction.ts';
 import {
   capital,
-  clock,
   commas,
   counted,
   duration,
@@ -23,7 +22,7 @@ import {
 } from '../state/format.ts';
 import { majoritiesOf } from '../state/membership.ts';
 import { withoutRoom } from '../state/pd.ts';
-import { linkKey, type StableWorld, type World } from '../state/world.ts';
+import { linkKey, type World } from '../state/world.ts';
 import { mergeSentence } from '../pd/merge-words.ts';
 import { roomHeadline } from '../pd/operator-words.ts';
 import { missingVoters, troubleWords } from './outage-words.ts';
@@ -329,13 +328,4 @@ function downSentence(world: World): string | null {
   return down.length > 1
     ? t('{stores} are down.', { stores: nodeNames(down) })
     : t('{store} is down.', { store: longName(first) });
-}
-
-const OUT = { destroyed: () => t('destroyed'), down: () => t('down'), paused: () => t('paused') };
-
-/** Two labels for a store that does not run, such as `down` and `since 11.9`. */
-export function outWords(world: StableWorld, store: NodeId): readonly [string, string] | null {
-  const status = storeStatus(world, store);
-  if (!('since' in status)) return null;
-  return [OUT[status.kind](), t('since {time}', { time: clock(status.since).slice(0, -2) })];
 }

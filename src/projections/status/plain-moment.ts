@@ -18,7 +18,7 @@ import {
   type StatusOfKind,
 } from './region-status.ts';
 import { canServe } from '../cluster/store-status.ts';
-import { regionKeys } from '../raft/region-keys.ts';
+import { freshEntry } from '../raft/fresh-write.ts';
 import { votersWho, votesOf } from '../raft/vote.ts';
 import { hasWrite, recentWrites } from '../raft/writes.ts';
 import { capital, counted, duration, nodeName, nodeNames, shown } from '../state/format.ts';
@@ -119,13 +119,12 @@ function leaderless(world: World, region: RegionId): PlainMoment {
 
 /** Which stores have the write of the newest command, and why that is enough. It is empty unless that write is committed. */
 export function freshWriteSentences(world: World, region: RegionId): string[] {
-  const fresh = regionKeys(world, region).followed.find(({ isFresh }) => isFresh);
-  if (fresh?.newest.has !== 'yes' || regionStatus(world, region).kind !== 'led') return [];
-  const voters = votingReplicas(world, region).map(({ store }) => store);
-  const holders = voters.filter((store) => {
-    const held = fresh.held[store];
-    return held?.value === fresh.newest.value && held.has === 'yes';
-  });
+  const entry = freshEntry(world, region);
+  if (entry === null || regionStatus(world, region).kind !== 'led') return [];
+  const voters = votingReplicas(world, region);
+  const holders = voters
+    .filter((replica) => hasWrite(world, replica, { entry }) === 'yes')
+    .map(({ store }) => store);
   if (!canDecide(world, region, (store) => holders.includes(store))) return [];
   const count = holders.length;
   const who = t('{stores} {count, plural, one {has} other {have}} the new write.', {

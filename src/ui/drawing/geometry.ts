@@ -40,15 +40,6 @@ export const along = ({ from, to }: Segment, part: number): Point => ({
 export const headingOf = ({ from, to }: Segment): number =>
   (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 
-/** The unit vector to the right of the direction of travel (y points down). */
-export function rightOf(segment: Segment): Point {
-  const length = lengthOf(segment) || 1;
-  return {
-    x: -(segment.to.y - segment.from.y) / length,
-    y: (segment.to.x - segment.from.x) / length,
-  };
-}
-
 /** Which part of the segment lies inside the box, as [enter, leave] in 0…1; null where none does. (Liang–Barsky) */
 export function insidePart({ from, to }: Segment, box: Box): readonly [number, number] | null {
   const dx = to.x - from.x;

@@ -1,5 +1,4 @@
-// The lanes between boxes: a pair for every two nodes, right-hand traffic, twelve apart between stores. A lane is straight
-// where it can be; a client's or PD's lane that would run through a card goes around it, along the shortest way.
+// The way between two boxes. It is straight where it can be, and otherwise the shortest way around the other boxes.
 
 import {
   along,
@@ -8,88 +7,22 @@ import {
   grown,
   insidePart,
   lengthOf,
-  rightOf,
   type Box,
   type Point,
-  type Segment,
 } from './geometry.ts';
-
-export interface Place {
-  readonly node: string;
-  readonly box: Box;
-}
 
 /** The way of a message: at least two points. */
 export type Lane = readonly Point[];
 
-/** By `from>to`, as in `World.links`. */
-export type Lanes = ReadonlyMap<string, Lane>;
-
 /** A lane ends this far before a card's border, so that paper shows between. */
 const GAP = 5;
-const HALF_STORE_LANES = 6;
-const HALF_OTHER_LANES = 4;
 /** A way around a card keeps this far away from it. */
-const CLEARANCE = HALF_OTHER_LANES + 2;
+const CLEARANCE = 6;
 const PORTS = [0.5, 0.2, 0.8];
-
-export interface RoutePlaces {
-  readonly stores: readonly Place[];
-  readonly all: readonly Place[];
-  /** Words in the middle: lanes of clients and PD go around them. */
-  readonly words: Box | null;
-  /** Where the lanes of a pair should run if that way is free. Without it, they run from middle to middle. */
-  readonly wish?: (a: Place, b: Place) => Segment | null;
-  /** Only the lanes between stores are wanted. They still go around all the other cards. */
-  readonly isStoresOnly?: boolean;
-}
-
-/** Both lanes of every pair of nodes. */
-export function routeLanes(places: RoutePlaces): Lanes {
-  const lanes = new Map<string, Lane>();
-  const isStore = new Set(places.stores.map((place) => place.node));
-  places.all.forEach((a, i) => {
-    for (const b of places.all.slice(i + 1)) {
-      const cards = places.all.filter((place) => place !== a && place !== b).map((p) => p.box);
-      const bothStores = isStore.has(a.node) && isStore.has(b.node);
-      if (places.isStoresOnly && !bothStores) continue;
-      const others = places.words === null || bothStores ? cards : [...cards, places.words];
-      const half = bothStores ? HALF_STORE_LANES : HALF_OTHER_LANES;
-      const axis = axisBetween(a.box, b.box, others, places.wish?.(a, b) ?? null);
-      lanes.set(`${a.node}>${b.node}`, laneBeside(axis, a.box, b.box, half));
-      lanes.set(`${b.node}>${a.node}`, laneBeside(axis.toReversed(), b.box, a.box, half));
-    }
-  });
-  return lanes;
-}
 
 /** The way from one box to another that goes around the others. */
 export const laneBetween = (a: Box, b: Box, others: readonly Box[]): Lane =>
-  laneBeside(axisBetween(a, b, others, null), a, b, 0);
-
-/** The axis moved to its right, and ended before both cards. */
-function laneBeside(axis: Lane, a: Box, b: Box, half: number): Lane {
-  const moved = movedRight(axis, half);
-  const start = cutBefore(moved.toReversed(), a);
-  return cutBefore(start.toReversed(), b);
-}
-
-/** Every point moved to the right of the travel; bends keep the distance. */
-export function movedRight(axis: Lane, distance: number): Lane {
-  return axis.map((point, i) => {
-    const before = axis[i - 1];
-    const after = axis[i + 1];
-    const into = before && rightOf({ from: before, to: point });
-    const out = after && rightOf({ from: point, to: after });
-    const one = into ?? out ?? { x: 0, y: 0 };
-    const two = out ?? into ?? { x: 0, y: 0 };
-    const bend = 1 + one.x * two.x + one.y * two.y || 1;
-    return {
-      x: point.x + ((one.x + two.x) / bend) * distance,
-      y: point.y + ((one.y + two.y) / bend) * distance,
-    };
-  });
-}
+  cutBefore(cutBefore(axisBetween(a, b, others).toReversed(), a).toReversed(), b);
 
 /** Ends the lane where it first comes near the box. */
 function cutBefore(lane: Lane, box: Box): Lane {
@@ -102,11 +35,10 @@ function cutBefore(lane: Lane, box: Box): Lane {
   return lane;
 }
 
-/** The first way that meets no other box: the wished one, the straight one, or one around them. It is straight if none does. */
-function axisBetween(a: Box, b: Box, others: readonly Box[], wished: Segment | null): Lane {
+/** It is also straight if no way leads around the other boxes. */
+function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
-  if (wished !== null && isFree(wished.from, wished.to, obstacles)) return [wished.from, wished.to];
   if (isFree(straight[0] as Point, straight[1] as Point, obstacles)) return straight;
   return wayAround(a, b, others, obstacles) ?? straight;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { endOf, lostPart, progressOf, spotOn } from './message-path.ts';
+import { endOf, progressOf, spotOn } from './message-path.ts';
 
 const leg = { at: 1000, done: 0 };
 const flying = { sentAt: 1000, leg, arrivesAt: 2000, lostAt: null, heldAt: null };
@@ -43,12 +43,5 @@ describe('where a message is', () => {
     expect(spotOn(lane, 0.5)).toEqual({ x: 20, y: 0, heading: 0 });
     expect(spotOn(lane, 0.875)).toEqual({ x: 30, y: 5, heading: 90 });
     expect(spotOn(lane, 1)).toEqual({ x: 30, y: 10, heading: 90 });
-  });
-});
-
-describe('where a message died', () => {
-  test('one that was cut off in the air lies where it was', () => {
-    expect(lostPart(flying, 1250)).toBe(0.25);
-    expect(lostPart({ ...flying, arrivesAt: null, lostAt: 1400 }, 1400)).toBeLessThan(0.6);
   });
 });

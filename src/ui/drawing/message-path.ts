@@ -22,10 +22,6 @@ export function progressOf(flight: Fate, now: number): number | null {
 /** The part of the way at which it ends: 1 for what arrives, or finds nobody at the door. */
 export const endOf = (flight: Fate): number => (flight.lostAt === null ? 1 : LOST_ON_THE_WAY);
 
-/** The part of the way that lay behind a message when it was lost at `at`. */
-export const lostPart = (flight: Fate, at: number): number =>
-  (doneAt(flight, at) / 1_000_000) * endOf(flight);
-
 /** Microseconds until its end; negative after it. */
 export const remainsOf = (flight: Fate, now: number): number =>
   (flight.lostAt ?? flight.arrivesAt ?? flight.sentAt) - now;

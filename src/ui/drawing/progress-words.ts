@@ -1,7 +1,7 @@
 // What a leader knows of a follower, in words. The states have the names that raft-rs gives them.
 
 import { t } from '../../language/translate.ts';
-import type { PeerProgress, Replica } from '../../projections/state/raft.ts';
+import type { PeerProgress } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { capital, commas } from '../../projections/state/format.ts';
 
@@ -28,24 +28,3 @@ export const progressCells = (world: World, line: PeerProgress): string[] => [
   inWindow(world, line),
   line.recentActive ? t('yes') : t('no'),
 ];
-
-const STAGES = { kv: 1, raft: 2, data: 3 } as const;
-
-/**
- * `snapshot to 44, 3 of 8 chunks` while it comes; then `snapshot to 44, step 2 of 3`: announced to the kv engine, the old log
- * cleared, the data exchanged.
- */
-export function installWords({ arriving, installing }: Replica): string | null {
-  if (installing !== null)
-    return t('snapshot to {index, number}, step {step} of 3', {
-      index: installing.index,
-      step: STAGES[installing.stage],
-    });
-  return arriving === null
-    ? null
-    : t('snapshot to {index, number}, {chunk} of {chunks} chunks', {
-        index: arriving.index,
-        chunk: arriving.chunk,
-        chunks: arriving.chunks,
-      });
-}

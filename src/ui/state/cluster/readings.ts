@@ -1,7 +1,7 @@
 // Small questions to a world that only views ask; what sentences and conditions ask too is in projections/cluster/questions.ts.
 
 import type { NodeState } from '../../../projections/state/cluster.ts';
-import { candidatesOf, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -28,10 +28,6 @@ export function lastLeaderOf(world: World, region: RegionId): Replica | null {
   const led = replicasOf(world, region).filter((replica) => replica.progress.length > 0);
   return led.toSorted((a, b) => b.term - a.term)[0] ?? null;
 }
-
-/** The candidate in the newest term, or null. */
-export const candidateOf = (world: World, region: RegionId): Replica | null =>
-  candidatesOf(world, region)[0] ?? null;
 
 export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut ?? false;

@@ -61,7 +61,7 @@ function headOf(world: World, _now: Micros, region: RegionId) {
 
 export function RegionHead(): ReactNode {
   const { region, about, hasOthers } = useModel(headOf);
-  const { chooseRegion } = useTouch(useViewer((viewer) => viewer.tool));
+  const { chooseRegion } = useTouch();
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );

@@ -8,7 +8,7 @@ import { useTouch } from './use-touch.ts';
 type NameProps = ComponentProps<'button'>;
 
 export function NodeName({ node, className = '', ...rest }: NameProps & { node: NodeId }) {
-  const { chooseNode } = useTouch(null);
+  const { chooseNode } = useTouch();
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'node' && selection.node === node,
   );
@@ -25,7 +25,7 @@ export function NodeName({ node, className = '', ...rest }: NameProps & { node: 
 }
 
 export function RegionName({ region, className = '', ...rest }: NameProps & { region: RegionId }) {
-  const { chooseRegion } = useTouch(null);
+  const { chooseRegion } = useTouch();
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );

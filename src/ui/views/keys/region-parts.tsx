@@ -29,7 +29,7 @@ export const Replicas = ({ region: { id, stores, leader } }: { readonly region: 
 );
 
 function Replica({ store, region, leads }: { store: NodeId; region: RegionId; leads: boolean }) {
-  const { chooseNode } = useTouch(null);
+  const { chooseNode } = useTouch();
   const status = useModel((world) => storeStatus(world, store).kind, [store]);
   const isChosen = useViewer(
     ({ selection, region: focus }) =>

@@ -7,7 +7,7 @@ import {
   newestEntry,
   type EntryState,
 } from '../../../projections/raft/entry.ts';
-import { regionKeys } from '../../../projections/raft/region-keys.ts';
+import { freshEntry } from '../../../projections/raft/fresh-write.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
@@ -56,15 +56,9 @@ export function logModel(world: World, region: RegionId, from: number, to: numbe
     }),
     /** The entry that the moment is about: the oldest that is not known to be committed. */
     question: lastIndex > commit ? commit + 1 : null,
-    /** The entry of the write that the cards show in green. */
-    written: freshEntry(world, region, lastIndex),
+    /** The entry that the newest command wrote. */
+    written: freshEntry(world, region)?.index === lastIndex ? lastIndex : null,
   };
-}
-
-function freshEntry(world: World, region: RegionId, last: number): number | null {
-  const type = newestEntry(world, region, last)?.content.type;
-  if (type === undefined || type === 'empty' || type === 'admin') return null;
-  return regionKeys(world, region).followed.some(({ isFresh }) => isFresh) ? last : null;
 }
 
 /** Which stores have a log, and which entries there are. A replica that waits for its first snapshot has none. */

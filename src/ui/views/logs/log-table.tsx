@@ -1,42 +1,18 @@
 // The whole log as a table: an index a row, a store a column. It scrolls; only the rows in sight are in the document, and
 // each says its place in the whole.
 
-import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
 import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
 import { commas } from '../../../projections/state/format.ts';
-import { Icon } from '../../components/icon.tsx';
 import { Window } from '../../components/window.tsx';
 import { useRowWindow } from '../../components/row-window.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { Hint } from '../../components/hint.tsx';
 import { select } from '../../state/selection/viewer-store.ts';
 import { logBounds, logModel, type LogRow } from './log-model.ts';
 
 /** Of the drawing: a row is so high. */
 const ROW = 28;
-
-export function LogTableButton() {
-  const [open, setOpen] = useState(false);
-  return (
-    <>
-      <Hint words={t('The whole log as a table')}>
-        <button
-          type="button"
-          className="log-table-open"
-          aria-label={t('Logs: the whole log as a table')}
-          aria-haspopup="dialog"
-          onClick={() => setOpen(true)}
-        >
-          {t('Logs')}
-          <Icon name="list" size={14} />
-        </button>
-      </Hint>
-      <LogTableDialog open={open} onClose={() => setOpen(false)} />
-    </>
-  );
-}
 
 interface LogTableDialogProps {
   readonly open: boolean;

@@ -7,7 +7,7 @@ import type { Lane } from '../../../projections/spacetime/excerpt.ts';
 import type { Shape } from '../../../projections/spacetime/marks.ts';
 import { ticksOf, xAt } from '../../../projections/spacetime/time-axis.ts';
 import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
-import { lookOf, type Tone } from '../../drawing/message-look.ts';
+import type { MessageKind } from '../../../projections/state/messages.ts';
 import { WORDY_FOLD, type Figure, type Layout } from './messages-layout.ts';
 
 export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) {
@@ -84,7 +84,7 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
 
 const CROSS = <path className="st-stroke" d="M-5.5-5.5l11 11m0-11l-11 11" />;
 
-export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNode }>> = {
+export const SHAPES: Readonly<Record<Shape, { tone: Tone; body: ReactNode }>> = {
   step: { tone: 'ink', body: <circle r={4.5} /> },
   timer: {
     tone: 'election',
@@ -110,10 +110,23 @@ export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNod
   repair: { tone: 'ink', body: <path d="M-4-6l10 6-10 6z" /> },
 };
 
-export const toneOf = (item: Item): Tone | 'ink' =>
-  item.type === 'mark'
-    ? SHAPES[item.shape].tone
-    : lookOf({ kind: item.kind, sign: null, beads: 0, doomed: null }).tone;
+type Tone = 'replication' | 'election' | 'muted' | 'lock' | 'commit' | 'fault' | 'ink';
+
+const TONES: Readonly<Partial<Record<MessageKind, Tone>>> = {
+  append: 'replication',
+  'append-answer': 'replication',
+  snapshot: 'replication',
+  'snapshot-answer': 'replication',
+  'pre-vote': 'election',
+  'pre-vote-answer': 'election',
+  vote: 'election',
+  'vote-answer': 'election',
+  'timeout-now': 'election',
+  transfer: 'election',
+};
+
+export const toneOf = (item: Item): Tone =>
+  item.type === 'mark' ? SHAPES[item.shape].tone : (TONES[item.kind] ?? 'muted');
 
 export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure: Figure }) {
   const line = `M${x1} ${y1}L${x2} ${y2}`;

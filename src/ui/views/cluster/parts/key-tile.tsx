@@ -65,6 +65,10 @@ function spoken({ key, state, value, next = null, lock, owner, print, check }: T
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
+/** Where a write is while it is only in the log. */
+const placeWords = (state: KeyState): string[] =>
+  state === 'disk' ? [t('on disk')] : state === 'memory' ? [t('in memory')] : [];
+
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const { key, state, value, next, owner } = tile;
   const isLow = box.height < LOW_TILE;
@@ -82,7 +86,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   // A long tag must stay clear of the padlock.
   const tagRoom = box.width < 170 ? beside : beside - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [...life, ...tags].find(
+  const tag = [...life, ...tags, ...placeWords(state)].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
   );
   const empty = state === 'not-kept' ? t('not kept') : next === undefined ? '–' : '';
