@@ -39,6 +39,11 @@ test('the page asks before it loses writes', async ({ page }) => {
     'kim disappears',
     'Nothing is lost',
   ]);
+  await expect(view.getByText('survives', { exact: true })).toHaveCount(3);
+  await expect(view.getByRole('gridcell', { name: /was on disk/ })).toHaveCount(6);
+  await expect(button(/^ann, /)).toHaveText([/100/, /60/, /60/]);
+  await expect(view.getByText('lost', { exact: true })).toHaveCount(4);
+  await expect(button('Show when ann = 60 was confirmed')).toBeVisible();
   expect(await axeFindings(page, view)).toEqual([]);
   await shoot(page, 'recovery');
 
@@ -55,7 +60,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   await run(page, 'wait 3s');
   await expect(view).toHaveAccessibleName('S1 is serving again. Two confirmed writes are lost.');
   await expect(view).toContainText('Three Regions have a majority again.');
-  await expect(view).not.toContainText('no leader');
+  await expect(view).not.toContainText(/no leader|no majority/);
   await button('Add two stores').click();
   await expect
     .poll(() => page.evaluate(async () => 's5' in (await window.lab.state()).nodes))

@@ -47,7 +47,9 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await view.getByRole('slider').press('Home');
   await expect(button(/^S2, leader/)).toBeVisible();
   await button('Play both from the kill').press('Enter');
-  await expect(button(/^S2, /)).toHaveText([/down/, /leader/]);
+  await expect(button(/^S2, /)).toHaveCount(2);
+  await expect(button(/^S2, /).first()).toHaveAccessibleName(/down/);
+  await expect(button(/^S2, /).last()).toHaveAccessibleName(/leader/);
   await button('Pause').press('Enter');
   await page.keyboard.press('Escape');
   await expect(view).toBeHidden();
@@ -73,4 +75,37 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   expect(kept.commands.find(({ command }) => command.type === 'kill')?.at).toBe(
     Math.round(start * 1000) + 2_400_000,
   );
+});
+
+test('a history’s picture opens the key that differs, and leaves the live cluster alone', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=2&host=one&storage=memory');
+  await run(page, 'config set schedule.max-merge-region-keys 0');
+  for (const key of 'bcdefghij')
+    for (const line of [`split ${key}`, 'wait 1s']) await run(page, line);
+  for (const line of ['put zoe 1', 'wait 1s', 'put zoe 2', 'wait 1s']) await run(page, line);
+  await nodeOf(page, 's1').click();
+  const hash = await page.evaluate(() => window.lab.hash());
+  await statusLine(page).getByRole('button', { name: 'What if' }).click();
+  const view = page.getByRole('dialog');
+  const tiles = view.getByRole('button', { name: /^zoe, 1/ });
+  await expect(tiles).toHaveCount(3);
+  await expect(view.getByText(/^your run: .*zoe = 2/)).toHaveCount(3);
+  await expect(view.getByRole('button', { name: /^S1/ })).toHaveAttribute('aria-pressed', 'false');
+
+  await tiles.last().click({ button: 'right' });
+  await tiles.last().hover();
+  await page.mouse.down();
+  await tiles.first().hover();
+  await expect(page.locator('.cluster-drag, [role="menu"]')).toHaveCount(0);
+  await page.mouse.up();
+  await tiles.last().dblclick();
+  await expect(view.getByRole('button', { name: /^Keep it and kill S3/ })).toBeVisible();
+  await view.getByRole('button', { name: /^S2/ }).press('Space');
+  await expect(view.getByRole('button', { name: /^Keep it and kill S2/ })).toBeVisible();
+  await view.getByRole('button', { name: 'Close What if' }).click();
+  await expect(view).toBeHidden();
+  await expect(nodeOf(page, 's1')).toHaveAttribute('aria-pressed', 'true');
+  expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });

@@ -39,6 +39,7 @@ import './panels/regions/merge-part.css';
 import './panels/top-bar/top-bar.css';
 import './views/stage.css';
 import './views/cluster/cluster.css';
+import './views/cluster/detached.css';
 import './views/cluster/replica.css';
 import './views/cluster/topics.css';
 import './screens/workbench/bench.css';

@@ -211,6 +211,7 @@ function faceOf(
 ): Omit<Card, keyof Bounds | 'parts'> {
   const { store, region, arriving, installing, initialized } = replica;
   const isUp = isAlive(world, store);
+  const isGone = world.nodes[store]?.status === 'destroyed';
   const status = replicaStatus(replica, isUp);
   const group = replicasOf(world, region);
   const sender = leadersOf(world, region).find(({ progress }) =>
@@ -224,7 +225,7 @@ function faceOf(
     store,
     region,
     status,
-    role: isUp ? roleWord(world, replica, detail) : t('on disk'),
+    role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
     notes: !initialized ? [] : isUp ? notesOf(world, replica, group, detail) : onDisk,
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),

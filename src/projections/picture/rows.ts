@@ -31,8 +31,11 @@ export interface Table {
 const RAW_END = upperBoundOf('raw', '');
 const TXN_START = boundOf('txn', '');
 
+/** A destroyed store has none, unless a screen has put back what its disk last held. */
 export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
-  world.nodes[store]?.status === 'destroyed' ? [] : Object.values(world.replicas[store] ?? {});
+  world.nodes[store]?.status === 'destroyed' && !(store in world.stored)
+    ? []
+    : Object.values(world.replicas[store] ?? {});
 
 /** The index of the row that holds an encoded key. */
 export const rowAt = (rows: readonly Bounds[], bound: Bytes): number =>

@@ -3,18 +3,23 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
-import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
+import {
+  isCertain,
+  lostWritesOf,
+  type LostWrite,
+} from '../../../projections/recovery/recovery-forecast.ts';
 import { capital, clock, counted, nodeName, series } from '../../../projections/state/format.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { regionHolds, regionsOverlap } from '../../../tikv/raftstore/region.ts';
+import { regionsOverlap } from '../../../tikv/raftstore/region.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { idOf } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/picture-options.ts';
+import { lostDisksOf, withLostDisks } from './lost-disks.ts';
 import { COLUMNS_SHOWN, WRITES_NAMED, type Column, type RecoveryModel } from './recovery-model.ts';
 
 interface PictureProps {
@@ -75,7 +80,10 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps): R
 
 /** The picture follows the cluster through the recovery, while its tags keep to the forecast. */
 function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactNode {
-  const { source } = useLive();
+  const { source, session } = useLive();
+  const [disks] = useState(() =>
+    lostDisksOf(source.world, session.kept(), (records) => source.lookBack.worldAfter(records)),
+  );
   const { at } = useModel(({ records }, now) => ({ records, at: now }), []);
   const open = useMemo(
     () => ({
@@ -87,7 +95,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
   return (
     <DetachedPicture
       {...open}
-      world={source.world}
+      world={withLostDisks(source.world, disks)}
       at={at}
       region={null}
       cast="stores"
@@ -99,27 +107,27 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
 }
 
 function survivorTags(
-  { forecast }: RecoveryModel,
+  { forecast, restartable }: RecoveryModel,
   cards: readonly Card[],
   isRecovered: boolean,
 ): Tags {
   const tags: Record<string, Tag> = {};
+  const lost = lostWritesOf(forecast);
+  const isFinal = isCertain(forecast) && (isRecovered || restartable.length === 0);
+  const loss: Tag = { look: 'note', tone: 'fault', words: isFinal ? t('lost') : t('at risk') };
   for (const card of cards) {
+    const { store, parts } = card;
     const rescue = forecast.regions.find(
-      ({ survivor, region }) => survivor === card.store && regionsOverlap(region, card),
+      ({ survivor, region }) => survivor === store && regionsOverlap(region, card),
     );
-    if (rescue === undefined || rescue.atRiskOn !== null) continue;
-    const lost = rescue.lost.filter(({ space, key }) => regionHolds(card, boundOf(space, key)));
-    const last = lost.at(-1);
-    const state = isRecovered ? t('recovered') : t('survives');
-    const words =
-      last &&
-      t('{state} without {count, plural, one {{write}} other {# writes}}', {
-        state,
-        count: lost.length,
-        write: writeWords(last.key, last.value),
-      });
-    tags[idOf.card(card)] = { look: 'note', words: words ?? state, ...(last && { tone: 'fault' }) };
+    if (rescue?.atRiskOn === null)
+      tags[idOf.card(card)] = { look: 'note', words: isRecovered ? t('recovered') : t('survives') };
+    if (!forecast.failed.map(storeNode).includes(store)) continue;
+    for (const { bound, value, next } of parts.flatMap(({ tiles }) => tiles))
+      if (
+        lost.some((it) => boundOf(it.space, it.key) === bound && [value, next].includes(it.value))
+      )
+        tags[idOf.tile(store, bound)] = loss;
   }
   return tags;
 }

@@ -64,7 +64,8 @@ export function differencesOf(
   }
   for (const card of cards) {
     const { store } = card;
-    if ((beside.nodes[store]?.status ?? 'destroyed') === 'destroyed') continue;
+    // The store's own tag says more than a list of all that it has missed.
+    if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
     const keys = keyDifferences(contrast, card);
     const words = [found.get(id) ?? roleDifference(contrast, card) ?? [], ...keys.values()].flat();
@@ -95,8 +96,9 @@ function replicaAt(world: World, store: NodeId, bound: Bytes): Replica | undefin
 function roleDifference({ world, beside }: Contrast, { store, startKey }: Card): string | null {
   const [here, there] = [world, beside].map((each) => replicaAt(each, store, startKey));
   if (here === undefined || there === undefined) return t('not there');
-  const runsInBoth = isAlive(world, store) && isAlive(beside, store);
-  return runsInBoth && roleOf(here) !== roleOf(there) ? standingWord(roleOf(there)) : null;
+  return isAlive(world, store) && roleOf(here) !== roleOf(there)
+    ? standingWord(roleOf(there))
+    : null;
 }
 
 /** A key that only the other history has gets words too, although it has no tile. */

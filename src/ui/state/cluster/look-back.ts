@@ -105,9 +105,15 @@ export class LookBack {
 
   /** The earliest world from which the kept records lead on. It is the caller's own. */
   earliestWorld(): World | null {
-    const kept = this.#session.kept();
-    const begins = this.#past.begins(kept);
-    return begins && this.#past.worldAfter(kept, begins.records);
+    const begins = this.#past.begins(this.#session.kept());
+    return begins && this.worldAfter(begins.records);
+  }
+
+  /** The world after this many records. It is null if they are no longer kept. */
+  worldAfter(records: number): World | null {
+    return records < this.#firstCount()
+      ? null
+      : this.#past.worldAfter(this.#session.kept(), records);
   }
 
   /** To an instant, as it was once everything at it had happened. At or after now is now. */

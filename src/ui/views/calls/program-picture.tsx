@@ -6,6 +6,7 @@ import { t, paragraph } from '../../../language/translate.ts';
 import { hasManyRegions, leaderOf, termSpans } from '../../../projections/cluster/questions.ts';
 import { programWork } from '../../../projections/picture/client-card.ts';
 import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
+import { storeRemark } from '../../../projections/picture/remarks.ts';
 import { stepOf } from '../../../projections/picture/txn-work.ts';
 import { answerWords, subjectOf } from '../../../projections/programs/wire-words.ts';
 import { fateOf, regionAsked } from '../../../projections/programs/wire.ts';
@@ -111,6 +112,7 @@ function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean
       });
 }
 
+/** The words stand in the store's head, unless a fault needs that place. */
 function leaderTags(world: World, now: Micros, region: RegionId): Tags {
   const leader = leaderOf(world, region);
   const age = now - (termSpans(world, region).at(-1)?.leaderFrom ?? -Infinity);
@@ -118,7 +120,7 @@ function leaderTags(world: World, now: Micros, region: RegionId): Tags {
     hasManyRegions(world) ? t('Region {region}.', { region }) : null,
     age < NEWS ? t('Elected {time} ago.', { time: duration(age) }) : null,
   ]);
-  return leader === null || words === ''
+  return leader === null || words === '' || storeRemark(world, leader.store) !== null
     ? {}
     : { [leader.store]: { look: 'note', tone: 'plain', words } };
 }

@@ -10,9 +10,7 @@ type Props = PictureOptions & Pick<Detached, 'world' | 'at'>;
 
 export function DetachedPicture({ world, at, regions, ...options }: Props): ReactNode {
   const [opened, openRow] = useState<RegionId | null>(null);
-  // The live world changes in place, so only its count of records tells that it has changed.
-  const { records } = world;
-  const detached = useMemo(() => ({ world, at, records, openRow }), [world, at, records]);
+  const detached = useMemo(() => ({ world, at, openRow }), [world, at]);
   const open = useMemo(() => [opened ?? [], regions ?? []].flat(), [opened, regions]);
   return (
     <DetachedContext value={detached}>

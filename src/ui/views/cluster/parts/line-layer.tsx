@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { centreOf } from '../../../drawing/geometry.ts';
+import { spotOn } from '../../../drawing/message-path.ts';
 import { isSameThing, thingOf } from '../../../state/selection/things.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import type { Line } from '../layout/lines.ts';
@@ -35,6 +36,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
             <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />
+            {mark === 'message' && <Tip lane={lane} />}
           </g>
         ))}
       </svg>
@@ -57,4 +59,9 @@ export function LineLayer({ lines, children }: Props): ReactNode {
       </svg>
     </>
   );
+}
+
+function Tip({ lane }: Pick<Line, 'lane'>): ReactNode {
+  const { x, y, heading } = spotOn(lane, 1);
+  return <path d="M-8-5L-1 0L-8 5" transform={`translate(${x} ${y}) rotate(${heading})`} />;
 }

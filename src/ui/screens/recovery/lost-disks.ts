@@ -1,0 +1,44 @@
+// What destroyed disks last held. Only the recovery screen draws it, to set the lost writes beside what survives.
+
+import type { World } from '../../../projections/state/world.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+
+/** For each destroyed store, the world just before it was destroyed. */
+type LostDisks = ReadonlyMap<NodeId, World>;
+
+/** A store is left out if the journal no longer reaches back to its end. */
+export function lostDisksOf(
+  world: World,
+  kept: readonly JournalRecord[],
+  worldAfter: (records: number) => World | null,
+): LostDisks {
+  const disks = new Map<NodeId, World>();
+  for (const { id, kind, status } of Object.values(world.nodes)) {
+    if (kind !== 'store' || status !== 'destroyed') continue;
+    const end = kept.findLast(
+      ({ n, event }) => n < world.records && event.type === 'node/destroyed' && event.node === id,
+    );
+    const before = end && worldAfter(end.n);
+    if (before) disks.set(id, before);
+  }
+  return disks;
+}
+
+/** The stores stay destroyed, but have their replicas and keys again. The result is only for drawing. */
+export function withLostDisks(world: World, disks: LostDisks): World {
+  const restored = <T>(part: (of: World) => Readonly<Record<NodeId, T>>): Record<NodeId, T> => {
+    const all = { ...part(world) };
+    for (const [store, before] of disks) {
+      const had = part(before)[store];
+      if (had !== undefined && world.nodes[store]?.status === 'destroyed') all[store] = had;
+    }
+    return all;
+  };
+  return {
+    ...world,
+    replicas: restored(({ replicas }) => replicas),
+    stored: restored(({ stored }) => stored),
+    transactions: { ...world.transactions, versions: restored((of) => of.transactions.versions) },
+  };
+}
