@@ -60,7 +60,10 @@ function listenToSpace(live: Live): () => void {
   const stop = listenToKeys('picture', ({ key, target }) => {
     if (/^(?:Tab|Arrow)/.test(key)) clicked = false;
     const isOnThing = clicked && target instanceof Element && target.matches(THINGS);
-    return key === ' ' && isOnThing ? verbOf(live, 'Space') : null;
+    // A dialog's picture must not start the time of the cluster behind it.
+    return key === ' ' && isOnThing && target.closest(FIELDS) === null
+      ? verbOf(live, 'Space')
+      : null;
   });
   return () => {
     stop();

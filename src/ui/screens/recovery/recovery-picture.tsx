@@ -9,6 +9,7 @@ import {
   type LostWrite,
 } from '../../../projections/recovery/recovery-forecast.ts';
 import { capital, clock, counted, nodeName, series } from '../../../projections/state/format.ts';
+import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -54,7 +55,7 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps): R
     >
       <p className="recovery-caption">
         {sentence(
-          '<strong>{majority}</strong> A real admin sees only the survivors, and nothing on them shows that a write is missing.',
+          '<strong>{majority}</strong> A real admin sees only the survivors, and can’t tell whether a write is missing.',
           { majority: capital(majority) },
         )}
       </p>
@@ -95,7 +96,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
   return (
     <DetachedPicture
       {...open}
-      world={withLostDisks(source.world, disks)}
+      world={withLostDisks(keepWorld(source.world), disks)}
       at={at}
       region={null}
       cast="stores"

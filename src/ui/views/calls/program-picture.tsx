@@ -65,10 +65,12 @@ function programCard(world: World, exchange: Exchange | undefined): ClientCard {
   const steps = [stepOf(t('no request yet'), 'to-do')];
   const idle = { doing: '', steps, startTs: null, waits: [], keys: [] };
   return {
-    ...(exchange === undefined ? idle : programWork(world, exchange)),
+    ...(exchange === undefined
+      ? idle
+      : { ...programWork(world, exchange), doing: t('sent {rpc}', { rpc: exchange.rpc }) }),
     ...(status !== 'up' && { doing: status === 'paused' ? t('is paused') : t('is down') }),
     node,
-    name: node === '' ? t('Your program') : t('Your program ({node})', { node }),
+    name: t('Your program'),
     status,
   };
 }

@@ -13,7 +13,7 @@ import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
 import { cardRoom, layoutCards } from './layout/cards-layout.ts';
-import { planColumns, rowsThatFit } from './layout/columns-layout.ts';
+import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
@@ -85,7 +85,8 @@ export const ClusterPicture = memo(function ClusterPicture(
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
-    return planRing(overview, size) ?? planColumns(overview, size, shown, open);
+    const ring = isAboutRequests(overview) ? null : planRing(overview, size);
+    return ring ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, detail, open, from, to]);
   const { tiles, perCut, cells } = cardRoom(plan);
   const options = { open, tiles, perCut, cells, detail, inUse, chosen: attention.keys };

@@ -40,6 +40,10 @@ function distanceOf({ groups }: Overview, width: number, delay: number | null): 
   );
 }
 
+/** A program's picture has columns with a high lane, because a ring leaves no room for the words of its requests. */
+export const isAboutRequests = ({ clients }: Overview): boolean =>
+  clients.some(({ name }) => name !== undefined);
+
 /** Everything that does not depend on which rows are open. */
 function frameOf(overview: Overview, size: Size) {
   const { groups, groupedBy, heads, faults, rows } = overview;
@@ -69,7 +73,8 @@ function frameOf(overview: Overview, size: Size) {
   });
   // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
   const isTight = narrow && rows.length === 2 && size.height < 380;
-  const lane = isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
+  const usualLane = isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
+  const lane = isAboutRequests(overview) ? clamp(32, size.height - 244, 68) : usualLane;
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
   const top = actors.bottom + lane + (faults.length > 0 && size.height >= 400 ? 26 : 0) + caption;
