@@ -8,8 +8,7 @@ import { isFigure, named, replacesCluster } from '../../../projections/views/nam
 import {
   arrangeFigure,
   arrangeKeys,
-  inOneRow,
-  wordsAbove,
+  CLUSTER_WORDS,
   fitted,
   SMALLEST_TYPE,
   type Saying,
@@ -33,7 +32,7 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
     const fits = SCREENS.every((screen) =>
       replacesCluster(named(picture).view)
         ? fitted(saying, arrange(screen).words).fits
-        : fitted(inOneRow(saying), wordsAbove(screen)).fits,
+        : fitted(saying, CLUSTER_WORDS).fits,
     );
     return fits ? [] : [saying];
   };

@@ -15,13 +15,8 @@ const TOP = 40;
 
 export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, screen.height / 720);
 
-/** The words above the cluster. They take more height only if they do not fit in the smallest type. */
-export const wordsAbove = (screen: Size): Box => ({
-  x: MARGIN,
-  y: 16,
-  width: screen.width / unitOf(screen) - 2 * MARGIN,
-  height: 136,
-});
+/** The words beside the cluster leave room below them for the totals of its accounts. */
+export const CLUSTER_WORDS: Box = { x: MARGIN, y: TOP, width: 372, height: 490 };
 
 /** A picture of keys has type of 13, which this scale makes the smallest that the wall allows. */
 const KEYS_SCALE = SMALLEST_TYPE / 13;
@@ -57,12 +52,6 @@ export interface Saying {
   /** The place of the line that the class chose. */
   readonly marked?: number;
 }
-
-/** Above the cluster, the answers to a question stand side by side. */
-export const inOneRow = ({ head, lines }: Saying): Saying => ({
-  head,
-  lines: lines.length > 1 ? [lines.join(' — ')] : lines,
-});
 
 export interface Fitted {
   readonly head: number;

@@ -21,12 +21,11 @@ import { WallPicture } from './wall-picture.tsx';
 import {
   arrangeFigure,
   arrangeKeys,
-  inOneRow,
   fitted,
   LINE_GAP,
   LINE_HEIGHT,
   unitOf,
-  wordsAbove,
+  CLUSTER_WORDS,
   type Saying,
 } from '../../actions/lesson/present-layout.ts';
 import { sayingOf } from '../../actions/lesson/sayings.ts';
@@ -34,6 +33,7 @@ import { listenInTalk } from './talk-keys.ts';
 import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
+import { Totals } from '../../views/cluster/totals.tsx';
 import { View } from '../../views/registry.tsx';
 
 /** How long the buttons stay after the mouse has rested. */
@@ -90,7 +90,7 @@ function Wall({ size }: { size: Size }) {
     return (
       <>
         <Words saying={saying} unit={unit} box={beside.words} />
-        <div className="stage-part" style={{ left: beside.left, top: 0 }}>
+        <div className="stage-part" style={{ left: beside.left }}>
           <View name={name} {...beside.picture} phone={false} isPresented />
         </div>
       </>
@@ -98,8 +98,9 @@ function Wall({ size }: { size: Size }) {
   }
   return (
     <>
-      <Words saying={saying} unit={unit} box={wordsAbove(size)} isAbove />
+      <Words saying={saying} unit={unit} box={CLUSTER_WORDS} />
       <WallPicture unit={unit} accounts={pinned} />
+      {pinned.length > 0 && <Totals keys={pinned} />}
     </>
   );
 }
@@ -118,35 +119,20 @@ function Foot() {
   );
 }
 
-interface WordsProps {
-  readonly saying: Saying;
-  readonly unit: number;
-  readonly box: Box;
-  /** They stand above the picture, and not beside it. */
-  readonly isAbove?: true;
-}
-
 /** In the largest type that fits. */
-function Words({ saying, unit, box, isAbove }: WordsProps) {
-  const type = fitted(isAbove ? inOneRow(saying) : saying, box);
+function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
+  const type = fitted(saying, box);
   const style = {
-    marginLeft: box.x * unit,
-    marginTop: box.y * unit,
+    left: box.x * unit,
+    top: box.y * unit,
     width: box.width * unit,
-    minHeight: box.height * unit,
     lineHeight: LINE_HEIGHT,
     '--head': `${type.head * unit}px`,
     '--line': `${type.line * unit}px`,
     '--gap': `${LINE_GAP}em`,
   } as CSSProperties;
   return (
-    <div
-      className="present-words"
-      role="status"
-      aria-live="polite"
-      style={style}
-      data-above={isAbove}
-    >
+    <div className="present-words" role="status" aria-live="polite" style={style}>
       {saying.head !== null && <h1>{saying.head}</h1>}
       {saying.lines.map((line, i) => (
         <p key={line} data-chosen={i === saying.marked || undefined}>

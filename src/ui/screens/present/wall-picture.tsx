@@ -37,9 +37,14 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
   const scale = useModel(
     (world, now) =>
       size
-        ? wallScale(overviewOn(topic, world, overviewOf(world, now, region, cast)), size, unit)
+        ? wallScale(
+            overviewOn(topic, world, overviewOf(world, now, region, cast)),
+            options,
+            size,
+            unit,
+          )
         : unit,
-    [region, cast, topic, size, unit],
+    [region, cast, topic, options.detail, options.keys, size, unit],
   );
   return (
     <div className="present-picture" ref={ref} style={{ '--type': scale } as CSSProperties}>

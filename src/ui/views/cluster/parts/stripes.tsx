@@ -1,13 +1,12 @@
 // The rows that are not open: a stripe for each replica on one canvas, and their first keys as an axis.
 
-import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
 import { borderText, type Row } from '../../../../projections/picture/rows.ts';
 import type { ReplicaStatus } from '../../../../projections/raft/replica-status.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
-import { typeScale } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
@@ -54,7 +53,12 @@ export function Stripes(props: Props): ReactNode {
   const theme = useViewer((viewer) => viewer.theme);
   const closed = closedRows(props);
   const painted = useRef<unknown>(null);
-  const density = devicePixelRatio * typeScale();
+  const [density, setDensity] = useState(devicePixelRatio);
+  // Present scales the picture by a factor of its own, and the picture's size changes with that factor.
+  useLayoutEffect(() => {
+    const drawn = canvas.current?.getBoundingClientRect().width || width;
+    setDensity((devicePixelRatio * drawn) / width);
+  }, [width, height]);
   useLayoutEffect(() => {
     const places = [
       ...closed.map(({ box }) => box),
