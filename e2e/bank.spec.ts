@@ -153,12 +153,7 @@ test('without the bank, a selected transfer has its steps, its totals and the pl
   const setup = ['begin', 'put eve 100', 'put zoe 100', 'commit', 'wait 6s', 'split kim --txn'];
   for (const line of [...setup, 'wait 5s', 'move 10 eve zoe', 'wait 2s']) await run(page, line);
   await page.getByRole('button', { name: /^Its transaction/ }).click();
-  await page
-    .getByRole('toolbar', { name: /^Actions for/ })
-    .getByRole('button', { name: 'More' })
-    .click();
-  await menuEntry(page, 'Details').click();
-  const details = page.getByRole('region', { name: 'Inspector' });
+  const details = sidePanel(page);
   await expect(details).toContainText('commit point');
   await expect(details.getByText('90 + 110 = 200')).toHaveCount(2);
   await shoot(page, 'transfer-details');

@@ -11,12 +11,12 @@ export interface Fault {
 /** Returns the function that lists the faults of whatever the page shows. */
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
-  const CARDS = `.account, .teller, .bank-cell, .bank-chip, .keys-region,
+  const CARDS = `.keys-region,
     .keys-column, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
-  const PICTURES = '.bank, .keys, .cluster-picture, .chronicle, .program-phone, .st, .figure';
+  const PICTURES = '.keys, .cluster-picture, .chronicle, .program-phone, .st, .figure';
   const SMALLEST_STAGE = { width: 280, height: 200 };
 
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);
@@ -144,9 +144,7 @@ export function layoutInspector(): () => Fault[] {
     const cut = lines.flatMap(({ owner, box, words }) => {
       const by = cutBy(box, owner);
       if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
-      const card = owner.closest(
-        '.account, .teller, .replica-card, .actor, .button, .big-button, .answer',
-      );
+      const card = owner.closest('.replica-card, .actor, .button, .big-button, .answer');
       const edge = boxOf(card ?? document.body);
       const seen = seenPart(box, owner);
       const leaves = seen.left < edge.left - 1.5 || seen.right > edge.right + 1.5;

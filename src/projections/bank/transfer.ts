@@ -42,7 +42,9 @@ export function transferSteps(
   const reads = isMove ? null : readSteps({ ...txn, waits: null });
   if (txn !== null && (txn.waits !== null || txn.phase === 'failed')) {
     const behind = stepsBehind(txn, accounts);
-    return reads === null ? behind : [...reads, ...behind.filter(({ kind }) => kind === 'meet' || kind === 'wait')];
+    return reads === null
+      ? behind
+      : [...reads, ...behind.filter(({ kind }) => kind === 'meet' || kind === 'wait')];
   }
   const keys = txn === null || txn.buffer.length === 0 ? accounts : txn.buffer.map(([key]) => key);
   const groups = byRegion(world, keys.toSorted(), txn?.primary ?? null);
@@ -68,7 +70,7 @@ export function transferSteps(
   );
   const late = path === 'async' ? groups : others;
   const steps = [
-...(reads ?? [done('read', keys, readAt(txn))]),
+    ...(reads ?? [done('read', keys, readAt(txn))]),
     ...{ '2pc': [...locks, commit], async: locks, '1pc': [commit] }[path],
     // Its keys are those that it does not wait for.
     done('answer', late.flat(), answeredAt),
@@ -105,7 +107,7 @@ function readSteps({ reads, waits }: Transaction): TransferStep[] {
   const keys = [...new Set([...reads, ...(waits === null ? [] : [waits])].map(({ key }) => key))];
   const at = waits === null ? (reads.at(-1)?.at ?? null) : null;
   const state = at === null ? 'now' : 'done';
-return keys.length === 0 ? [] : [{ kind: 'read', keys, at, entry: null, state, decides: false }];
+  return keys.length === 0 ? [] : [{ kind: 'read', keys, at, entry: null, state, decides: false }];
 }
 
 function stepsBehind(txn: Transaction, accounts: readonly Bytes[]): TransferStep[] {
@@ -123,7 +125,9 @@ function stepsBehind(txn: Transaction, accounts: readonly Bytes[]): TransferStep
     step('read', readAt(txn), 'done'),
     ...(met === null ? [] : [step('meet', waits?.since ?? conflict?.at ?? null, 'done')]),
     ...(waits === null ? [] : [step('wait', null, 'now')]),
-...(met === null || txn.pessimistic ? [] : [step('again', null, waits === null ? 'now' : 'ahead')]),
+    ...(met === null || txn.pessimistic
+      ? []
+      : [step('again', null, waits === null ? 'now' : 'ahead')]),
   ];
 }
 

@@ -140,7 +140,7 @@ function commitStages(
   if (rest.length === 0) return [prewrite, ['commit', keys, isCommitted]];
   return [
     prewrite,
-// A lesson asks which commit decides, so the step does not tell beforehand.
+    // A lesson asks which commit decides, so the step does not tell beforehand.
     [first.length === 1 && isCommitted ? 'primary' : 'commit', first, isCommitted],
     ['follow', rest, rest.every(isOver)],
   ];

@@ -79,7 +79,7 @@ function ThingInspector({ selection, buttons }: InspectorProps) {
       {inspected.remark !== null && <p className="inspector-remark">{inspected.remark}</p>}
       {inspected.entry !== null && <Quorum index={inspected.entry} />}
       {buttons}
-{selection.type === 'transaction' && <TransactionSteps startTs={selection.startTs} />}
+      {selection.type === 'transaction' && <TransactionSteps startTs={selection.startTs} />}
       {selection.type === 'region' && <RegionParts region={selection.region} />}
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
       {inspected.tables.map((table) => (

@@ -32,23 +32,34 @@ export function useViewBody(then: string | null): ViewBody {
   const dying = useViewer(({ selection }) =>
     selection?.type === 'dying' ? selection.client : null,
   );
+  const txn = useViewer(({ selection }) =>
+    selection?.type === 'transaction' ? selection.startTs : null,
+  );
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
-if (dying !== null) return whole(<DyingPanel client={dying} />);
-if (isBank) return whole(<TransferPanel />);
+  if (dying !== null) return whole(<DyingPanel client={dying} />);
+  if (isBank) return whole(<TransferPanel startTs={txn} />);
   const Own = (hasEvent ? EventPanel : undefined) ?? Panel;
   if (Own !== undefined) return whole(<Own />);
   return {
-    body: <Remarks then={then} hasTransactions={EventPanel === undefined} />,
-    isWhole: false,
+    body: <Remarks then={then} hasTransactions={EventPanel === undefined} txn={txn} />,
+    isWhole: txn !== null,
   };
 }
 
-function Remarks({ then, hasTransactions }: { then: string | null; hasTransactions: boolean }) {
+interface RemarksProps {
+  readonly then: string | null;
+  readonly hasTransactions: boolean;
+  /** The selected transaction. The list stays above its steps, because it may have the focus. */
+  readonly txn: number | null;
+}
+
+function Remarks({ then, hasTransactions, txn }: RemarksProps) {
   const note = useViewWords((words) => words.note);
   return (
     <div className="view-now">
       {note !== undefined && note !== then && <p className="job-note view-note">{note}</p>}
       {hasTransactions && <TxnList />}
+      {txn !== null && <TransferPanel startTs={txn} />}
     </div>
   );
 }

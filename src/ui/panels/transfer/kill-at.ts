@@ -20,7 +20,11 @@ import { startTransfer } from '../../actions/move-money.ts';
 import { isInTransaction } from '../../actions/key-requests.ts';
 
 /** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
-export function accountsFor(world: World, client: NodeId, pinned: readonly Bytes[]): readonly Bytes[] {
+export function accountsFor(
+  world: World,
+  client: NodeId,
+  pinned: readonly Bytes[],
+): readonly Bytes[] {
   const last = world.transactions.list.findLast((txn) => txn.client === client);
   if (isInTransaction(world, client) && last?.buffer.length) return [];
   if (pinned.length > 1) return pinned;
@@ -35,7 +39,7 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   if (world.clients[client]?.trap === step) return void runLine(session, `disarm ${client}`);
   // Untranslated: this is a console line.
   const line = `kill ${client} at ${step}`;
-const keys = accountsFor(world, client, pinsNow());
+  const keys = accountsFor(world, client, pinsNow());
   const { transfers } = bankOf(world, source.shownAt(), keys);
   if (isChallengeOpen(useScene.getState())) {
     // Every command costs the learner an action, so nothing is cleaned up unasked.
@@ -54,7 +58,11 @@ const keys = accountsFor(world, client, pinsNow());
 }
 
 /** The client lives again, and no lock of it is left: another client reads the accounts once the locks have expired. */
-async function cleanUp({ session, source }: Live, client: NodeId, accounts: readonly Bytes[]): Promise<string | null> {
+async function cleanUp(
+  { session, source }: Live,
+  client: NodeId,
+  accounts: readonly Bytes[],
+): Promise<string | null> {
   const run = async (line: string): Promise<string | null> => {
     const answer = (await session.run(line)) as RunAnswer;
     return answer.ok ? null : answer.reason;

@@ -100,7 +100,7 @@ const useSteps = (startTs: number | null, client: NodeId | null): PanelModel => 
   );
 };
 
-/** The part of Details that follows a selected transaction. */
+/** Now and Details both have this for a selected transaction. */
 export function TransactionSteps({ startTs }: { readonly startTs: number }): ReactNode {
   const model = useSteps(startTs, null);
   const { client, accounts, isTransfer, meetings } = model;
@@ -131,11 +131,20 @@ const KillButton = ({ client }: { readonly client: NodeId }): ReactNode => (
   </Button>
 );
 
-/** In the bank, Now follows the transfer that the headline is about. */
-export function TransferPanel() {
-  const model = useSteps(null, null);
+/** Now follows the selected transaction. Without one, it follows the transfer that the bank's headline is about. */
+export function TransferPanel({ startTs }: { readonly startTs: number | null }): ReactNode {
+  const model = useSteps(startTs, null);
   const { title, under, client, startTs: shown } = model;
   const live = useLive();
+  if (startTs !== null)
+    return (
+      <section aria-label={title}>
+        <Head title={title} under={shown === null ? t('It does not exist at this moment.') : under}>
+          <CloseButton closes={t('Close')} onClose={() => select(null)} />
+        </Head>
+        <TransactionSteps startTs={startTs} />
+      </section>
+    );
   return (
     <section className="transfer" aria-label={t('Transfer')}>
       <Head title={title} under={under} />
@@ -143,8 +152,8 @@ export function TransferPanel() {
         <Steps model={model} />
       </ol>
       <div className="transfer-actions">
-<KillButton client={client} />
-{shown !== null && (
+        <KillButton client={client} />
+        {shown !== null && (
           <Button onClick={() => askWhy(live, { type: 'transaction', startTs: shown })}>
             {t('Why?')}
           </Button>
@@ -243,12 +252,16 @@ export function DyingPanel({ client }: { client: NodeId }) {
     <section className="transfer" aria-label={title} onKeyDown={focusByArrows('.dying-place')}>
       <Head
         title={title}
-        under={model.runsTransfer ? t('Choose a place. Loom runs a transfer and kills {client} there.', { client }) : t('Choose a place. {client} dies there during its next commit.', { client })}
+        under={
+          model.runsTransfer
+            ? t('Choose a place. Loom runs a transfer and kills {client} there.', { client })
+            : t('Choose a place. {client} dies there during its next commit.', { client })
+        }
       >
         <CloseButton closes={t('Back to the steps')} onClose={() => select(null)} />
       </Head>
       <ol className="transfer-steps transfer-plain">
-{after(AT_START)}
+        {after(AT_START)}
         <Steps model={model} after={after} plain />
       </ol>
       {model.isRuleOff && (
