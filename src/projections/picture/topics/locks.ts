@@ -23,6 +23,7 @@ import { versionsOf } from '../store-keys.ts';
 import { withTiles, type Topic } from './topic.ts';
 
 const MOST_KEYS = 6;
+const STAGES: readonly SmallPrint['kind'][] = ['none', 'lock', 'commit', 'rollback'];
 
 const newestWriter = ({ transactions }: World): Transaction | undefined =>
   transactions.list.findLast(({ asked }) => asked.length > 0);
@@ -189,24 +190,24 @@ export const LOCKS: Topic = {
     const txn = newestWriter(world);
     if (txn === undefined) return { rows, cards };
     const keys = keysOf(txn);
-    const printed = (store: NodeId, tile: Tile): Tile => {
+    const printed = ({ store, region }: Card, tile: Tile): Tile => {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
-      const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
+      const printOn = (at: NodeId): SmallPrint =>
+        printOf(world, now, txn, rowAt(versionsOf(world, at), key));
+      const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
+      if (leader === store) return { ...tile, print: printOn(store), check: checkOf(txn, key) };
+      // Readers ask the leader, and the same print on every replica would bury it.
+      const isBehind = STAGES.indexOf(printOn(store).kind) < STAGES.indexOf(printOn(leader).kind);
       return {
         ...tile,
-        print,
-        check: checkOf(txn, key),
+        print: { kind: 'copy', lines: isBehind ? [[t('behind the leader'), t('behind')]] : [] },
       };
     };
-    // Readers ask the leader, and the same print on every replica would bury it.
-    const isAsked = ({ store, region }: Card): boolean =>
-      rows.some((row) => row.region === region && (row.lastLeader ?? store) === store);
+    // What a reader found takes the place of the log.
     return {
       rows,
-      cards: cards.map((card) =>
-        isAsked(card) ? withTiles(card, (tile) => printed(card.store, tile)) : card,
-      ),
+      cards: cards.map((card) => ({ ...withTiles(card, (tile) => printed(card, tile)), log: [] })),
     };
   },
 };

@@ -3,7 +3,7 @@
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { overviewOf } from '../../../projections/picture/overview.ts';
-import { overviewOn } from '../../../projections/picture/topics/topic.ts';
+import { overviewOn, type Topic } from '../../../projections/picture/topics/topic.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useSize } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
@@ -13,6 +13,7 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { wallScale } from './wall-scale.ts';
+import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props {
   readonly unit: number;
@@ -51,6 +52,17 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
       {size !== null && (
         <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
       )}
+      {topic && <TopicLine topic={topic} />}
     </div>
+  );
+}
+
+/** A verdict might answer an open question, so the heading takes its place then. */
+function TopicLine({ topic }: { readonly topic: Topic }): ReactNode {
+  const isSecret = useScene((state) => isQuestionOpen(state) || state.phase === 'running');
+  const { title } = useModel((world) => topic.heading(world), [topic]);
+  const { parts } = useModel((world) => topic.verdict(world), [topic]);
+  return (
+    <p className="present-topic ellipsis">{isSecret ? title : parts.map(({ text }) => text)}</p>
   );
 }

@@ -18,6 +18,7 @@ export function cardHeights(
   rows: number,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
+  if (topic === 'zones') return { lowest: 70, highest: 220 };
   return topic === 'locks' ? { lowest: 90, highest: rows > 1 ? 150 : 300 } : null;
 }
 

@@ -1,0 +1,42 @@
+// The pictures that add to the cluster or to Logs: their marks, the distance between zones, and a store's power.
+
+import { must } from '../src/base/assert.ts';
+import { openMoment } from './support/moments.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const openStep = (page: Page, scene: string, step: number) =>
+  openMoment(page, { scene, place: `step=${step}`, isChallenge: false });
+
+const MARKED = [
+  ['first-split', 3, 'mark:cut', ['cut before log000016']],
+  ['txn-async', 5, 'mark:checks', ['c2 found the lock', 'c2 found the lock']],
+  ['txn-timestamps', 4, 'mark:records', ['commit_ts 6', 'commit_ts 6']],
+  ['txn-async-recovery', 7, 'lock:eve', ['no lock']],
+  ['follower-read', 3, 'mark:read-index', ['read index']],
+  ['follower-read', 4, 'mark:read', ['waits for entry 8']],
+  ['new-leader-read', 2, 'mark:data', ['ann = 2', 'ann = 1', 'ann = 1']],
+] as const;
+
+for (const [scene, step, ref, texts] of MARKED)
+  test(`${scene} shows ${ref}`, async ({ page }) => {
+    await openStep(page, scene, step);
+    const things = page.locator(`.stage :is([data-names~="${ref}"], [data-ref~="${ref}"])`);
+    await expect(things.filter({ visible: true })).toContainText(texts);
+  });
+
+test('a far zone is drawn farther away, and a store can be switched off and on', async ({
+  page,
+}) => {
+  await openStep(page, 'three-zones', 7);
+  const gaps = page.locator('.zone-delay');
+  await expect(gaps).toHaveText(['20 ms', '80 ms']);
+  const widthOf = async (i: number) => must(await gaps.nth(i).boundingBox(), 'a gap').width;
+  await expect.poll(async () => (await widthOf(1)) / (await widthOf(0))).toBeGreaterThan(2);
+  await expect(page.locator('.lesson-try')).toContainText('Click a store');
+  const verdict = page.locator('.picture-verdict');
+  const store = page.locator('.store-head[data-node=s3]');
+  await store.click();
+  await expect(verdict).toContainText('S1 and S5');
+  await store.press('Enter');
+  await expect(verdict).toContainText('S1 and S3');
+});
