@@ -64,6 +64,10 @@ export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
   rowOf(named(name).view).namedIn === 'lessons';
 
+/** On a phone, a lesson's words make room for such a picture. */
+export const isTall = (name: DemoView | null): boolean =>
+  replacesCluster(name) || named(name).topic !== undefined;
+
 /** Whether a demo shows this name in Present, and not on the workbench. */
 export const isLarge = (name: DemoView): boolean => named(name).isLarge ?? replacesCluster(name);
 

@@ -133,7 +133,7 @@ function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
 
 export function logsVerdict(facts: LogsFacts): Verdict {
   const { subject, rows, showsWinners, commit } = facts;
-  if (facts.read !== null) return readVerdict(facts.read);
+  if (facts.read !== null && rows.length > 0) return readVerdict(facts.read);
   if (subject?.kind === 'lost') return fateVerdict(facts, subject);
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);

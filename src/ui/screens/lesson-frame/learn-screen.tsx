@@ -19,7 +19,7 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { regionStatus } from '../../../projections/status/region-status.ts';
-import { named, replacesCluster } from '../../../projections/views/names.ts';
+import { named, isTall } from '../../../projections/views/names.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
@@ -117,7 +117,7 @@ function ClusterScreen() {
   const picture = useScene(pictureShown);
   const sharesColumn = events && !threeColumns;
   const tight = phone
-    ? replacesCluster(picture) || timeline
+    ? isTall(picture) || timeline
     : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <div

@@ -8,7 +8,7 @@ import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
-import { replacesCluster } from '../../../projections/views/names.ts';
+import { isTall } from '../../../projections/views/names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -249,7 +249,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
 function Rule({ text }: { text: string }) {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
-  const folds = replacesCluster(picture) && phone;
+  const folds = isTall(picture) && phone;
   const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
   return (
     <Box className="lesson-rule">

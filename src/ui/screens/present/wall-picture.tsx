@@ -31,7 +31,7 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
     cast: hasMany && keys.length === 0 ? 'all' : 'clients',
     keys,
     ...useLessonOptions(),
-    ...useTopicOptions(),
+    ...useTopicOptions(true),
     hasSentence: false,
   };
   const { region, cast, topic } = options;

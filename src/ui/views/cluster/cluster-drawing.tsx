@@ -64,6 +64,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
     <div
       className="cluster-picture"
       style={{ width: plan.width, height: plan.height }}
+      data-topic={plan.topic}
       data-shape={plan.shape}
       data-gliding={frame.glide !== null || undefined}
       onPointerDown={beginDrag}

@@ -23,7 +23,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const pinned = usePinned();
   const hasMany = useManyRegions();
   const lesson = useLessonOptions();
-  const about = useTopicOptions();
+  const about = useTopicOptions(phone);
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');

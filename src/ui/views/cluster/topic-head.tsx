@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -11,6 +12,9 @@ export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
   const heading = useModel((world) => topic.heading(world), [topic]);
   const verdict = useModel((world) => topic.verdict(world), [topic]);
   const refused = useScene((state) => state.refused);
+  const { phone } = useScreenKind();
+  // A phone needs the heading's height for the picture.
+  if (phone) return <PictureVerdict verdict={refused ?? verdict} />;
   return (
     <PictureHead {...heading}>
       <PictureVerdict verdict={refused ?? verdict} />

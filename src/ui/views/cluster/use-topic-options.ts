@@ -11,8 +11,10 @@ import { pictureShown, tryShown, useScene } from '../../state/lesson/scene-store
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import type { PictureOptions } from './picture-options.ts';
 
-/** Beside the workbench's tools, a lesson has no topic. */
-export function useTopicOptions(): Pick<PictureOptions, 'topic' | 'onNode'> {
+/** Beside the workbench's tools, a lesson has no topic. On a phone or a wall, locks need the clients' room. */
+export function useTopicOptions(
+  isCramped: boolean,
+): Pick<PictureOptions, 'topic' | 'cast' | 'onNode'> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
   const picture = useScene(pictureShown);
@@ -21,7 +23,10 @@ export function useTopicOptions(): Pick<PictureOptions, 'topic' | 'onNode'> {
   const topic = topicOf(demo ?? (hasTools ? null : picture));
   return useMemo(() => {
     if (topic === undefined) return {};
-    if (tried === null) return { topic };
+    const cast = (
+      { sizes: 'clients', zones: 'all', locks: isCramped ? 'stores' : 'clients' } as const
+    )[topic.name];
+    if (tried === null) return { topic, cast };
     const onNode = (node: NodeId): boolean => {
       const handle = tried.handles.find(({ on }) => on === `power:${node}`);
       if (handle === undefined) return false;
@@ -32,6 +37,6 @@ export function useTopicOptions(): Pick<PictureOptions, 'topic' | 'onNode'> {
       moveHandle({ name: handle.name, value: isOn ? off : on });
       return true;
     };
-    return { topic, onNode };
-  }, [source, topic, tried]);
+    return { topic, cast, onNode };
+  }, [source, topic, tried, isCramped]);
 }

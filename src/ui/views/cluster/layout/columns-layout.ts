@@ -21,6 +21,8 @@ import {
 import { cardHeights } from './topic-tiles.ts';
 
 const NARROWEST_COLUMN = 66;
+/** Five stores and the gaps between three zones still fit a phone. */
+const NARROWEST_IN_ZONE = 60;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
 const THREAD = 28;
@@ -63,7 +65,11 @@ function frameOf(overview: Overview, size: Size) {
   });
   const left = margin + gutter;
   const taken = left + margin + sum(gaps);
-  const column = clamp(NARROWEST_COLUMN, (size.width - taken) / Math.max(1, heads.length), 440);
+  const column = clamp(
+    groupedBy === 'zone' ? NARROWEST_IN_ZONE : NARROWEST_COLUMN,
+    (size.width - taken) / Math.max(1, heads.length),
+    440,
+  );
   const from = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
   const actors = planActors(overview, {
     ...size,
@@ -72,12 +78,15 @@ function frameOf(overview: Overview, size: Size) {
     width: size.width - from - margin,
   });
   // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
-  const isTight = narrow && rows.length === 2 && size.height < 380;
-  const usualLane = isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
+  const isTight =
+    narrow && (overview.topic ? rows.length > 1 : rows.length === 2 && size.height < 380);
+  const isAlone = overview.topic === 'locks' && actors.boxes.length === 0;
+  const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 244, 68) : usualLane;
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
-  const top = actors.bottom + lane + (faults.length > 0 && size.height >= 400 ? 26 : 0) + caption;
+  const top =
+    actors.bottom + lane + (faults.length > 0 && !isAlone && size.height >= 400 ? 26 : 0) + caption;
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
@@ -92,7 +101,7 @@ function frameOf(overview: Overview, size: Size) {
     width: Math.max(size.width, Math.floor(taken + column * heads.length)),
     xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
     lowest:
-      cardHeights(overview.topic, rows.length)?.lowest ??
+      cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
     thread: isTight ? 12 : THREAD,
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
@@ -108,8 +117,9 @@ const stripesHeight = (count: number, room: number): number =>
 export function rowsThatFit(overview: Overview, size: Size): number {
   const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
-  // Two rows always stay open, because a split or a transfer needs both.
-  if (count <= 2 || count * (lowest + THREAD + name) <= room) return count;
+  // Two rows always stay open, because a split or a transfer needs both. An async commit's lists need three.
+  const always = overview.topic === 'locks' ? 3 : 2;
+  if (count <= always || count * (lowest + THREAD + name) <= room) return count;
   const row = (count > MANY ? CARD.usual : lowest) + THREAD + name;
   let open = 1;
   while ((open + 1) * row + stripesHeight(count - open - 1, room) <= room) open++;

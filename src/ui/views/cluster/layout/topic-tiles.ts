@@ -7,19 +7,20 @@ import type { Box } from '../../../drawing/geometry.ts';
 
 /** These sizes include the gap to the next tile. */
 const SMALL = { width: 54, narrowest: 34, height: 24 };
-const LARGE = { width: 110, height: 60 };
+const LARGE = { width: 110, height: 56 };
 const GAP = 2;
 /** The line of a coming cut needs this height for its words. */
-export const CUT_HEIGHT = 34;
+export const CUT_HEIGHT = 30;
 
 /** The heights that a card may have, if the topic needs others than usual. */
 export function cardHeights(
   topic: TopicName | undefined,
   rows: number,
+  isNarrow = false,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
   if (topic === 'zones') return { lowest: 70, highest: 220 };
-  return topic === 'locks' ? { lowest: 90, highest: rows > 1 ? 150 : 300 } : null;
+  return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 150 : 300 } : null;
 }
 
 /** How many tiles fit in an area, if the topic has tiles of its own. */
@@ -32,7 +33,7 @@ export function topicGrid(
   const tile = topic === 'locks' ? LARGE : { ...SMALL, width: small };
   const perLine = Math.max(1, Math.floor((width + GAP) / tile.width));
   const lines = Math.max(1, Math.floor((height + GAP) / tile.height));
-  return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 3 * perLine : 0 };
+  return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 2 * perLine : 0 };
 }
 
 /** Large tiles stack before they share a line, because their small print needs the width. */

@@ -152,7 +152,7 @@ function Cut({ tile, box }: Props): ReactNode {
   return (
     <p className="tile-cut" style={{ top: box.y - CUT_HEIGHT - 1, height: CUT_HEIGHT }}>
       <span className="ellipsis" data-names="mark:cut">
-        {t('cut before {key}', { key: shown(tile.key) })}
+        {t('cut before {key}', { key: shortKey(shown(tile.key), box.width < 50 ? 4 : 12) })}
       </span>
     </p>
   );
@@ -164,7 +164,11 @@ export function KeyTile(props: Props): ReactNode {
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
-  const Face = isSmall ? SmallFace : print && box.height >= 50 ? PrintedFace : UsualFace;
+  const Face = isSmall
+    ? SmallFace
+    : print && box.height >= (box.width < 140 ? 46 : 50)
+      ? PrintedFace
+      : UsualFace;
   return (
     <>
       {isSmall && tile.isAfterSplit && <Cut {...props} />}
