@@ -107,11 +107,28 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
     applied,
     disk: { term, vote, lastIndex, lastTerm },
     ...(event.mergingInto !== undefined && { mergingInto: event.mergingInto }),
-    // A peer can begin a campaign while it installs its first snapshot.
-    ...(old?.campaign && { role: old.role, term: old.term, campaign: old.campaign }),
+    ...(old?.installing && inMemory(old, event)),
   });
   foldRestarted(world, store, event, old);
   termSpan(world, { region: region.id, term, at });
+}
+
+/** After its first snapshot, a peer reports what its disk has. Its Raft has run on meanwhile, and may know more. */
+function inMemory(old: Replica, { region, lastIndex, commit }: PeerStarted): Partial<Replica> {
+  const { role, term, vote, leaderId, timer, heardAt } = old;
+  return {
+    role,
+    term,
+    vote,
+    votedFor: storeOfPeer(region, vote),
+    leaderId,
+    leader: storeOfPeer(region, leaderId),
+    timer,
+    heardAt,
+    campaign: old.campaign,
+    commit: Math.max(commit, old.commit),
+    ...(old.log.lastIndex > lastIndex && { log: old.log }),
+  };
 }
 
 function rememberRegion(world: World, region: Region, applied: number): void {
