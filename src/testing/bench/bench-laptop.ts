@@ -27,6 +27,9 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   };
   await page.goto(site.address);
   await run();
+  // The rest of the page arrives in the background, and that is work of its own.
+  do await page.waitForTimeout(SETTLING_MS);
+  while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
   const first = await watch(browser, page);
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();

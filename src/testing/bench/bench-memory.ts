@@ -1,0 +1,69 @@
+// Whether an open page's memory levels off under a steady load.
+
+import { sum } from 'd3';
+import type { Browser, CDPSession } from 'playwright';
+import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
+import { inTurns } from './bench-first-screen.ts';
+import type { Figure } from './figures.ts';
+import type { SlowSite } from './slow-site.ts';
+
+const MINUTES = [2, 10, 20, 30];
+
+type WithLab = typeof globalThis & { lab: BrowserLab };
+
+export const measureMemory = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+
+async function visit(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    serviceWorkers: 'block',
+  });
+  page.setDefaultTimeout(120_000);
+  await page.goto(site.address);
+  await page.locator('.stage [data-node]').first().waitFor();
+  await page.getByRole('button', { name: 'Workbench' }).first().click();
+  await page.locator('.bench').waitFor();
+  await page.evaluate(() => (globalThis as WithLab).lab.run('load uniform 10/s'));
+  const session = await browser.newBrowserCDPSession();
+  const figures: Figure[] = [];
+  for (const minutes of MINUTES) {
+    await page.evaluate(playTo, minutes * 60_000);
+    const { targetInfos } = await session.send('Target.getTargets');
+    for (const kind of ['page', 'worker']) {
+      const threads = targetInfos.filter(({ type }) => type === kind);
+      const heaps = await Promise.all(threads.map(({ targetId }) => heapOf(session, targetId)));
+      const name = `${build}: ${kind} memory after ${minutes} minutes`;
+      figures.push({ name, value: sum(heaps) / 2 ** 20, unit: 'MiB' });
+    }
+  }
+  await page.close();
+  return figures;
+}
+
+/** This runs in the page. */
+async function playTo(ms: number): Promise<void> {
+  const { lab } = globalThis as WithLab;
+  await lab.play('max');
+  while ((await lab.now()) < ms) await new Promise((done) => setTimeout(done, 100));
+  await lab.stop();
+}
+
+/** The bytes of a thread's objects and buffers that survive a garbage collection. Playwright has no sessions for workers. */
+async function heapOf(session: CDPSession, targetId: string): Promise<number> {
+  const { sessionId } = await session.send('Target.attachToTarget', { targetId });
+  const call = (method: string): Promise<Record<string, number>> =>
+    new Promise((resolve, reject) => {
+      session.on('Target.receivedMessageFromTarget', function hear(answer) {
+        const { id, result } = JSON.parse(answer.message);
+        if (answer.sessionId !== sessionId || id !== 1) return;
+        session.off('Target.receivedMessageFromTarget', hear);
+        resolve(result);
+      });
+      const message = JSON.stringify({ id: 1, method });
+      session.send('Target.sendMessageToTarget', { sessionId, message }).catch(reject);
+    });
+  await call('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await call('Runtime.getHeapUsage');
+  await session.send('Target.detachFromTarget', { sessionId });
+  return sum([usedSize, backingStorageSize]);
+}
