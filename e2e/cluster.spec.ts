@@ -3,7 +3,7 @@
 import { expect, test, type Locator, type Page } from './support/test.ts';
 import { nodeOf, thingBar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
-import { frames, openStopped, run } from './support/live-page.ts';
+import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { sweep } from './support/sweep.ts';
 
@@ -77,7 +77,9 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
 test('heartbeats move without changing any other part of the picture', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await runAll(page, [...ACCOUNTS, 'speed 20ms', 'run']);
-  await page.locator('.cluster-ticks [style*=translate]').first().waitFor({ state: 'attached' });
+  await page.waitForFunction(
+    () => document.querySelector('.cluster-ticks')?.getAnimations({ subtree: true }).length,
+  );
   await expect(page.locator('.flight-mark, [data-gliding]')).toHaveCount(0);
   const changes = await page.locator('.cluster-picture').evaluateHandle((picture) => {
     const parents = new Set<string | undefined>();
@@ -86,8 +88,14 @@ test('heartbeats move without changing any other part of the picture', async ({ 
     }).observe(picture, { subtree: true, childList: true, attributes: true, characterData: true });
     return parents;
   });
-  await frames(page, 10);
-  await expect.poll(() => changes.evaluate((parents) => [...parents])).toEqual(['cluster-ticks']);
+  await page.locator('.cluster-ticks').evaluate(async (pool) => {
+    const places = new Set<string>();
+    while (places.size < 10) {
+      for (const tick of pool.children) places.add(getComputedStyle(tick).transform);
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  expect(await changes.evaluate((parents) => [...parents])).toEqual([]);
 
   // Without heartbeats, the old leader's edge is an election timer, and not the lease that it had.
   await runAll(page, ['stop', 'isolate s3', 'wait 3s']);

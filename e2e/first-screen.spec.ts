@@ -113,6 +113,28 @@ test('it gives way to advice if a script cannot be loaded', async ({ page }) => 
   await expect(killButton(page)).toHaveCount(0);
 });
 
+test('while only heartbeats move, time passes without animation frames', async ({ page }) => {
+  await page.goto('/');
+  await page.locator('.cluster-ticks').evaluate(async (pool) => {
+    const request = requestAnimationFrame;
+    let frames = 0;
+    window.requestAnimationFrame = (callback) => {
+      frames += 1;
+      return request(callback);
+    };
+    // This ends only when a new tick has set out, with no frame since the last look.
+    for (;;) {
+      const before = pool.getAnimations({ subtree: true });
+      frames = 0;
+      await new Promise((done) => setTimeout(done, 500));
+      const fresh = pool.getAnimations({ subtree: true }).filter((it) => !before.includes(it));
+      if (frames === 0 && fresh.some(({ playState }) => playState === 'running')) return;
+    }
+  });
+  await killButton(page).click();
+  await expect(headline(page)).toHaveText('Nothing is lost.');
+});
+
 const stylesOf = (page: Page): Promise<string[]> =>
   page.locator('.learn *').evaluateAll((parts) =>
     parts.map((part) => {

@@ -18,7 +18,7 @@ export async function shootThemes(page: Page, name: string): Promise<void> {
     await page.emulateMedia({ colorScheme: theme });
     await page.evaluate((t) => (document.documentElement.dataset['theme'] = t), theme);
     await page.evaluate(() =>
-      Promise.all(document.getAnimations().map((animation) => animation.finished)),
+      Promise.allSettled(document.getAnimations().map((animation) => animation.finished)),
     );
     await shoot(page, `${name}-${theme}`);
   }

@@ -89,7 +89,8 @@ function divideStyles(css, code) {
 
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
-  const words = new Set(code.match(/[\w-]+/g));
+  // A class is a whole word in a string, unlike a property of the same name.
+  const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
   // Some names are put together, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {

@@ -65,3 +65,17 @@ test('very slow motion asks for nothing until a microsecond is due', async () =>
   }
   expect(asked).toEqual([{ by: 1, idleBy: 1 }]);
 });
+
+test('naps of any length keep the speed, and do not count as falling behind', async () => {
+  let reached = 0;
+  const clock = new FrameClock(async (stretch) => {
+    if (stretch !== 'max') reached += stretch.by;
+  });
+  let wall = 0;
+  for (const nap of [0, 300, 80, 300, 80, 240]) {
+    wall += nap;
+    clock.frame(wall, reached, { speed: 36_000, autoPace: true }, nap);
+    await clock.settled();
+  }
+  expect([reached, clock.behind]).toEqual([36_000, 1]);
+});

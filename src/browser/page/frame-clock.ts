@@ -27,6 +27,8 @@ export class FrameClock {
   /** What frames asked for while the engine was busy. */
   #due = NOTHING;
   #lag: Lag = NO_LAG;
+  /** Frames differ in length, so the engine's progress is compared with what the last one asked for. */
+  #asked: Micros = 0;
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
 
@@ -52,18 +54,20 @@ export class FrameClock {
   }
 
   /** One frame at `wallMs`; the engine has come to `reached`. */
-  frame(wallMs: number, reached: Micros, { speed, autoPace }: ClockSettings): void {
+  frame(wallMs: number, reached: Micros, { speed, autoPace }: ClockSettings, napMs = 0): void {
     if (speed === 'max') {
       this.stand();
       this.#send('max');
       return;
     }
     const standing = this.#pace.wallMs === null;
-    const { state, stretch } = paceFrame(this.#pace, wallMs, { speed, autoPace });
+    const { state, stretch } = paceFrame(this.#pace, wallMs, { speed, autoPace, napMs });
     this.#pace = state;
-    if (!standing) this.#lag = noteLag(this.#lag, stretch.by, Math.max(0, reached - this.#reached));
+    if (!standing)
+      this.#lag = noteLag(this.#lag, this.#asked, Math.max(0, reached - this.#reached));
+    this.#asked = stretch.by;
     this.#reached = reached;
-    this.#due = addStretch(this.#due, stretch, { speed, autoPace });
+    this.#due = addStretch(this.#due, stretch, { speed, autoPace, napMs });
     if (this.#pumping !== null || this.#due.by === 0) return;
     const due = this.#due;
     this.#due = NOTHING;

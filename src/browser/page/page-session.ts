@@ -208,11 +208,11 @@ export class PageSession implements Session {
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
 
-  readonly frame: Session['frame'] = (wallMs) => {
+  readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
     if (!runs) return this.#clock.stand();
-    this.#clock.frame(wallMs, this.#journal.reached, this.#own);
+    this.#clock.frame(wallMs, this.#journal.reached, this.#own, napMs);
     // A playground has its own speed.
     const behind = this.#follows ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });

@@ -32,16 +32,18 @@ export const STANDING: PaceState = { wallMs: null, rest: 0 };
 export interface PaceSettings {
   readonly speed: Micros;
   readonly autoPace: boolean;
+  /** The frame is this late on purpose, so it may be longer by as much. */
+  readonly napMs?: number;
 }
 
 /** What a frame at `wallMs` asks for, and the new state. The first frame after a stop asks for nothing. */
 export function paceFrame(
   state: PaceState,
   wallMs: number,
-  { speed, autoPace }: PaceSettings,
+  { speed, autoPace, napMs = 0 }: PaceSettings,
 ): { readonly state: PaceState; readonly stretch: Stretch } {
   if (state.wallMs === null) return { state: { wallMs, rest: 0 }, stretch: { by: 0, idleBy: 0 } };
-  const elapsed = Math.min(Math.max(wallMs - state.wallMs, 0), LONGEST_FRAME_MS);
+  const elapsed = Math.min(Math.max(wallMs - state.wallMs, 0), LONGEST_FRAME_MS + napMs);
   const due = (elapsed * speed) / 1000 + state.rest;
   const by = Math.floor(due);
   return {
@@ -54,11 +56,16 @@ const idleFor = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
 /** Two stretches for which the engine has had no time yet, as one; never longer than the longest frame. */
-export function addStretch(a: Stretch, b: Stretch, { speed, autoPace }: PaceSettings): Stretch {
+export function addStretch(
+  a: Stretch,
+  b: Stretch,
+  { speed, autoPace, napMs = 0 }: PaceSettings,
+): Stretch {
   const most = Math.floor((LONGEST_FRAME_MS * speed) / 1000);
+  const by = Math.min(a.by + b.by, most + Math.floor((napMs * speed) / 1000));
   return {
-    by: Math.min(a.by + b.by, most),
-    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleFor(most, LONGEST_FRAME_MS) : most),
+    by,
+    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleFor(most, LONGEST_FRAME_MS) : by),
   };
 }
 

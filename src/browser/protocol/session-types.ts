@@ -300,9 +300,9 @@ export interface Session {
 
   /**
    * Once an animation frame. `wallMs` is the frame's time stamp. Moves time on while playing; a longer gap than 100 ms
-   * counts as 100 ms.
+   * counts as 100 ms, plus the `napMs` that the page has slept on purpose.
    */
-  frame(wallMs: number): void;
+  frame(wallMs: number, napMs?: number): void;
   /** The instant to draw: what the engine has reached, and what the records go up to. */
   shownAt(): Micros;
   /** The engine runs towards a distant moment, or after a playground, as fast as it can and not frame by frame. */

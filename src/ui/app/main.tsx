@@ -30,7 +30,6 @@ import { checkEmbedding } from '../platform/embedding.ts';
 import { followLanguage } from '../platform/language.ts';
 import { showNotice } from '../platform/notices.ts';
 import { persistOnUse } from '../platform/persistence.ts';
-import { followBankPace } from '../actions/bank-pace.ts';
 import { holdWhileLooking } from '../actions/playground.ts';
 import { followPublicAddress } from '../platform/public-address.ts';
 import { PageOverlays } from './page-overlays.tsx';
@@ -138,7 +137,6 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     const live = { session: actingInPast(persistOnUse(session), source), source };
     holdWhileLooking(session, source);
     keepPins(session);
-    followBankPace(session);
     followStaged(session);
     keepView(session);
     drawClusters({ session, source });
@@ -160,6 +158,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
+    void import('../actions/bank-pace.ts').then(({ followBankPace }) => followBankPace(session));
     void import('./tab-title.ts').then(({ followTitle }) => followTitle());
     void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
     void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());

@@ -28,6 +28,9 @@ export const grown = (box: Box, gap: number): Box => ({
   height: box.height + 2 * gap,
 });
 
+export const mix = (from: number, to: number, part: number): number =>
+  from * (1 - part) + to * part;
+
 export const lengthOf = ({ from, to }: Segment): number => Math.hypot(to.x - from.x, to.y - from.y);
 
 /** The point at `part` of the way, 0 at `from` and 1 at `to`. */

@@ -1,9 +1,11 @@
 // One loop of animation frames for the whole page: it moves the session on, tells the stage of changes, lets what moves draw
 // itself, and tells the panels of changes about twelve times a second. While time is stopped and nothing changes, it requests no frames.
+// While only heartbeats move, it coasts: a timer moves the session on, and each answer is drawn once.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
+import { napOf } from './nap.ts';
 import type { WorldSource } from './world-source.ts';
 
 /** Draws one frame at the instant shown. */
@@ -20,16 +22,29 @@ const TOP_SPEED_EVERY_MS = 200;
 /** Drawing goes on for this long after the last change, so that every glide arrives. */
 const REST_AFTER_MS = 1000;
 
+/** A shorter lull, such as a write to a disk between two messages, is no reason to coast. */
+const COAST_AFTER_MS = 500;
+
 const listeners = new Set<FrameListener>();
 /** Each running loop's way to request its next frame. */
 const wakers = new Set<() => void>();
 let stirred = false;
+let movedAt = 0;
+let coasts = false;
 
 /** Draws again, although the world is the same: a component, the window or a font has changed. */
 export function stir(): void {
   stirred = true;
   for (const wake of wakers) wake();
 }
+
+/** Whatever the eye follows calls this each time it moves, so that it gets every frame. */
+export function keepSmooth(): void {
+  movedAt = performance.now();
+  for (const wake of wakers) wake();
+}
+
+export const isCoasting = (): boolean => coasts;
 
 /** Calls `listener` once an animation frame; the answer ends it. */
 export function onFrame(listener: FrameListener): () => void {
@@ -62,18 +77,40 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let framedAt = 0;
   let drawn = '';
   let changedAt = 0;
+  let askedAt = 0;
   let isRequested = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const wake = (): void => {
-    if (isRequested) return;
-    isRequested = true;
-    requestAnimationFrame(frame);
+    if (isRequested || signal.aborted) return;
+    clearTimeout(timer);
+    const wallMs = performance.now();
+    // A hidden tab gets no frames, but its timers would go on.
+    const nap = document.hidden || wallMs - movedAt < COAST_AFTER_MS ? 0 : napOf(session, world);
+    coasts = nap > 0;
+    isRequested = !coasts;
+    if (coasts) timer = setTimeout(() => frame(performance.now(), nap), askedAt + nap - wallMs);
+    else requestAnimationFrame(frame);
   };
-  const frame = (wallMs: number): void => {
+  const frame = (wallMs: number, nap = 0): void => {
     // This comes first, so that a change during this frame requests another one.
     isRequested = false;
     if (signal.aborted) return;
+    const wasAnswered = framedAt > askedAt;
+    askedAt = wallMs;
     try {
-      session.frame(wallMs);
+      session.frame(wallMs, nap);
+    } catch (error) {
+      reportFailure(error);
+    }
+    if (nap > 0 && wasAnswered) wake();
+    else draw(wallMs);
+  };
+  const records = (): void => {
+    wake();
+    if (!isRequested) draw(performance.now());
+  };
+  const draw = (wallMs: number): void => {
+    try {
       world.lookBack.frame(wallMs);
       const pause = world.looking === null ? pauseOf(session) : 0;
       if (pause > 0) {
@@ -81,7 +118,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);
-      } else if (!session.state().playing) world.announce();
+      } else if (coasts || !session.state().playing) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
           told = wallMs;
@@ -119,7 +156,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   // A frame reads only the session's state, its records and the look back, and each of them reports every change.
   const stops = [
     session.subscribe(wake),
-    session.onRecords({ reset: wake, rewind: wake, records: wake }),
+    session.onRecords({ reset: wake, rewind: wake, records }),
     world.lookBack.subscribe(wake),
     // After Try again, a frame has to find out whether the failure is still there.
     useViewer.subscribe(({ failure }, before) => failure !== before.failure && wake()),

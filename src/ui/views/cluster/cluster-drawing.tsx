@@ -3,7 +3,6 @@
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { drawnAt } from '../../actions/thing-element.ts';
-import { choose, touch } from '../../actions/touch.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useSplitAim } from '../../state/selection/aim-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
@@ -23,7 +22,7 @@ import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag, type Drag } from './use-drag.ts';
-import { extrasNow, useExtras } from './use-extras.ts';
+import { extrasNow, useExtras, withExtras } from './use-extras.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
 interface Props extends Omit<Drawn, 'routes'> {
@@ -109,7 +108,7 @@ function click(
   const [aimed] = drawnAt(element?.closest('.replica-card') ?? target) ?? [];
   if (aimed?.type === 'node' && onNode?.(aimed.node)) return;
   const isLive = 'session' in on;
-  if (isLive && aimed !== undefined && touch(on, aimed, shiftKey)) return;
+  if (isLive && aimed !== undefined && extrasNow()?.touch(on, aimed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
@@ -119,7 +118,7 @@ function click(
     const { region } = stripe.row;
     if (isLive) setViewer({ region, selection: null });
     else on.openRow(region);
-  } else if (isLive && thing !== undefined) choose(on, thing, shiftKey);
+  } else if (isLive && thing !== undefined) withExtras(({ choose }) => choose(on, thing, shiftKey));
 }
 
 /** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */

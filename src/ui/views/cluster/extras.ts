@@ -1,7 +1,9 @@
 // What the first screen's picture can do without for a moment. Get it from `useExtras`, because an import would load it at once.
 
 export { overviewOf } from '../../../projections/picture/overview.ts';
+export { regionWords } from '../../../projections/picture/region-words.ts';
 export { dropOf } from '../../actions/drops.ts';
+export { choose, touch } from '../../actions/touch.ts';
 export { costsOf } from './costs.ts';
 export { KeyZoom } from './key-zoom.tsx';
 export { Actors } from './parts/actors.tsx';

@@ -3,12 +3,13 @@
 import type { ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Detail } from '../../../projections/picture/cards.ts';
-import { regionWords } from '../../../projections/picture/region-words.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { placeOf, px } from '../../drawing/place.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { tooFastWords, useTempo } from '../../state/cluster/tempo.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useExtras } from './use-extras.ts';
 
 export const SENTENCE_HEIGHT = 32;
 
@@ -18,9 +19,11 @@ interface Props {
 }
 
 export function RegionSentence({ detail, middle }: Props): ReactNode {
+  const extras = useExtras();
   const { title, sentences } = useModel(
-    (world, now, region) => regionWords(world, now, region, detail),
-    [detail],
+    (world, now, region) =>
+      extras?.regionWords(world, now, region, detail) ?? plainMoment(world, region),
+    [extras, detail],
   );
   const { messages, playing } = useTempo();
   // The first screen has no clock that would say so.

@@ -8,3 +8,10 @@ const useModule = soonModule(() => import('./extras.ts'));
 export const useExtras = (): typeof Extras | null => useModule().code;
 
 export const extrasNow = (): typeof Extras | null => useModule.getState().code;
+
+/** Runs `action` at once, or when they arrive, so that an early click is not lost. */
+export function withExtras(action: (extras: typeof Extras) => void): void {
+  const extras = extrasNow();
+  if (extras === null) void import('./extras.ts').then(action);
+  else action(extras);
+}

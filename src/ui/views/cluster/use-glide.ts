@@ -1,9 +1,10 @@
 // Plays the glide from one layout to the next, on the clock of the page's frames.
 
-import { useMemo, useState } from 'react';
+import { useLayoutEffect, useMemo, useState } from 'react';
 import { NONE } from '../../../base/lists.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
+import { keepSmooth } from '../../state/cluster/frame-loop.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';
 import { useTempo } from '../../state/cluster/tempo.ts';
 import type { Layout } from './layout/cards-layout.ts';
@@ -44,6 +45,9 @@ export function useGlide(to: Layout, setting: string): Frame {
   }
   useFrame((_now, wallMs) => {
     if (motion.glide !== null) setMotion((before) => advanced(before, wallMs));
+  });
+  useLayoutEffect(() => {
+    if (motion.glide !== null) keepSmooth();
   });
   const { part, arrived } = motion;
   const glide = isCalm ? null : motion.glide;

@@ -1,12 +1,11 @@
 // The way from one layout to the next. Each thing comes from somewhere and goes somewhere, and the same rules hold in both
 // directions, so a merge is a split played backward. A frame depends only on the two layouts and on how far the glide is.
 
-import { easeSinOut, interpolateNumber } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Card } from '../../../../projections/picture/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import { mix, type Box } from '../../../drawing/geometry.ts';
 import { cardRoom, type Layout } from './cards-layout.ts';
 import { boxIn, idOf, type Boxes } from './layout.ts';
 
@@ -50,7 +49,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
 /** The boxes when `part` of the glide's time has passed. */
 export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
   // A glide starts at full speed, so that it does not stall when the next layout interrupts it.
-  const eased = easeSinOut(part);
+  const eased = Math.sin((part * Math.PI) / 2);
   return new Map([...ends].map(([id, end]) => [id, boxBetween(starts.get(id) ?? end, end, eased)]));
 }
 
@@ -111,6 +110,6 @@ function carried(tile: Box, card: Box, start: Box): Box {
 }
 
 function boxBetween(from: Box, to: Box, part: number): Box {
-  const at = (side: keyof Box): number => interpolateNumber(from[side], to[side])(part);
+  const at = (side: keyof Box): number => mix(from[side], to[side], part);
   return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
 }

@@ -1,11 +1,11 @@
 // The ways that messages and lines take through a layout, and the places along them where words cover nothing.
 
-import { interpolateBasis, range } from 'd3';
+import { range } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { centreOf, overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
+import { along, centreOf, overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
 import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { Layout } from './cards-layout.ts';
@@ -31,10 +31,16 @@ export const directed = (words: string, lane: Lane): string =>
 export const pathOf = (lane: Lane): string =>
   `M${lane.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 
-export function curveThrough(points: Lane): Lane {
-  const x = interpolateBasis(points.map((point) => point.x));
-  const y = interpolateBasis(points.map((point) => point.y));
-  return range(25).map((i) => ({ x: x(i / 24), y: y(i / 24) }));
+/** Each round doubles the points and cuts the corners, which approaches a B-spline. */
+export function curveThrough(points: Lane, rounds = 3): Lane {
+  if (rounds === 0) return points;
+  const finer = points.flatMap((from, i) => {
+    const [before, to] = [points[i - 1], points[i + 1]];
+    if (to === undefined) return from;
+    const inside = before ? along({ from: before, to }, 0.5) : from;
+    return [along({ from, to: inside }, 0.25), along({ from, to }, 0.5)];
+  });
+  return curveThrough(finer, rounds - 1);
 }
 
 /** The way from one point up or down to the height `y`, across, and on to the other point. */

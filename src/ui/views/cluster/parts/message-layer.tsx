@@ -1,6 +1,5 @@
 // The messages in flight, for both layouts. A message's place depends only on the moment shown.
 
-import { interpolateNumber, range } from 'd3';
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { messageLabel } from '../../../../projections/network/message-label.ts';
@@ -10,20 +9,20 @@ import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { focusByArrows } from '../../../components/arrow-focus.ts';
-import { centreOf, overlaps, type Box } from '../../../drawing/geometry.ts';
+import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { progressOf, spotOn } from '../../../drawing/message-path.ts';
-import { useMessageAnimator, useMotion, useVisible } from '../../../state/cluster/animation.ts';
+import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
 import { directed, labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
+import { Ticks } from './ticks.tsx';
 
 const MOST_DRAWN = 40;
 const MOST_WORDED = 6;
-const MOST_TICKS = 24;
 const NOTHING = { key: '', flights: [] as readonly Flight[] };
 
 /** A routine message matters once somebody has interfered with it. */
@@ -82,7 +81,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
   return (
     <div onKeyDown={focusByArrows('[data-message]')}>
       {tempo.playing && tempo.heartbeats && (
-        <Ticks flights={() => routine.current} routes={routes} />
+        <Ticks flights={() => routine.current} routes={routes} speed={tempo.rate} />
       )}
       <svg className="cluster-layer" aria-hidden={tempo.playing}>
         {messages.map(
@@ -164,7 +163,7 @@ function spotsAt(
   const spots = messages.flatMap(({ flight, lane, words, clear }) => {
     const done = progressOf(flight, now);
     if (done === null) return [];
-    const part = interpolateNumber(clear[0] ?? 0, clear.at(-1) ?? 1)(done);
+    const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, done);
     const spot = spotOn(lane, part);
     const box = routes.labelAt(spot, labelWidth(words ?? ''));
     const hasWords =
@@ -180,35 +179,4 @@ function spotsAt(
     return [[flight.id, { ...(hasWords ? centreOf(box) : spot), part, hasWords }] as const];
   });
   return new Map(spots);
-}
-
-interface TicksProps {
-  readonly flights: () => readonly Flight[];
-  readonly routes: Routes;
-}
-
-/** A fixed set of elements takes turns, because adding one for each heartbeat would make the browser lay the page out. */
-function Ticks({ flights, routes }: TicksProps): ReactNode {
-  const pool = useRef<HTMLDivElement>(null);
-  useMotion((now) => {
-    const spots = flights().flatMap((flight) => {
-      const lane = routes.between(flight.from, flight.to, flight.region);
-      const done = progressOf(flight, now);
-      return lane === null || done === null ? [] : spotOn(lane, done);
-    });
-    pool.current?.querySelectorAll('i').forEach(({ style }, i) => {
-      const spot = spots[i];
-      // Untranslated: this is CSS.
-      style.transform = spot
-        ? `translate(${spot.x}px, ${spot.y}px) rotate(${spot.heading}deg)`
-        : '';
-    });
-  });
-  return (
-    <div ref={pool} className="cluster-ticks">
-      {range(MOST_TICKS).map((i) => (
-        <i key={i} />
-      ))}
-    </div>
-  );
 }

@@ -4,6 +4,7 @@ import { useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { timeLeft, type Card, type TimeLeft } from '../../../../projections/picture/cards.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
+import { keepSmooth } from '../../../state/cluster/frame-loop.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 import { fitting } from './place.ts';
 
@@ -36,6 +37,7 @@ export function Timer({ card: { store, region, status }, isAlways, room }: Props
     if (words !== label.current.textContent) label.current.textContent = words;
     const { share = 0, kind = '' } = time ?? {};
     if (share === drawn.current) return;
+    keepSmooth();
     drawn.current = share;
     bar.current.style.scale = `${share} 1`;
     bar.current.dataset['mark'] = kind;

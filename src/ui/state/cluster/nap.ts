@@ -1,0 +1,28 @@
+// How long the frame loop may sleep while time runs, because only heartbeats are under way.
+
+import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { isRoutine } from '../../../projections/picture/message-look.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { WorldSource } from './world-source.ts';
+
+const SHORTEST_MS = 80;
+const LONGEST_MS = 300;
+/** A message that is sent during a long nap still has most of its way before it. */
+const MOST_UNSEEN: Micros = 10_000;
+
+/** It is in real milliseconds, and 0 if every frame is needed. */
+export function napOf(session: Session, { live, looking }: WorldSource): number {
+  const { playing, speed, playground } = session.state();
+  // At a higher speed, or in a playground's own time, a message could come and go between two pictures.
+  if (!playing || speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
+  if (session.rushes() || looking !== null || !live.flights.every(isRoutine)) return 0;
+  // The answer to a heartbeat has to set out when the heartbeat arrives.
+  const next = live.flights
+    .filter(({ message }) => message.type === 'raft')
+    .reduce((first, { arrivesAt }) => Math.min(first, arrivesAt ?? first), Infinity);
+  if (next === Infinity) return SHORTEST_MS;
+  const ms = (1000 * Math.min(next - session.shownAt(), MOST_UNSEEN)) / speed;
+  // A timer rounds down, and would end just before the arrival.
+  return Math.max(SHORTEST_MS, Math.min(ms + 2, LONGEST_MS));
+}

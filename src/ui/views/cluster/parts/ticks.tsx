@@ -1,0 +1,100 @@
+// Heartbeats while time runs. Each is an animation, so the browser can move it on while the page coasts and draws no frames.
+
+import { range } from 'd3';
+import { useRef, useState, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import type { Flight } from '../../../../projections/state/messages.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { useReducedMotion } from '../../../components/use-size.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { endOf, remainsOf, spotOn } from '../../../drawing/message-path.ts';
+import { useMotion } from '../../../state/cluster/animation.ts';
+import { isCoasting } from '../../../state/cluster/frame-loop.ts';
+import { useDetached } from '../../../state/selection/detached.ts';
+import type { Routes } from '../layout/routes.ts';
+
+const MOST_TICKS = 24;
+/** A tick that is further than this from the moment shown is put back in its place. */
+const DRIFT_MS = 300;
+/** All ticks step at the same instants, so that the screen changes only 30 times a second. */
+const STEP_MS = 1000 / 30;
+
+interface Props {
+  readonly flights: () => readonly Flight[];
+  readonly routes: Routes;
+  readonly speed: Micros;
+}
+
+interface Trip {
+  readonly id: string;
+  readonly lane: Lane;
+  /** The part of the lane at which it ends. */
+  readonly end: number;
+  readonly sentAt: Micros;
+  readonly steps: number;
+}
+
+/** A fixed set of elements takes turns, because adding one for each heartbeat would make the browser lay the page out. */
+export function Ticks({ flights, routes, speed }: Props): ReactNode {
+  const pool = useRef<HTMLDivElement>(null);
+  const [ticks] = useState(() => new Map<Element, { trip: Trip; animation: Animation }>());
+  const isCalm = useReducedMotion();
+  const isLive = useDetached() === null;
+  useMotion((now) => {
+    const trips = new Map(flights().map((flight) => [flight.id, tripOf(flight, routes, speed)]));
+    for (const [element, { trip, animation }] of ticks)
+      if (equalPlain(trip, trips.get(trip.id))) trips.delete(trip.id);
+      else {
+        animation.cancel();
+        ticks.delete(element);
+      }
+    for (const trip of trips.values()) {
+      if (trip === null) continue;
+      const element = [...(pool.current?.children ?? [])].find((it) => !ticks.has(it));
+      if (element) ticks.set(element, { trip, animation: animate(element, trip) });
+    }
+    const runs = isLive && isCoasting() && !isCalm;
+    for (const { trip, animation } of ticks.values())
+      steer(animation, (1000 * (now - trip.sentAt)) / speed, runs);
+  });
+  return (
+    <div ref={pool} className="cluster-ticks">
+      {range(MOST_TICKS).map((i) => (
+        <i key={i} />
+      ))}
+    </div>
+  );
+}
+
+function tripOf(flight: Flight, routes: Routes, speed: Micros): Trip | null {
+  const { id, from, to, region, sentAt } = flight;
+  const lane = routes.between(from, to, region);
+  const steps = Math.ceil((1000 * remainsOf(flight, sentAt)) / speed / STEP_MS) || 1;
+  return lane && { id, lane, end: endOf(flight), sentAt, steps };
+}
+
+function animate(element: Element, { lane, end, steps }: Trip): Animation {
+  const pieces = lane.length > 2 ? 24 : 1;
+  let turn = 0;
+  const transform = range(pieces + 1).map((i) => {
+    const { x, y, heading } = spotOn(lane, (end * i) / pieces);
+    // A tick looks the same upside down, so it takes the shortest turn.
+    turn = heading + 180 * Math.round((turn - heading) / 180);
+    // Untranslated: this is CSS.
+    return `translate(${x}px, ${y}px) rotate(${turn}deg)`;
+  });
+  // Untranslated: this is CSS.
+  return element.animate({ transform }, { duration: steps * STEP_MS, easing: `steps(${steps})` });
+}
+
+function steer(animation: Animation, due: number, runs: boolean): void {
+  if (!runs) {
+    animation.pause();
+    animation.currentTime = due;
+    return;
+  }
+  const start = STEP_MS * Math.floor((performance.now() - due) / STEP_MS);
+  const { startTime } = animation;
+  if (startTime === null || Math.abs(Number(startTime) - start) > DRIFT_MS)
+    animation.startTime = start;
+}
