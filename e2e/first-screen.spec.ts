@@ -85,7 +85,7 @@ for (const [width, height, colorScheme] of [
     await killButton(page).focus();
     const before = await looks(page);
     release();
-    await expect(page.getByRole('group', { name: '3 stores' })).toBeVisible();
+    await expect(page.getByRole('gridcell', { name: /leader/ })).toBeVisible();
     expect(await looks(page)).toEqual(before);
     await expect(killButton(page)).toBeFocused();
     expect(await killsIn(page)).toBe(0);

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { STATE_WORDS } from '../raft/entry-words.ts';
+import { STATE_WORDS } from '../raft/entry-state-words.ts';
 import { duration, nameIn, nodeName, series, shown } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { World } from '../state/world.ts';

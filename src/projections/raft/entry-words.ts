@@ -3,7 +3,7 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
-import { entryState, type EntryState } from './entry.ts';
+import { entryState } from './entry.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
@@ -11,6 +11,7 @@ import { shown } from '../state/format.ts';
 import { keyRangeWords } from '../clients/request-words.ts';
 import { txnEntryWords } from '../transactions/txn-words.ts';
 import { adminCommandWord } from './entry-kinds.ts';
+import { STATE_WORDS } from './entry-state-words.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   empty: () =>
@@ -28,15 +29,6 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
 /** `put ann = 43` */
 export const contentWords = (world: World, content: EntryContent): string =>
   byType(CONTENTS, content, world);
-
-export const STATE_WORDS: Readonly<Record<EntryState, () => string>> = {
-  missing: () => t('missing'),
-  memory: () => t('in memory'),
-  disk: () => t('on disk'),
-  committed: () => t('committed'),
-  applied: () => t('applied'),
-  compacted: () => t('compacted'),
-};
 
 /** `applied`, `committed`, `on disk`, `in memory`, or why it is missing. */
 export function entryStateWords(world: World, replica: Replica, index: number): string {

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import { clippedToLetters, lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
+import { STATE_WORDS } from '../../../projections/raft/entry-state-words.ts';
 import type { LogColumn, LogLayout } from './log-layout.ts';
 import type { LogCell, LogRow } from './log-model.ts';
 

@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
-import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
+import { STATE_WORDS } from '../../../projections/raft/entry-state-words.ts';
 import { commas } from '../../../projections/state/format.ts';
 import { Window } from '../../components/window.tsx';
 import { useRowWindow } from '../../components/row-window.ts';

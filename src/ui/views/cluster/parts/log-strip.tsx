@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { LogCell } from '../../../../projections/picture/cards.ts';
-import { STATE_WORDS } from '../../../../projections/raft/entry-words.ts';
+import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { NUMBERED_LOG } from '../layout/cards-layout.ts';
