@@ -82,6 +82,8 @@ test('a history’s picture opens the key that differs, and leaves the live clus
 }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   await run(page, 'config set schedule.max-merge-region-keys 0');
+  await run(page, 'config set schedule.leader-schedule-limit 0');
+  await run(page, 'wait 3s');
   for (const key of 'bcdefghij')
     for (const line of [`split ${key}`, 'wait 1s']) await run(page, line);
   for (const line of ['put zoe 1', 'wait 1s', 'put zoe 2', 'wait 1s']) await run(page, line);

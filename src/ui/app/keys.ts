@@ -2,7 +2,7 @@
 
 import { perform } from '../actions/table/action.ts';
 import { afterFirstScreen } from '../components/later.ts';
-import { listenToKeys } from '../navigation/keys.ts';
+import { FIELDS, listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';

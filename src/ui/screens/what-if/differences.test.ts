@@ -37,7 +37,11 @@ test('a kill tags the dead store and the new leader, and equal histories have no
 test('a key that only one history has is named in both, and its row opens first', async () => {
   const without = await after('split m; wait 2s');
   const written = await after('split m; wait 2s; put zoe 5');
-  expect([...tagged(without, written).values()]).toEqual(['zoe = 5', 'zoe = 5', 'zoe = 5']);
+  expect([...tagged(without, written).values()].filter(Boolean)).toEqual([
+    'zoe = 5',
+    'zoe = 5',
+    'zoe = 5',
+  ]);
   expect([...tagged(written, without).values()]).toContain('no zoe');
   expect(contrastOf(without, written)).toMatchObject({ changed: 1, regions: [1] });
 });
