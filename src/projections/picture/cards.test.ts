@@ -106,3 +106,15 @@ test.each([[['put ann 1']], [['begin', 'put ann 1', 'commit']]])(
     expect(said().join()).not.toContain('new write');
   },
 );
+
+test('a write that was acknowledged without a sync is not said to be on disk', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'mutate M06 on', 'kill s1', 'disk s2 slow 2s', 'put joe 30']);
+  await runAll(lab, ["wait until {key('joe').value == '30'}"]);
+  const tiles = opened(lab.world).cards.flatMap(({ parts }) => parts[0]!.tiles);
+  expect(tiles.map(({ state, instead }) => instead ?? state)).toEqual([
+    'missing',
+    'memory',
+    'committed',
+  ]);
+});

@@ -3,6 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Bounds } from '../../tikv/raftstore/region.ts';
 import {
@@ -32,7 +33,7 @@ import { txnLabel } from '../transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
 import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
-import { heldKey, isListComplete, keysIn } from './replica-keys.ts';
+import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 
@@ -42,6 +43,8 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly owner: string | null;
   /** The Region is about to split just before this key. */
   readonly isAfterSplit: boolean;
+  /** These words take the place of a value that the replica lacks. */
+  readonly instead: string | null;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
@@ -201,7 +204,21 @@ function tileOf(
     : { state: 'absent', value: null };
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
   const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state });
-  return { space, key, bound, ...held, ...notes, owner };
+  const instead = lackWords(world, holder ?? replica, { space, key }, held);
+  return { space, key, bound, ...held, ...notes, owner, instead };
+}
+
+function lackWords(
+  world: World,
+  replica: Replica,
+  name: KeyName,
+  { state }: HeldKey,
+): string | null {
+  if (state === 'not-kept')
+    return mayBeLost(world, replica, name) ? t('may be lost') : t('not kept');
+  const leader = state === 'absent' ? leaderOf(world, replica.region) : null;
+  const isBehind = leader !== null && leader.applied > replica.applied;
+  return isBehind && heldKey(world, leader, name, world.at).value !== null ? t('missing') : null;
 }
 
 function faceOf(
@@ -219,19 +236,29 @@ function faceOf(
   );
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
-    detail === 'numbers' ? [t('term {term}', { term }), t('log to {index}', { index })] : [];
+    detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
+  const log = initialized ? logOf(world, replica, group, cells) : [];
+  const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
+  const isPastLog =
+    lastIndexOf(world, replica) + 1 < (leaderOf(world, region)?.log.firstIndex ?? 0);
+  const fate = [
+    detail === 'logs' && doomed !== undefined && t('{entry} will be lost', { entry: doomed }),
+    detail === 'numbers' && isPastLog && !isGone && t('needs a snapshot'),
+  ].filter((note) => note !== false);
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
     region,
     status,
     role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
-    notes: !initialized ? [] : isUp ? notesOf(world, replica, group, detail) : onDisk,
+    notes: !initialized
+      ? []
+      : [...fate, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
     received: isUp ? arrived : null,
-    log: initialized ? logOf(world, replica, group, cells) : [],
+    log,
   };
 }
 
@@ -293,10 +320,15 @@ function notesOf(
       votedFor !== store &&
       replica.leader === null &&
       t('voted for {store}', { store: nodeName(votedFor) }),
-    hasNumbers && t('log to {index}', { index: replica.log.lastIndex }),
+    hasNumbers && logWords(replica),
     hasNumbers && t('commit {index}', { index: commit }),
   ].filter((note) => note !== false);
 }
+
+const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): string =>
+  first > RAFT_INIT_LOG_INDEX + 1 && first <= index
+    ? t('log {first}–{index}', { first, index })
+    : t('log to {index}', { index });
 
 /** In a joint configuration, this is what the set lacks that is further from its majority. */
 function votesMissing({ votes, majorities }: Campaign): number {

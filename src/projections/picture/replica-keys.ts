@@ -51,7 +51,11 @@ const isUnknown = ({ stored }: World, { store, region, applied }: Replica): bool
   applied < (stored[store]?.forgotten[region] ?? 0);
 
 /** A store can apply an entry before its own log has it on disk. After a power loss, only the restart tells what is left. */
-const mayBeLost = (world: World, { store, peer, applied, disk }: Replica, name: KeyName): boolean =>
+export const mayBeLost = (
+  world: World,
+  { store, peer, applied, disk }: Replica,
+  name: KeyName,
+): boolean =>
   applied > disk.lastIndex &&
   !isAlive(world, store) &&
   world.stored[store]!.changes.some(
@@ -196,7 +200,10 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   if (!isKept) return { state: 'not-kept', value };
   const pending = pendingOn(world, replica)[space].get(key);
   if (pending !== undefined) {
-    const state = pending.entry.index > replica.persistedIndex ? 'memory' : 'disk';
+    const state =
+      pending.entry.index > Math.min(replica.persistedIndex, replica.disk.lastIndex)
+        ? 'memory'
+        : 'disk';
     if (state === 'disk' || isAlive(world, store)) return { state, value, next: pending.value };
   }
   const undone = undoneOn(world, replica)[space].get(key);

@@ -1,6 +1,7 @@
 // The gestures that are the same in every view: a double-click opens Details, and a click on empty space clears the selection.
 
 import { useEffect, useRef, type RefObject } from 'react';
+import { STILL_PX } from '../../views/cluster/use-drag.ts';
 import { targetOf } from '../../actions/thing-element.ts';
 import { showDetails } from '../../actions/touch.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -13,8 +14,6 @@ import { watchKeys } from '../../navigation/keys.ts';
 // Untranslated: this is a selector.
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
-/** A pointer that moves further than this is dragging. */
-const STILL_PX = 6;
 
 /** Returns the element of the picture that was last pressed or focused. */
 export function usePictureGestures(frame: Element): RefObject<Element | null> {

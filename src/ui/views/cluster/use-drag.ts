@@ -13,7 +13,7 @@ import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 import { extrasNow } from './use-extras.ts';
 
 /** A pointer that moves less than this is clicking. */
-const STILL_PX = 6;
+export const STILL_PX = 6;
 
 export interface Drag extends Segment {
   readonly words: string;

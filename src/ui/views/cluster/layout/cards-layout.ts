@@ -37,8 +37,8 @@ export function cardRoom(plan: Plan): CardRoom {
   const tile = height - head - padding - log < LOW_TILE ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
-  const named = Math.floor((width - 2 * padding - 26) / NAMED_CELL);
-  const cells = log > 0 ? Math.max(plan.detail === 'logs' ? 3 : 0, named) : width < 220 ? 3 : 5;
+  const named = plan.detail === 'logs' ? 3 : Math.floor((width - 2 * padding - 26) / NAMED_CELL);
+  const cells = log > 0 ? named : width < 220 ? 3 : 5;
   const own = topicGrid(plan.topic, {
     width: width - 2 * padding,
     height: height - head - padding - log,

@@ -36,7 +36,8 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const across = Math.min(1100, room.width - 2 * marginOf(room.width));
   const left = (room.width - across) / 2;
   const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : across * 0.2;
-  const width = Math.min(detail === 'plain' ? 340 : 440, (across - between) / 2);
+  const widest = detail !== 'plain' ? 440 : stores.length > 4 ? 260 : 340;
+  const width = Math.min(widest, (across - between) / 2);
   const area = { x: left, y: room.height > 660 ? 20 : 4, width: across, height: room.height };
   const parted = isTorn
     ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)

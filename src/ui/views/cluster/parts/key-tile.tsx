@@ -48,11 +48,21 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 const nextWords = (next: Bytes | null): string => (next === null ? t('deleted') : shown(next));
 
 /** `zoe, 100, locked by A`. */
-function spoken({ key, state, value, next = null, lock, owner, print, check }: Tile): string {
+function spoken({
+  key,
+  state,
+  value,
+  next = null,
+  lock,
+  owner,
+  print,
+  check,
+  instead,
+}: Tile): string {
   const change = nextWords(next);
   const parts = [
     shown(key),
-    state === 'not-kept' ? t('not kept') : value === null ? t('no value') : shown(value),
+    state === 'not-kept' ? instead : value === null ? t('no value') : shown(value),
     owner !== null && t('locked by {owner}', { owner }),
     lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
     ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
@@ -89,13 +99,16 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const tag = [...life, ...tags, ...placeWords(state)].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
   );
-  const empty = state === 'not-kept' ? t('not kept') : next === undefined ? '–' : '';
+  const empty = tile.instead ?? (next === undefined ? '–' : '');
   const now = value === null ? empty : shown(value);
   const then = next === undefined ? '' : `→${nextWords(next)}`;
   const sizeFor = (after: string): number =>
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
   const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
-  const largest = isLow ? 16 : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 42);
+  const largest =
+    isLow || tile.instead !== null
+      ? 16
+      : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 42);
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>

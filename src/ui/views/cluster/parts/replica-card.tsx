@@ -45,7 +45,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
   const inner = box.width - 2 * room.padding - 4 - indent;
-  const timer = props.hasNumbers && inner > 240 ? 90 : 0;
+  const timer = props.hasNumbers && status !== 'down' && inner > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color tells a follower or a candidate, so its news can take the place of that word.
   const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];

@@ -156,7 +156,7 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
           <div className="zone-frame" style={styleOf(grown(around([area, caption]), 4))} />
         )}
         <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
-          <span>{fitting(captions, plan.tear ? 16 : 14, area.width - 8)}</span>
+          <span>{fitting(captions, plan.tear ? 18 : 14, area.width - 8)}</span>
         </p>
         {company !== undefined && !plan.tear?.partsActors && (
           <p
@@ -172,7 +172,7 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
             style={styleOf({ ...caption, y: area.y + area.height + 4 })}
             data-tone={ability.tone}
           >
-            {fitting(ability.wordings, 16, area.width - 8)}
+            {fitting(ability.wordings, 18, area.width - 8)}
           </p>
         )}
         {groupedBy === 'side' && before && (
