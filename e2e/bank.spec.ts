@@ -176,4 +176,8 @@ test('a phone shows both accounts in a lesson and in a challenge', async ({ page
     for (const key of ['ann', 'bob'])
       await expect(account(page, key)).toBeInViewport({ ratio: 0.9 });
   }
+  await page.getByRole('button', { name: 'Kill c1 at a step' }).click();
+  await page.getByRole('button', { name: /^Kill c1 before bob’s commit/ }).click();
+  await run(page, 'speed 1s');
+  await expect(account(page, 'bob')).toContainText('expired');
 });

@@ -34,9 +34,14 @@ export function planActors(
   const perLine = Math.max(1, fitting(area.width + GAP));
   const boxes: [string, Box][] = [];
   let y = area.y;
+  // The steps of a transaction need all the width there is.
+  const hasSteps = clients.some(({ startTs }) => startTs !== null);
   const place = (line: typeof clients, room: number): void =>
     line.forEach(({ node }, i) => {
-      const pitch = Math.min(pd === null ? WIDEST_ALONE : Infinity, room / line.length);
+      const pitch = Math.min(
+        pd === null && !hasSteps ? WIDEST_ALONE : Infinity,
+        room / line.length,
+      );
       boxes.push([node, { x: area.x + i * pitch, y, width: pitch - GAP, height }]);
     });
   let left = clients;
