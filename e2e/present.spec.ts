@@ -15,28 +15,36 @@ const SCREENS = [
   { width: 1920, height: 1080 },
 ];
 
+/** The smallest type in the picture of the cluster, of a height of 720. */
+const LEAST = { threeStores: 22, more: 17 };
+
 /** What is too small (of a height of 720, the least is 26, and 19 in a figure), cut off, or covered by something else. */
-const wrongOnTheWall = (page: Page): Promise<string[]> =>
-  page.evaluate(() => {
+const wrongOnTheWall = (page: Page, leastInCluster: number): Promise<string[]> =>
+  page.evaluate((inCluster) => {
     const unit = Math.min(innerWidth / 1280, innerHeight / 720);
     const wall = document.querySelector('.present');
     const texts = [...(wall?.querySelectorAll<HTMLElement | SVGTextElement>('*') ?? [])].filter(
       (element) =>
         [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()) &&
         element.closest('.present-buttons, style, .unseen') === null &&
-        element.getClientRects().length > 0,
+        element.getClientRects().length > 0 &&
+        getComputedStyle(element).visibility === 'visible',
     );
     const wrong = texts.flatMap((element) => {
       const words = element.textContent ?? '';
-      const least = unit * (element.closest('.figure') === null ? 26 : 19);
-      // A figure or a picture of keys is scaled as a whole.
-      const scale = Number(element.closest<HTMLElement>('.keys, .figure')?.style.scale ?? 1);
+      const frame = element.closest('.cluster-scroll');
+      const least = unit * (frame ? inCluster : element.closest('.figure') ? 19 : 26);
+      // Every picture is scaled as a whole.
+      const picture = element.closest('.keys, .figure, .cluster-picture');
+      const scale = picture === null ? 1 : Number(getComputedStyle(picture).scale);
       const drawn =
         element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : scale;
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * drawn;
       const box = element.getBoundingClientRect();
+      const { left, top, right, bottom } =
+        frame?.getBoundingClientRect() ?? new DOMRect(0, 0, innerWidth, innerHeight);
       const isCut =
-        box.left < 0 || box.top < 0 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1;
+        box.left < left || box.top < top || box.right > right + 1 || box.bottom > bottom + 1;
       return [
         ...(size < least - 0.1
           ? [`${words} is ${size.toFixed(1)} px, not ${least.toFixed(1)}`]
@@ -45,9 +53,7 @@ const wrongOnTheWall = (page: Page): Promise<string[]> =>
       ];
     });
     const things = [
-      ...document.querySelectorAll(
-        '.learn-ground, .present-words > *, .bank-wall li, .learn-centre',
-      ),
+      ...document.querySelectorAll('.store-frame, .actor, .present-words > *, .present-state'),
     ];
     const boxes = things.map((thing) => thing.getBoundingClientRect());
     boxes.forEach((a, i) =>
@@ -57,12 +63,12 @@ const wrongOnTheWall = (page: Page): Promise<string[]> =>
       }),
     );
     return texts.length === 0 ? ['There is nothing on the wall.'] : wrong;
-  });
+  }, leastInCluster);
 
-async function checkWall(page: Page): Promise<void> {
+async function checkWall(page: Page, least = LEAST.threeStores): Promise<void> {
   for (const screen of SCREENS) {
     await page.setViewportSize(screen);
-    await expect.poll(() => wrongOnTheWall(page), JSON.stringify(screen)).toEqual([]);
+    await expect.poll(() => wrongOnTheWall(page, least), JSON.stringify(screen)).toEqual([]);
   }
 }
 
@@ -72,6 +78,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await openLoom(page, `?${fast}&${await serveCardsLesson(page)}&step=4`);
   const words = page.locator('.present-words');
   await expect(words).toContainText('S1 has lost power.');
+  await expect(page.locator('.picture-tag')).toHaveCount(0);
   await checkWall(page);
   await page.keyboard.press('PageDown');
   await expect(words).toHaveText('Who will be the next leader?S2, S3 or neither?');
@@ -90,11 +97,15 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
     'Who will be the next leader?',
   );
   // The class raises its hands; nothing is shown before the next press.
+  const chosen = page.locator('.picture-tag[data-part=chosen]');
+  await page.getByRole('button', { name: /^S2,/ }).click();
+  await expect(chosen).toHaveAttribute('data-of', 's2');
   await page.keyboard.press('3');
-  await expect(page.locator('[data-node="s3"]')).toHaveAttribute('data-part', 'chosen');
+  await expect(chosen).toHaveAttribute('data-of', 's3');
   await page.keyboard.press('PageDown');
   await page.evaluate(() => window.lab.play('max'));
   await expect(words).toContainText('S2 is the next leader.S3 did ask first.');
+  await expect(page.locator('.picture-tag[data-part=right]')).toHaveAttribute('data-of', 's2');
   await checkWall(page);
   // Logitech's remotes send a full stop for a black screen, Kensington's a b.
   for (const key of ['.', 'b']) {
@@ -126,17 +137,19 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   for (const query of [
     'scene=txn-two-keys&step=3',
     'scene=first-split&step=3',
+    'scene=partition&step=3',
     'scene=figure-8&step=6',
   ]) {
     await page.goto(`/?${fast}&${query}`);
     await standing(page);
-    await checkWall(page);
+    await checkWall(page, LEAST.more);
   }
   await expect(page.locator('[data-figure=logs] ul')).toContainText(
     'S5 (down): entry 10 of term 6 (bob = 70), entry 11 of term 7',
   );
   await openLoom(page, `?${fast}&bank`);
   await expect(page.locator('.present-words')).toContainText('Two accounts');
+  await expect(page.locator('.totals')).toContainText('200');
   await openLoom(page, `?${fast}`);
   await expect(page.locator('.present-words')).toHaveText('Three computers keep the same data.');
   await checkWall(page);

@@ -139,6 +139,16 @@ test('a handout fits one sheet of paper, with its answers and without', async ({
   await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
 });
 
+test('a handout prints the cluster as a table of Regions by stores', async ({ page }) => {
+  await page.goto(`/${fast}&teachers=handouts`);
+  await page.getByRole('combobox', { name: 'Lesson' }).selectOption('txn-two-keys');
+  const table = page.getByRole('article').getByRole('table').nth(1);
+  await expect(table.getByRole('columnheader')).toHaveText(['S1', 'S2', 'S3']);
+  await expect(table.getByRole('rowheader')).toHaveText([/^before bob/, /^from bob on/]);
+  await expect(table).toContainText('ann = 100 → 70, locked by A, primary');
+  expect(await axeFindings(page)).toEqual([]);
+});
+
 test('a lesson is written beside its cluster: completion, a mistake in its place, and played', async ({
   page,
 }) => {

@@ -23,21 +23,24 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.run('kill s9')).rejects.toThrow('There is no store s9');
   expect(demo.chapters.map(({ title }) => title)).toEqual(['Three computers']);
 
-  // A transaction brings its keys into the picture unasked, and the next raw write brings the stores back.
+  // A transaction brings its keys into the picture unasked, and the next raw write lets them go.
   for (const line of ['begin', 'put ann 70', 'put bob 130', 'commit']) await demo.run(line);
   await demo.run('stop');
   await demo.run("wait until {lock('ann') != null && lock('bob') != null}");
-  const locked = demo.loom.locator('.bank-wall-accounts > [data-state=locked]');
-  await expect(locked).toHaveText([/ann.*→ 70/, /bob.*→ 130/]);
+  const onLeader = demo.loom.locator('.replica-card[data-mark=leader]');
+  await expect(onLeader.locator('.key-tile[data-state=locked]')).toHaveText([
+    /ann.*→70/,
+    /bob.*→130/,
+  ]);
   await expect(demo.sentence).toContainText('locked');
   await demo.run('wait until {locks().length == 0 && quiet()}');
   await demo.run('put joe 55');
-  await expect(demo.loom.locator('.present-foot')).toBeVisible();
+  await expect(demo.sentence).toHaveText('Three computers keep the same data.');
 
   await demo.view('chronicle');
   await expect(demo.loom.locator('.chronicle')).toBeVisible();
   await demo.view('keys', 'bob');
-  await expect(demo.loom.locator('.bank-wall-value')).toHaveText('130');
+  await expect(onLeader.locator('[data-space=txn][data-key=bob] b')).toHaveText('130');
   await expect(demo.view('keys')).rejects.toThrow('needs 1 to 4 keys');
   await expect(demo.view('rign' as 'ring')).rejects.toThrow(/Use one of: .*auto, cards/);
   await expect(demo.next()).rejects.toThrow('No scene is open');
@@ -45,15 +48,15 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
 
 /** What only this picture draws. A figure is known by its name. */
 const DRAWN: Partial<Record<Picture, string>> = {
-  cards: '.present .learn-card',
-  sides: '.sides, .cluster-picture',
+  cards: '.present .replica-card',
+  sides: '.cluster-picture',
   splits: '.row-size',
   locks: '.cluster-picture:not(:has(.row-size))',
   zones: '.cluster-picture',
   reads: '[data-figure=logs] [data-ref="mark:data"]',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',
-  bank: '.bank',
+  bank: '.bank-foot',
   program: '.program',
 };
 

@@ -2,8 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { STATE_WORDS } from '../raft/entry-state-words.ts';
-import { duration, nameIn, nodeName, series, shown } from '../state/format.ts';
+import { duration, nameIn, nodeName, nodeNames, series, shown } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { World } from '../state/world.ts';
 import { openRowsOf, timeLeft, type Card, type Tile } from './cards.ts';
@@ -44,7 +43,12 @@ export const actorLines = ({ clients, pd }: Overview): string[] => [
 
 /** The sides of a partition, and the links that differ from the rest. */
 export function linkLines(world: World, { groups, groupedBy, faults }: Overview): string[] {
-  const sides = groups.map(({ stores }) => series(stores.map(nodeName))).join(' | ');
+  const sides = series(
+    groups.map((group, i) => {
+      const stores = nodeNames(group.stores);
+      return i === 0 ? t('{stores} on one side', { stores }) : t('{stores} on another', { stores });
+    }),
+  );
   return [
     ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
     ...groups.flatMap(({ stores, delay }, i) =>
@@ -82,13 +86,19 @@ export function tileLine({ key, state, value, next, lock, owner, print, check }:
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-export function logLines(world: World, { store, region, log }: Card): string[] {
+interface EntryLine {
+  readonly words: string;
+  /** This replica does not know it to be committed. */
+  readonly isOpen: boolean;
+}
+
+export function logLines(world: World, { store, region, log }: Card): EntryLine[] {
   const replica = world.replicas[store]?.[region];
   return log.flatMap(({ index, state, label }) => {
     const entry = replica && state !== 'missing' ? entryAt(replica.log, index) : null;
     if (entry === null) return [];
-    const what = series([label, STATE_WORDS[state]()]);
-    return t('#{index} term {term}: {what}', { index, term: entry.term, what });
+    const words = t('#{index} term {term}: {what}', { index, term: entry.term, what: label });
+    return { words, isOpen: state === 'memory' || state === 'disk' };
   });
 }
 

@@ -58,7 +58,7 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
 
 const pin = (keys: readonly Bytes[]): void => setViewer({ pinned: [...new Set(keys)].toSorted() });
 
-/** Shows the keys that transactions write or lock, and the cards again once the script turns to something else. */
+/** Pins the keys that transactions write or lock, until the script turns to something else. */
 function followTransactions({ session, source }: Live): () => void {
   const chosen = useViewer.getState().pinned;
   let shown: readonly Bytes[] = [];

@@ -7,7 +7,7 @@ import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
-/** The smallest type, of a height of 720: its capitals are 15 arc minutes high from six picture heights away. */
+/** The smallest type of a sentence, of a height of 720: its capitals are 15 arc minutes high from six picture heights away. */
 export const SMALLEST_TYPE = 26;
 
 const MARGIN = 48;

@@ -33,7 +33,6 @@ import { listenInTalk } from './talk-keys.ts';
 import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
-import { Totals } from '../../views/cluster/totals.tsx';
 import { View } from '../../views/registry.tsx';
 
 /** How long the buttons stay after the mouse has rested. */
@@ -100,7 +99,6 @@ function Wall({ size }: { size: Size }) {
     <>
       <Words saying={saying} unit={unit} box={CLUSTER_WORDS} />
       <WallPicture unit={unit} accounts={pinned} />
-      {pinned.length > 0 && <Totals keys={pinned} />}
     </>
   );
 }

@@ -4,12 +4,14 @@ import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { overviewOf } from '../../../projections/picture/overview.ts';
 import { overviewOn, type Topic } from '../../../projections/picture/topics/topic.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useSize } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import { Totals } from '../../views/cluster/totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { wallScale } from './wall-scale.ts';
@@ -29,6 +31,7 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
   const options: PictureOptions = {
     region: isWhole ? null : shown,
     cast: hasMany && keys.length === 0 ? 'all' : 'clients',
+    detail: hasMany ? 'usual' : 'plain',
     keys,
     ...useLessonOptions(),
     ...useTopicOptions(true),
@@ -48,21 +51,32 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
     [region, cast, topic, options.detail, options.keys, size, unit],
   );
   return (
-    <div className="present-picture" ref={ref} style={{ '--type': scale } as CSSProperties}>
-      {size !== null && (
-        <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
-      )}
-      {topic && <TopicLine topic={topic} />}
-    </div>
+    <>
+      <div className="present-picture" ref={ref} style={{ '--type': scale } as CSSProperties}>
+        {size !== null && (
+          <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
+        )}
+      </div>
+      <div className="present-state">
+        {topic ? (
+          <TopicLine topic={topic} />
+        ) : accounts.length > 0 ? (
+          <Totals keys={accounts} />
+        ) : (
+          region !== null && <RegionTitle />
+        )}
+      </div>
+    </>
   );
 }
+
+const RegionTitle = (): ReactNode =>
+  useModel((world, _now, region) => plainMoment(world, region).title, []);
 
 /** A verdict might answer an open question, so the heading takes its place then. */
 function TopicLine({ topic }: { readonly topic: Topic }): ReactNode {
   const isSecret = useScene((state) => isQuestionOpen(state) || state.phase === 'running');
   const { title } = useModel((world) => topic.heading(world), [topic]);
   const { parts } = useModel((world) => topic.verdict(world), [topic]);
-  return (
-    <p className="present-topic ellipsis">{isSecret ? title : parts.map(({ text }) => text)}</p>
-  );
+  return isSecret ? title : parts.map(({ text }) => text);
 }

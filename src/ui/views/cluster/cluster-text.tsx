@@ -17,6 +17,7 @@ import {
 import { topicOf } from '../../../projections/picture/topics/all.ts';
 import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
@@ -33,44 +34,47 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
   const isAboutRaft =
     !topic && !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
+  const tiles = overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS;
   const usual = openRowsOf(world, world.at, {
     open: overview.rows.map(({ startKey }) => startKey),
-    tiles: overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS,
+    tiles,
     cells: isAboutRaft ? ENTRIES : 0,
     chosen,
     inUse: overview.inUse,
-    detail: isAboutRaft ? 'numbers' : 'plain',
+    detail: 'plain',
   });
   const { rows, cards } = rowsOn(topic, world, world.at, usual);
-  const linesOf = (card: Card, { startKey }: OpenRow): string[] => [
-    series([card.role, ...card.notes]),
-    ...timerLine(world, card),
-    ...card.parts.flatMap(({ row, tiles }) => (row === startKey ? tiles.map(tileLine) : [])),
-    ...logLines(world, card),
-  ];
+  const hasNames = !isAboutRaft || rows.length > 1;
+  const hasDashes = cards.some((card) => logLines(world, card).some(({ isOpen }) => isOpen));
   const cell = (store: string, row: OpenRow): ReactNode => {
     const card = cards.find(
       (each) => each.store === store && each.parts.some((part) => part.row === row.startKey),
     );
     return (
       <td key={store} data-look={card?.status}>
-        {card && paragraphs(linesOf(card, row))}
+        {card && <Replica world={world} card={card} row={row} hasTerm={isAboutRaft} />}
       </td>
     );
   };
   return (
     <div className="paper-cluster">
       <table>
-        <Heads {...overview} />
+        <Heads {...overview} hasNames={hasNames} />
         <tbody>
           {rows.map((row) => (
             <tr key={row.startKey}>
-              <th scope="row">{paragraphs(rowLines(row, overview))}</th>
+              {hasNames && (
+                <th scope="row">
+                  <p>{rowNames(row)[0]}</p>
+                  <p>{aboutRow(row, overview, tiles > 0)}</p>
+                </th>
+              )}
               {overview.groups.flatMap(({ stores }) => stores.map((store) => cell(store, row)))}
             </tr>
           ))}
         </tbody>
       </table>
+      {hasDashes && <p>{t('A store does not know yet whether a dashed entry is committed.')}</p>}
       {paragraphs([...actorLines(overview), ...linkLines(world, overview)])}
     </div>
   );
@@ -79,22 +83,60 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
 const paragraphs = (lines: readonly string[]): ReactNode =>
   lines.map((line, i) => <p key={i}>{line}</p>);
 
-const rowLines = (row: OpenRow, { remarks }: Overview): string[] =>
-  [
-    rowNames(row)[0],
-    t('Region {region}', { region: row.region }),
-    row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
-    remarks[row.region]?.words,
-    row.more > 0 && t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
-  ].flatMap((line) => line || []);
+interface ReplicaProps {
+  readonly world: World;
+  readonly card: Card;
+  readonly row: OpenRow;
+  readonly hasTerm: boolean;
+}
 
-function Heads({ heads, groups, groupedBy }: Overview): ReactNode {
+/** It has its log, or else its keys. After a snapshot, a replica has keys and no entries. */
+function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
+  const replica = world.replicas[card.store]?.[card.region];
+  const term = (card.status === 'down' ? replica?.disk : replica)?.term ?? 0;
+  const log = logLines(world, card);
+  const tiles = card.parts.find((part) => part.row === row.startKey)?.tiles ?? [];
+  const boxes =
+    log.length > 0 ? log : tiles.map((tile) => ({ words: tileLine(tile), isOpen: false }));
+  return (
+    <>
+      <strong>
+        {series([card.role, ...(hasTerm ? [t('term {term}', { term })] : []), ...card.notes])}
+      </strong>
+      {paragraphs(timerLine(world, card))}
+      {boxes.map(({ words, isOpen }) => (
+        <p key={words} className="paper-box" data-open={isOpen || undefined}>
+          {words}
+        </p>
+      ))}
+    </>
+  );
+}
+
+const aboutRow = (row: OpenRow, { remarks }: Overview, hasKeys: boolean): string =>
+  series(
+    [
+      t('Region {region}', { region: row.region }),
+      row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
+      remarks[row.region]?.words,
+      hasKeys &&
+        row.more > 0 &&
+        t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
+    ].flatMap((line) => line || []),
+  );
+
+function Heads({
+  heads,
+  groups,
+  groupedBy,
+  hasNames,
+}: Overview & { readonly hasNames: boolean }): ReactNode {
   const stores = groups.flatMap((group) => heads.filter(({ node }) => group.stores.includes(node)));
   return (
     <thead>
       {groupedBy !== 'nothing' && (
         <tr>
-          <td />
+          {hasNames && <td />}
           {groups.map((group) => (
             <th key={group.stores.join()} colSpan={group.stores.length}>
               {series([group.captions[0] ?? [], group.company ?? []].flat())}
@@ -103,7 +145,7 @@ function Heads({ heads, groups, groupedBy }: Overview): ReactNode {
         </tr>
       )}
       <tr>
-        <td />
+        {hasNames && <td />}
         {stores.map(({ node, remark }) => (
           <th key={node} scope="col">
             <strong>{nodeName(node)}</strong> {remark?.words}
