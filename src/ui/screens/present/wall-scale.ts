@@ -36,7 +36,9 @@ export function wallScale(
     const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
     const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
     const fits = plan.width <= room.width && plan.height <= room.height;
-    if (fits && open.length >= needed && plan.card.width >= card) return scale;
+    // A Region is seen to fill only on a card with room for its keys.
+    const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
+    if (fits && isHigh && open.length >= needed && plan.card.width >= card) return scale;
   }
   return unit;
 }
