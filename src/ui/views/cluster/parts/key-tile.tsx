@@ -143,12 +143,30 @@ function SmallFace({ tile: { key }, box }: Props): ReactNode {
   );
 }
 
-function PrintedFace({ tile: { key, value, next, print }, box }: Props): ReactNode {
-  const size = box.width < 140 ? 12 : box.height >= 96 ? 16 : 14;
+/** A lower tile has no room for what a reader found, which then goes above it. */
+const WITH_CHECK = 84;
+
+const Check = ({ tile: { check }, box }: Props): ReactNode =>
+  check && (
+    <span
+      className="tile-check ellipsis"
+      data-names="mark:checks"
+      data-narrow={box.width < 190 || undefined}
+    >
+      {check}
+    </span>
+  );
+
+function PrintedFace(props: Props): ReactNode {
+  const { tile, box } = props;
+  const { key, value, next, print, check } = tile;
+  const hasCheck = Boolean(check) && box.height >= WITH_CHECK;
+  const height = box.height - (hasCheck ? 26 : 0);
+  const size = box.width < 140 ? 12 : height >= 96 ? 16 : 14;
   const room = box.width - 6;
   return (
     <span className="tile-face" style={{ fontSize: size }}>
-      <b style={{ fontSize: Math.floor(clamp(14, Math.min(box.height * 0.3, box.width / 8), 28)) }}>
+      <b style={{ fontSize: Math.floor(clamp(14, Math.min(height * 0.33, box.width / 8), 28)) }}>
         <code>{shortKey(shown(key), 8)}</code> {value === null ? '–' : shown(value)}
         {next !== undefined && <small>→{nextWords(next)}</small>}
       </b>
@@ -157,6 +175,7 @@ function PrintedFace({ tile: { key, value, next, print }, box }: Props): ReactNo
           {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
         </span>
       ))}
+      {hasCheck && <Check {...props} />}
     </span>
   );
 }
@@ -173,7 +192,7 @@ function Cut({ tile, box }: Props): ReactNode {
 
 export function KeyTile(props: Props): ReactNode {
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
-  const { key, space, state, next, lock, owner, print, check } = tile;
+  const { key, space, state, next, lock, owner, print } = tile;
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
@@ -217,11 +236,7 @@ export function KeyTile(props: Props): ReactNode {
             <Icon name="lock" />
           </span>
         )}
-        {check && (
-          <span className="tile-check" data-names="mark:checks">
-            {check}
-          </span>
-        )}
+        {box.height < WITH_CHECK && <Check {...props} />}
       </button>
     </>
   );

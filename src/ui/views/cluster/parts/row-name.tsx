@@ -27,14 +27,18 @@ function moreWords({ more: count, isComplete }: OpenRow): string | null {
 }
 
 /** The meter goes on past the limit, because a Region grows until its leader checks its size. */
-function Size({ count, limit }: NonNullable<OpenRow['size']>): ReactNode {
+function Size({
+  count,
+  limit,
+  isLow,
+}: NonNullable<OpenRow['size']> & { isLow: boolean }): ReactNode {
   const scale = Math.max(limit * 1.5, count);
   const tone = count >= limit ? 'wait' : 'good';
   return (
     <span className="row-size" data-tone={tone}>
       <strong>{t('{count, plural, one {# key} other {# keys}}', { count })}</strong>
-      <Meter share={count / scale} usual={limit / scale} tone={tone} />
-      <span>{t('limit {limit}', { limit })}</span>
+      {!isLow && <Meter share={count / scale} usual={limit / scale} tone={tone} />}
+      {!isLow && <span className="row-limit">{t('limit {limit}', { limit })}</span>}
     </span>
   );
 }
@@ -88,7 +92,12 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
       {remark?.share !== undefined && !isInline && (
         <Meter share={remark.share} tone={remark.tone} />
       )}
-      {size && <Size {...size} />}
+      {size && (
+        <Size
+          {...size}
+          isLow={isInline ? remark !== undefined : box.height < (remark ? 132 : 114)}
+        />
+      )}
       {more !== null && (size ? box.height >= 170 : isInline || box.height >= 92 || !remark) && (
         <span className="row-more ellipsis">{more}</span>
       )}
