@@ -59,8 +59,7 @@ function printOf(
       least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
     const expired = now >= (own?.expiresAt ?? Infinity) ? [t('expired')] : [];
     const state = [
-      ...fields.map((field) => [field, ...expired].join(' · ')),
-      ...fields,
+      ...fields.flatMap((field) => [[field, ...expired].join(' · '), field]),
       ...expired,
     ];
     return {

@@ -38,7 +38,7 @@ function distanceOf({ groups }: Overview, width: number, delay: number | null): 
     sum(groups, (group) => group.delay ?? 0),
   );
   return (
-    (isNarrow(width) ? 18 : 28) + (width * (isNarrow(width) ? 0.03 : 0.18) * (delay ?? 0)) / all
+    (isNarrow(width) ? 18 : 28) + (clamp(0, (width - 360) * 0.4, width * 0.18) * (delay ?? 0)) / all
   );
 }
 
