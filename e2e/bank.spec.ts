@@ -25,9 +25,11 @@ async function staysLocked(page: Page): Promise<boolean> {
   return !met;
 }
 
-/** The values on the leaders' tiles. */
-const balances = async (page: Page): Promise<string> =>
-  (await page.locator('.replica-card[data-mark=leader] .key-tile b').allTextContents()).join(' ');
+/** The values on the leaders' tiles, without those that a rollback has struck out. */
+const balances = (page: Page): Promise<string> =>
+  page
+    .locator('.replica-card[data-mark=leader] .key-tile b')
+    .evaluateAll((values) => values.map((it) => it.firstChild?.textContent).join(' '));
 
 /** Opens the bank by its button in a new cluster, at full speed from then on. */
 async function openBank(page: Page): Promise<void> {
