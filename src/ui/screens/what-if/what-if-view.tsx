@@ -1,6 +1,6 @@
 // What if: words on the left, the picture on the right, and both histories below. It covers the page, whose time waits.
 
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { forkOf } from '../../../lab/what-if/change.ts';
@@ -286,8 +286,13 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const scene = useScene();
   const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
   const cast = useMemo(() => castOf(result), [result]);
+  const ref = useRef<HTMLDivElement>(null);
+  // On a phone, the button that plays both histories is below them.
+  useEffect(() => {
+    if (shown === 'both') ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [shown]);
   return (
-    <div className="what-if-pictures" data-shown={shown} data-cast={cast}>
+    <div ref={ref} className="what-if-pictures" data-shown={shown} data-cast={cast}>
       {(shown === 'both' ? SIDES : [shown]).map((side) => {
         const props = {
           world: worldAt(result[side], at),

@@ -82,7 +82,7 @@ function frameOf(overview: Overview, size: Size) {
     narrow && (overview.topic ? rows.length > 1 : rows.length === 2 && size.height < 380);
   const isAlone = overview.topic === 'locks' && actors.boxes.length === 0;
   const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
-  const lane = isAboutRequests(overview) ? clamp(32, size.height - 244, 68) : usualLane;
+  const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
   const top =
