@@ -16,7 +16,7 @@ test('a listener hears each store, what a client did, a cut link and a partition
   ]);
   await runAll(lab, ['heal', 'kill s1']);
   expect(storeLines(world, overview(), 1)).toEqual([
-    'S1, down, on disk, term 6, log to 7',
+    'S1, down, on disk, log to 7, term 6',
     'S2, follower, term 6, log to 7, commit 7',
     'S3, leader, term 6, log to 7, commit 7',
   ]);
