@@ -8,6 +8,8 @@ import type { Figure } from './figures.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const WATCHED_MS = 8000;
+/** Time runs so slowly there that one log entry would fill a good part of a short look. */
+const FIRST_SCREEN_MS = 30_000;
 const SETTLING_MS = 4000;
 
 type Counting = typeof globalThis & { lab: BrowserLab; frameCount: number };
@@ -30,7 +32,7 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   // The rest of the page arrives in the background, and that is work of its own.
   do await page.waitForTimeout(SETTLING_MS);
   while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
-  const first = await watch(browser, page);
+  const first = await watch(browser, page, FIRST_SCREEN_MS);
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
   await run('run');
@@ -40,9 +42,13 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   await run('load uniform 10/s', 'speed max', 'run');
   const loaded = await watch(browser, page);
   await page.close();
-  const share = ({ cpu }: Watched): number => (100_000 * cpu) / WATCHED_MS;
+  const share = ({ cpu }: Watched, ms = WATCHED_MS): number => (100_000 * cpu) / ms;
   return [
-    { name: `${build}: idle first screen`, value: share(first), unit: '% of a core' },
+    {
+      name: `${build}: idle first screen`,
+      value: share(first, FIRST_SCREEN_MS),
+      unit: '% of a core',
+    },
     { name: `${build}: idle workbench`, value: share(idle), unit: '% of a core' },
     { name: `${build}: paused workbench`, value: paused.frames, unit: 'frames' },
     {
@@ -60,7 +66,7 @@ interface Watched {
   readonly frames: number;
 }
 
-async function watch(browser: Browser, page: Page): Promise<Watched> {
+async function watch(browser: Browser, page: Page, forMs = WATCHED_MS): Promise<Watched> {
   const session = await browser.newBrowserCDPSession();
   const after = async (ms: number): Promise<Watched> => {
     await page.waitForTimeout(ms);
@@ -72,7 +78,7 @@ async function watch(browser: Browser, page: Page): Promise<Watched> {
     return { ...inPage, cpu: sum(processInfo, ({ cpuTime }) => cpuTime) };
   };
   const from = await after(SETTLING_MS);
-  const to = await after(WATCHED_MS);
+  const to = await after(forMs);
   return {
     cpu: to.cpu - from.cpu,
     virtual: to.virtual - from.virtual,
