@@ -181,8 +181,8 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
         {delay !== null && (
           <p
             className="zone-delay"
-            style={styleOf({ ...grown(gap, -4), height: gap.height / 2 })}
-            data-upright={gap.width < 58 || undefined}
+            style={styleOf(delayBox(gap, plan.storeHead))}
+            data-upright={gap.width < WIDE_GAP || undefined}
           >
             {duration(delay)}
           </p>
@@ -191,6 +191,14 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
     );
   });
 }
+
+const WIDE_GAP = 58;
+
+/** In a narrow gap, the delay stands upright beside the heads, where no row has its name. */
+const delayBox = (gap: Box, head: number): Box =>
+  gap.width < WIDE_GAP
+    ? { ...gap, y: gap.y - CAPTION, height: CAPTION + head - 4 }
+    : { ...grown(gap, -4), height: gap.height / 2 };
 
 function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
   const teeth = range(top, gap.y + gap.height, 14).map((y, i) => ({
