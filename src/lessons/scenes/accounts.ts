@@ -1,4 +1,4 @@
-// Where the scenes about transactions begin: two accounts with 100 each, in two Regions with two leaders.
+// Where the scenes about transactions begin: two accounts with 100 each, in two Regions.
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
@@ -21,7 +21,6 @@ export const BANK: Pick<SceneSource, 'cluster' | 'steer' | 'picture'> = {
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
 };
 
-/** ann in the left Region, led by S1; bob in the right one, led by S2. */
 export const TWO_REGIONS: StepSource = {
   id: 'accounts',
   do: ['begin as setup', 'put ann 100', 'put bob 100', 'commit'],

@@ -39,7 +39,7 @@ export const txnTwoKeys = defineScene({
         answer: "versions('ann').at(0).value == '100' ? 'locks' : 'writes'",
         rule: 'A transaction writes its new values behind locks, where nobody can read them yet.',
       },
-      do: ['hold kv-commit from c1 to s2', 'move 30 ann bob'],
+      do: ['move 30 ann bob'],
       until: "txn('A').phase == 'locked'",
       within: '10s',
       expect: ["lock('ann').txn == 'A' && lock('bob').txn == 'A'"],
@@ -71,6 +71,8 @@ export const txnTwoKeys = defineScene({
     },
     {
       id: 'told',
+      // Only the commit of bob is still to be sent, and the reader must get there first.
+      do: ['hold kv-commit from c1'],
       until: 'op(5).ended',
       within: '5s',
       expect: ['op(5).ok', "lock('bob') != null"],
@@ -95,9 +97,12 @@ export const txnTwoKeys = defineScene({
         rule: 'A read that meets a lock asks the primary what became of the transaction.',
       },
       do: ['c2: begin as B', 'c2: get ann', 'c2: get bob'],
-      until: 'op(8).ended',
+      until: "op(8).ended && lock('bob') == null",
       within: '10s',
-      expect: ["op(7).value == '70'", "lock('bob') == null"],
+      expect: [
+        "op(7).value == '70'",
+        "seen('client/lock-settled', e => e.node == 'c2' && e.status == 'committed')",
+      ],
       highlight: ['client:c2', 'mark:total'],
       title: '200, as always.',
       say: '[c2](client:c2) found bob locked and asked ann, which is committed. So c2 committed bob itself and read 130, for [a total of 200](mark:total). This protocol is called Percolator.',
