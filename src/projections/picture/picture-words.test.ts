@@ -132,7 +132,10 @@ test('an idle cluster is silent, a request keeps its outcome, and a load does no
   expect(card(lab)).toEqual(['has read zoe', '= 100 (done)']);
   expect(await watch(lab, pills)).toEqual([]);
   await runAll(lab, ['load append 5/s']);
-  expect(await watch(lab, card)).toEqual(['runs a load: append, 5 a second']);
+  expect(await watch(lab, card)).toEqual([
+    'runs a load: append, 5 a second',
+    'Waiting less than 1 s (done)',
+  ]);
   expect(await watch(lab, remarks)).toContainEqual(expect.stringMatching(/of 24 keys|hot/));
 });
 

@@ -19,7 +19,7 @@ import { sentence } from '../../components/sentence.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { idOf } from '../../views/cluster/layout/layout.ts';
-import type { Tag, Tags } from '../../views/cluster/picture-options.ts';
+import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
 import { lostDisksOf, withLostDisks } from './lost-disks.ts';
 import { COLUMNS_SHOWN, WRITES_NAMED, type Column, type RecoveryModel } from './recovery-model.ts';
 

@@ -10,7 +10,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
-import type { PictureOptions, Tag, Tags } from '../../views/cluster/picture-options.ts';
+import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
+import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { contrastOf, differencesOf, type Contrast } from './differences.ts';
 import { stateOf } from './what-if-model.ts';
 

@@ -17,7 +17,8 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useIsPast, useSessionState, usePacedModel } from '../../state/cluster/live.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { FittedPicture } from '../cluster/fitted-picture.tsx';
-import type { Arrow, Tags } from '../cluster/picture-options.ts';
+import type { Arrow } from '../cluster/layout/lines.ts';
+import type { Tags } from '../cluster/parts/tags.tsx';
 import { toneOf } from './call-rows.ts';
 import { useChosen, type Chosen } from './program-store.ts';
 

@@ -3,28 +3,11 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Card, Detail } from '../../../projections/picture/cards.ts';
 import type { Cast } from '../../../projections/picture/overview.ts';
-import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
+import type { ClientCard } from '../../../projections/picture/parts.ts';
 import type { Topic } from '../../../projections/picture/topics/topic.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-
-/** A frame around a thing, and a few words on its edge. */
-export interface Tag {
-  /** The first three are a store's part in a question. */
-  readonly look: 'option' | 'chosen' | 'right' | 'note';
-  readonly words: string | null;
-  readonly tone?: Tone;
-}
-
-/** The keys are the ids of the layout's boxes. */
-export type Tags = Readonly<Record<string, Tag>>;
-
-/** A message that has arrived already, and is drawn again because a sentence is about it. */
-export interface Arrow {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly words: string;
-  readonly tone: Tone;
-}
+import type { Arrow } from './layout/lines.ts';
+import type { Tags } from './parts/tags.tsx';
 
 export interface PictureOptions {
   /** It is null for the whole cluster. */

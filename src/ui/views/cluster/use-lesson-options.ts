@@ -15,7 +15,9 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
-import type { Arrow, PictureOptions, Tags } from './picture-options.ts';
+import type { Arrow } from './layout/lines.ts';
+import type { Tags } from './parts/tags.tsx';
+import type { PictureOptions } from './picture-options.ts';
 
 /** Beside the workbench's tools, a lesson asks for nothing. */
 export function useLessonOptions(): Partial<PictureOptions> {

@@ -11,7 +11,8 @@ export const LOW_TILE = 40;
 const NAMED_LOG = 32;
 /** In a log of this height, each entry has its index above its name. */
 export const NUMBERED_LOG = 50;
-const NAMED_CELL = 72;
+/** “commit ann” fits in a cell of this width. */
+const NAMED_CELL = 88;
 
 /** How a card of the plan's size is divided. */
 export interface CardRoom {
@@ -37,7 +38,8 @@ export function cardRoom(plan: Plan): CardRoom {
   const tile = height - head - padding - log < LOW_TILE ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
-  const named = plan.detail === 'logs' ? 3 : Math.floor((width - 2 * padding - 26) / NAMED_CELL);
+  const named =
+    plan.detail === 'logs' ? 3 : Math.max(2, Math.floor((width - 2 * padding - 26) / NAMED_CELL));
   const cells = log > 0 ? named : width < 220 ? 3 : 5;
   const own = topicGrid(plan.topic, {
     width: width - 2 * padding,

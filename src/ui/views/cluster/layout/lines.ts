@@ -12,7 +12,6 @@ import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
-import type { Arrow } from '../picture-options.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
 import { boxIn, idOf, LABEL_HEIGHT } from './layout.ts';
@@ -29,6 +28,14 @@ export interface Line {
   /** The words are left out where they would cover something. */
   readonly label?: Box;
   readonly link?: { readonly from: NodeId; readonly to: NodeId };
+}
+
+/** A message that has arrived already, and is drawn again because a sentence is about it. */
+export interface Arrow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly words: string;
+  readonly tone: Tone;
 }
 
 export interface Drawn {

@@ -104,11 +104,11 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const then = next === undefined ? '' : `→${nextWords(next)}`;
   const sizeFor = (after: string): number =>
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
-  const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
+  const hasNext = then !== '' && (sizeFor(then) >= 16 || now === '');
   const largest =
     isLow || tile.instead !== null
       ? 16
-      : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 42);
+      : clamp(17, Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3), 42);
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>

@@ -56,8 +56,9 @@ export function Stripes(props: Props): ReactNode {
   const [density, setDensity] = useState(devicePixelRatio);
   // Present scales the picture by a factor of its own, and the picture's size changes with that factor.
   useLayoutEffect(() => {
-    const drawn = canvas.current?.getBoundingClientRect().width || width;
-    setDensity((devicePixelRatio * drawn) / width);
+    const drawn = canvas.current?.getBoundingClientRect();
+    const factor = drawn && (drawn.width + drawn.height) / (width + height);
+    setDensity(devicePixelRatio * (factor || 1));
   }, [width, height]);
   useLayoutEffect(() => {
     const places = [
