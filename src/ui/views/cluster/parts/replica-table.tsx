@@ -118,7 +118,7 @@ export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): 
           className="row-space"
           style={styleOf({ ...box, y: box.y - CAPTION, height: CAPTION })}
         >
-          {space === 'raw' ? t('Raw keys') : t('Transactional keys')}
+          <span>{space === 'raw' ? t('Raw keys') : t('Transactional keys')}</span>
         </p>
       ),
     ].filter(Boolean);
