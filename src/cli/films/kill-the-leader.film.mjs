@@ -3,6 +3,8 @@
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
   await demo.open('?seed=7&present=0');
+  // These timeouts are far apart, so that no take ends in a split vote.
+  await demo.run('set-timer s1 1200ms s2 1900ms');
   await demo.rest(1.5);
 
   // A film has no pointer, so the focus ring shows what is about to be pressed.
