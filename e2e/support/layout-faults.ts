@@ -240,7 +240,9 @@ export function layoutInspector(): () => Fault[] {
       (box.left + box.right) / 2,
       (box.top + box.bottom) / 2,
     );
-    if (middle !== null && !stage.contains(middle)) return [`${nameOf(middle)} covers the picture`];
+    // A ring's middle is empty, so the bar of actions may be there. It still must not cover a card.
+    if (middle !== null && !stage.contains(middle) && middle.closest('.thing-bar') === null)
+      return [`${nameOf(middle)} covers the picture`];
     return all(CARDS).flatMap((card) => {
       if (cutBy(boxOf(card), card.parentElement)) return `${nameOf(card)} is cut off`;
       const cover = coverAfterScrolling(card);

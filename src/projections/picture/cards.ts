@@ -45,6 +45,8 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly isAfterSplit: boolean;
   /** These words take the place of a value that the replica lacks. */
   readonly instead: string | null;
+  /** It is drawn small and pale, beside the leader's. */
+  readonly isQuiet?: boolean;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
@@ -74,8 +76,15 @@ export interface Card extends Bounds {
   /** This leader's snapshot has arrived, and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
+  /** It names the entries that it lacks and that the leader's log no longer has. */
+  readonly gap: string | null;
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
 }
+
+export const withTiles = (card: Card, change: (tile: Tile) => Tile | []): Card => ({
+  ...card,
+  parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.flatMap(change) })),
+});
 
 export interface OpenRow extends Row {
   /** The number of keys that have no tile. */
@@ -239,12 +248,8 @@ function faceOf(
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
   const log = initialized ? logOf(world, replica, group, cells) : [];
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
-  const isPastLog =
-    lastIndexOf(world, replica) + 1 < (leaderOf(world, region)?.log.firstIndex ?? 0);
-  const fate = [
-    detail === 'logs' && doomed !== undefined && t('{entry} will be lost', { entry: doomed }),
-    detail === 'numbers' && isPastLog && !isGone && t('needs a snapshot'),
-  ].filter((note) => note !== false);
+  const fate =
+    detail === 'logs' && doomed !== undefined ? [t('{entry} will be lost', { entry: doomed })] : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
@@ -259,7 +264,16 @@ function faceOf(
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
     received: isUp ? arrived : null,
     log,
+    gap: detail === 'numbers' && initialized && !isGone ? gapWords(world, replica) : null,
   };
+}
+
+function gapWords(world: World, replica: Replica): string | null {
+  const next = lastIndexOf(world, replica) + 1;
+  const first = leaderOf(world, replica.region)?.log.firstIndex ?? 0;
+  return next < first
+    ? t('It needs entry {next}, but the leader’s log begins at {first}.', { next, first })
+    : null;
 }
 
 function emptyWords(

@@ -166,7 +166,8 @@ function delayShown(
   const [a = -1, b = -1] = ends.map((end) =>
     groups.findIndex(({ stores }) => stores.includes(end)),
   );
-  const [some = [], others = []] = [groups[a]?.stores, groups[b]?.stores];
+  const some = groups[a]?.stores ?? [];
+  const others = groups[b]?.stores ?? [];
   const delay = groups.length > 1 ? delayBetween(world, some, others) : null;
   if (a === b) return delay !== null && delay <= SAME_PLACE ? delay : null;
   return Math.abs(a - b) > 1 && ends[0] === some[0] && ends[1] === others[0] ? null : delay;

@@ -21,6 +21,8 @@ export interface TxnNotes {
   readonly role: readonly string[];
   /** What the transaction has done to the key. */
   readonly news: readonly string[];
+  /** The news is about an entry that this replica has not applied yet. */
+  readonly isBehind?: boolean;
 }
 
 const NO_NOTES: TxnNotes = { decides: false, role: [], news: [] };
@@ -41,12 +43,19 @@ export function txnNotes(
     return {
       decides: isPrimary && !(isEnding && txnOf(world, lock.startTs)?.committedAt),
       role: lockRole(lock, isPrimary),
-      news: isEnding ? [t('commit not applied yet')] : lockNews(world, now, lock),
+      news: isEnding
+        ? [t('has the commit in its log'), t('commit in the log')]
+        : lockNews(world, now, lock),
+      isBehind: isEnding,
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
   if (state === 'memory' || state === 'disk')
-    return { ...NO_NOTES, news: [t('in the log, not applied yet'), t('not applied yet')] };
+    return {
+      ...NO_NOTES,
+      isBehind: true,
+      news: [t('in the log, not applied yet'), t('not applied yet')],
+    };
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 

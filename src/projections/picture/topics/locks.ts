@@ -2,9 +2,10 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { rich, t } from '../../../language/translate.ts';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { isAlive } from '../../cluster/questions.ts';
 import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { listed, series, shown } from '../../state/format.ts';
 import {
@@ -17,13 +18,12 @@ import {
 import { rowAt } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
 import { versionsOfKey } from '../../transactions/key-home.ts';
-import type { Card, Tile } from '../cards.ts';
+import { withTiles, type Card, type Tile } from '../cards.ts';
 import type { SmallPrint } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
-import { withTiles, type Topic } from './topic.ts';
+import type { Topic } from './topic.ts';
 
 const MOST_KEYS = 6;
-const STAGES: readonly SmallPrint['kind'][] = ['none', 'lock', 'commit', 'rollback'];
 
 const newestWriter = ({ transactions }: World): Transaction | undefined =>
   transactions.list.findLast(({ asked }) => asked.length > 0);
@@ -177,12 +177,14 @@ export const LOCKS: Topic = {
     const txn = newestWriter(world);
     return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
   },
-  // The heading says whose locks these are, so their owner needs no line.
-  overview: (_world, usual) => ({
+  // The tiles say who has met each lock, so it needs no line. A dead client keeps only the steps that it took itself.
+  overview: (world, usual) => ({
     ...usual,
+    faults: usual.faults.filter(({ from, to }) => isAlive(world, from) && isAlive(world, to)),
     clients: usual.clients.map((card) => ({
       ...card,
-      waits: card.waits.filter(({ kind }) => kind !== 'holds'),
+      steps: card.steps.filter(({ state }) => card.status === 'up' || state === 'done'),
+      waits: [],
     })),
   }),
   rows(world, now, { rows, cards }) {
@@ -192,16 +194,10 @@ export const LOCKS: Topic = {
     const printed = ({ store, region }: Card, tile: Tile): Tile => {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
-      const printOn = (at: NodeId): SmallPrint =>
-        printOf(world, now, txn, rowAt(versionsOf(world, at), key));
       const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
-      if (leader === store) return { ...tile, print: printOn(store), check: checkOf(txn, key) };
-      // Readers ask the leader, and the same print on every replica would bury it.
-      const isBehind = STAGES.indexOf(printOn(store).kind) < STAGES.indexOf(printOn(leader).kind);
-      return {
-        ...tile,
-        print: { kind: 'copy', lines: isBehind ? [[t('behind the leader'), t('behind')]] : [] },
-      };
+      if (leader !== store) return tile;
+      const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
+      return { ...tile, print, check: checkOf(txn, key) };
     };
     // What a reader found takes the place of the log.
     return {

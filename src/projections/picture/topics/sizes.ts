@@ -8,10 +8,10 @@ import { storesOf } from '../../cluster/questions.ts';
 import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { orderedMap } from '../../pd/ordered-map.ts';
 import type { World } from '../../state/world.ts';
-import type { Tile } from '../cards.ts';
+import { withTiles, type Tile } from '../cards.ts';
 import type { ClientCard, Step } from '../parts.ts';
 import { replicasOn, rowNames } from '../rows.ts';
-import { withTiles, type Topic } from './topic.ts';
+import type { Topic } from './topic.ts';
 
 const MOST_CACHED = 5;
 
@@ -128,6 +128,10 @@ export const SIZES: Topic = {
     // While a Region fills, every key is new, so green would single out none.
     const calm = (tile: Tile): Tile =>
       tile.state === 'committed' ? { ...tile, state: 'applied' } : tile;
-    return { rows: sized, cards: cards.map((card) => withTiles(card, calm)) };
+    // The size counts applied keys, so a key gets its tile only once some replica has applied it.
+    const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
+    const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
+    const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? calm(tile) : []);
+    return { rows: sized, cards: cards.map((card) => withTiles(card, counted)) };
   },
 };

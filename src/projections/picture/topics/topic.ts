@@ -5,7 +5,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { Verdict } from '../../figures/kit/figure.ts';
 import type { World } from '../../state/world.ts';
 import type { TopicName } from '../../views/view-row.ts';
-import type { Card, OpenRows, Tile } from '../cards.ts';
+import type { OpenRows } from '../cards.ts';
 import type { Overview } from '../overview.ts';
 
 export interface Topic {
@@ -27,8 +27,3 @@ export const rowsOn = (
   now: Micros,
   usual: OpenRows,
 ): OpenRows => topic?.rows?.(world, now, usual) ?? usual;
-
-export const withTiles = (card: Card, change: (tile: Tile) => Tile): Card => ({
-  ...card,
-  parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.map(change) })),
-});

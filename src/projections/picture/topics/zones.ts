@@ -9,7 +9,35 @@ import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
 import { zonesOf } from '../columns.ts';
+import type { ClientCard } from '../parts.ts';
 import type { Topic } from './topic.ts';
+
+const roundTrip = ({ links }: World, a: NodeId, b: NodeId): Micros =>
+  (links[linkKey(a, b)]?.latency ?? 0) + (links[linkKey(b, a)]?.latency ?? 0);
+
+/** The stores come in the order of their distance from the leader. There are none while writes cannot commit. */
+export function nearestMajority(world: World): NodeId[] {
+  const [region] = mapRegions(world);
+  const leader = region && leaderOf(world, region.id)?.store;
+  if (region === undefined || leader === undefined) return [];
+  const { working, hasMajority } = availabilityOf(world, region);
+  if (!hasMajority || !working.includes(leader)) return [];
+  const trip = (store: NodeId): Micros => roundTrip(world, leader, store);
+  const nearest: NodeId[] = [];
+  for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
+    if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
+  return nearest;
+}
+
+/** The card of a client whose write has just succeeded says how long that took. */
+function withTime(world: World, card: ClientCard): ClientCard {
+  const last = world.clients[card.node]?.ended.at(-1);
+  const [step] = card.steps;
+  if (step?.state !== 'committed' || last?.request.type !== 'put' || last.endedAt === null)
+    return card;
+  const words = t('Written in {time}', { time: duration(last.endedAt - last.startedAt) });
+  return { ...card, steps: [{ ...step, words }] };
+}
 
 function zonesVerdict(world: World): Verdict {
   const [region] = mapRegions(world);
@@ -35,15 +63,11 @@ function zonesVerdict(world: World): Verdict {
       ),
       'fault',
     );
-  const oneWay = (from: NodeId, to: NodeId): Micros => world.links[linkKey(from, to)]?.latency ?? 0;
-  const trip = (store: NodeId): Micros => oneWay(leader, store) + oneWay(store, leader);
-  const nearest: NodeId[] = [];
-  for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
-    if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
+  const nearest = nearestMajority(world);
   return verdict(
     rich('The nearest majority is {stores}, with <strong>a round trip of {time}</strong>.', {
       stores: nodeNames(nearest),
-      time: duration(trip(nearest.at(-1) ?? leader)),
+      time: duration(roundTrip(world, leader, nearest.at(-1) ?? leader)),
     }),
     working.length < voters.length ? 'lock' : 'commit',
   );
@@ -56,4 +80,8 @@ export const ZONES: Topic = {
     about: t('the wider the gap, the longer a message takes'),
   }),
   verdict: zonesVerdict,
+  overview: (world, usual) => ({
+    ...usual,
+    clients: usual.clients.map((card) => withTime(world, card)),
+  }),
 };

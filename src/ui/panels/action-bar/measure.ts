@@ -14,7 +14,9 @@ export function boxIn(frame: Element, of: Element | Range): Box {
 /** A link is a line, so only its middle counts. It is null for a thing that has scrolled out of sight. */
 export function thingBox(frame: Element, element: Element | null): Box | null {
   if (element === null) return null;
-  const box = boxIn(frame, element);
+  // In a ring, a store's button is only the name on its card.
+  const store = element.matches('[data-on]') ? element.getAttribute('data-node') : null;
+  const box = boxIn(frame, (store && frame.querySelector(`[data-menu-of=${store}]`)) || element);
   const x = box.x + box.width / 2;
   const y = box.y + box.height / 2;
   if (x < 0 || y < 0 || x > frame.clientWidth || y > frame.clientHeight) return null;

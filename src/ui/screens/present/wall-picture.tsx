@@ -30,9 +30,10 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const options: PictureOptions = {
     region: isWhole ? null : shown,
-    cast: hasMany && keys.length === 0 ? 'all' : 'clients',
+    cast: keys.length > 0 ? 'clients' : hasMany ? 'all' : 'stores',
     detail: hasMany ? 'usual' : 'plain',
     keys,
+    favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
     ...useTopicOptions(true),
     hasSentence: false,
@@ -65,6 +66,7 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
         ) : (
           region !== null && <RegionTitle />
         )}
+        {cast === 'stores' && topic === undefined && <ClientLine />}
       </div>
     </>
   );
@@ -72,6 +74,21 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
 
 const RegionTitle = (): ReactNode =>
   useModel((world, _now, region) => plainMoment(world, region).title, []);
+
+/** The stores get the whole wall, so the first client that has a request gets only a line. */
+function ClientLine(): ReactNode {
+  const client = useModel((world, now) => {
+    const busy = overviewOf(world, now, null).clients.filter(({ steps }) => steps.length > 0);
+    return busy.find(({ node }) => world.clients[node]?.open.length) ?? busy[0];
+  }, []);
+  return (
+    client && (
+      <p>
+        {client.node} {client.doing}
+      </p>
+    )
+  );
+}
 
 /** A verdict might answer an open question, so the heading takes its place then. */
 function TopicLine({ topic }: { readonly topic: Topic }): ReactNode {

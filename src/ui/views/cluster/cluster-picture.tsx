@@ -3,6 +3,7 @@
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { openRowsOf } from '../../../projections/picture/cards.ts';
+import { withQuietCopies } from '../../../projections/picture/quiet-copies.ts';
 import { rowAt } from '../../../projections/picture/rows.ts';
 import { storesOverview } from '../../../projections/picture/stores-overview.ts';
 import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
@@ -33,7 +34,7 @@ const IN_ROWS = '.replica-card, .row-name';
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, region, cast, topic, detail = 'usual', hasSentence = true } = props;
+  const { width, region, cast, topic, favorsLeaders, detail = 'usual', hasSentence = true } = props;
   const foot = hasSentence && region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
   const height = props.height - foot;
   const element = useRef<HTMLDivElement>(null);
@@ -95,7 +96,10 @@ export const ClusterPicture = memo(function ClusterPicture(
     (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),
     [topic, ...Object.values(options)],
   );
-  const layout = useMemo(() => layoutCards(plan, opened), [plan, opened]);
+  const layout = useMemo(
+    () => layoutCards(plan, favorsLeaders ? withQuietCopies(opened) : opened),
+    [plan, opened, favorsLeaders],
+  );
   const point = ({ target }: SyntheticEvent): void =>
     setPointedAt(target instanceof Element && target.closest(IN_ROWS) !== null);
   return (

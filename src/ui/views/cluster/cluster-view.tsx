@@ -47,6 +47,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
         region={isWhole ? null : region}
         detail={hasNumbers ? 'numbers' : 'usual'}
         keys={keys}
+        favorsLeaders={isBank}
         cast={isBank && phone ? 'clients' : 'all'}
         hasSentence={!hasVerdict && !isBank}
         {...lesson}

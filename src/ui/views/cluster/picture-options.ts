@@ -21,6 +21,8 @@ export interface PictureOptions {
   readonly regions?: readonly RegionId[];
   /** These cards take the place of the cluster's clients. */
   readonly clients?: readonly ClientCard[];
+  /** The followers' tiles are small and pale, so that the leaders' are read first. */
+  readonly favorsLeaders?: boolean;
   readonly hasMessages?: boolean;
   readonly tags?: Tags;
   /** It takes the place of `tags` where they depend on the cards that are drawn. */

@@ -1,32 +1,55 @@
 // The topic that a demo or the open lesson asks for, and the power handles of a step that has some.
 
 import { useMemo } from 'react';
+import { t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
+import type { Card } from '../../../projections/picture/cards.ts';
 import { topicOf } from '../../../projections/picture/topics/all.ts';
+import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { moveHandle } from '../../actions/lesson/scene-moves.ts';
 import { useRoute } from '../../navigation/navigate.ts';
-import { useLive } from '../../state/cluster/live.ts';
+import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { pictureShown, tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
+import { idOf } from './layout/layout.ts';
+import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
+import { useIsSecret } from './totals.tsx';
 
 /** Beside the workbench's tools, a lesson has no topic. On a phone or a wall, locks need the clients' room. */
-export function useTopicOptions(
-  isCramped: boolean,
-): Pick<PictureOptions, 'topic' | 'cast' | 'onNode'> {
+export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
   const picture = useScene(pictureShown);
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const topic = topicOf(demo ?? (hasTools ? null : picture));
+  const { playing } = useSessionState();
+  const marksMajority = !useIsSecret() && topic?.name === 'zones';
+  const majority = useModel(
+    (world) => (marksMajority ? nearestMajority(world) : []),
+    [marksMajority],
+  );
   return useMemo(() => {
     if (topic === undefined) return {};
     const cast = (
       { sizes: 'clients', zones: 'all', locks: isCramped ? 'stores' : 'clients' } as const
     )[topic.name];
-    if (tried === null) return { topic, cast };
+    const tag = { look: 'note', tone: 'good', words: t('majority') } as const;
+    const tagsOf = (cards: readonly Card[]): Tags =>
+      Object.fromEntries(
+        cards.filter(({ store }) => majority.includes(store)).map((it) => [idOf.card(it), tag]),
+      );
+    const options = {
+      topic,
+      cast,
+      favorsLeaders: topic.name === 'locks',
+      // The messages that happen to be under way when a step ends are not what its sentence is about.
+      hasMessages: playing,
+      ...(majority.length > 0 && { tagsOf }),
+    };
+    if (tried === null) return options;
     const onNode = (node: NodeId): boolean => {
       const handle = tried.handles.find(({ on }) => on === `power:${node}`);
       if (handle === undefined) return false;
@@ -37,6 +60,6 @@ export function useTopicOptions(
       moveHandle({ name: handle.name, value: isOn ? off : on });
       return true;
     };
-    return { topic, cast, onNode };
-  }, [source, topic, tried, isCramped]);
+    return { ...options, onNode };
+  }, [source, topic, tried, isCramped, playing, majority]);
 }

@@ -50,7 +50,8 @@ export function cardRoom(plan: Plan): CardRoom {
 
 /** The tiles and the log share the height `free`. */
 function logHeight({ detail, topic, card: { width } }: Plan, free: number): number {
-  if (detail === 'plain' || topic === 'locks' || width < (detail === 'logs' ? 140 : 186)) return 0;
+  if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
+    return 0;
   const tiles = { usual: 56, numbers: 44, logs: 24 }[detail];
   const heights = detail === 'usual' ? [NAMED_LOG] : [NUMBERED_LOG, NAMED_LOG];
   return heights.find((height) => height + tiles <= free) ?? 0;

@@ -74,7 +74,7 @@ function frameOf(overview: Overview, size: Size) {
   const actors = planActors(overview, {
     ...size,
     x: from,
-    y: 4,
+    y: size.height > 660 && rows.length <= 2 ? 16 : 4,
     width: size.width - from - margin,
   });
   // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.

@@ -35,7 +35,8 @@ export const pathOf = (lane: Lane): string =>
 export function curveThrough(points: Lane, rounds = 3): Lane {
   if (rounds === 0) return points;
   const finer = points.flatMap((from, i) => {
-    const [before, to] = [points[i - 1], points[i + 1]];
+    const before = points[i - 1];
+    const to = points[i + 1];
     if (to === undefined) return from;
     const inside = before ? along({ from: before, to }, 0.5) : from;
     return [along({ from, to: inside }, 0.25), along({ from, to }, 0.5)];

@@ -43,7 +43,8 @@ export const largePerLine = ({ height }: Size, count: number): number =>
 /** Small tiles keep their size, so a card is seen to fill. The keys after a coming cut begin a new line. */
 export function smallTiles(area: Box, tiles: readonly Tile[], perLine: number): Box[] {
   const dx = (area.width + GAP) / perLine;
-  let [column, y] = [0, 0];
+  let column = 0;
+  let y = 0;
   const places = tiles.map(({ isAfterSplit }) => {
     if (isAfterSplit || column === perLine) [column, y] = [0, y + SMALL.height];
     if (isAfterSplit) y += CUT_HEIGHT;

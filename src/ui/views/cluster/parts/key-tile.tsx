@@ -83,13 +83,14 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const { key, state, value, next, owner } = tile;
   const isLow = box.height < LOW_TILE;
   const room = box.width - 8;
-  const nameSize = box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
+  const nameSize =
+    !tile.isQuiet && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
   const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const beside = room - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
-  const named = namesOwner && owner !== null && news !== tile.news[0];
+  const named = namesOwner && !tile.isQuiet && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
   // Without a line for the news, the end of a lock's life matters more than its role.
   const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
@@ -106,7 +107,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
   const hasNext = then !== '' && (sizeFor(then) >= 16 || now === '');
   const largest =
-    isLow || tile.instead !== null
+    isLow || tile.isQuiet || tile.instead !== null
       ? 16
       : clamp(17, Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3), 42);
   return (
@@ -227,6 +228,7 @@ export function KeyTile(props: Props): ReactNode {
           isRecord && 'mark:records',
         )}
         data-record={isRecord ? print.kind : undefined}
+        data-quiet={tile.isQuiet}
         data-low={box.height < LOW_TILE || undefined}
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}

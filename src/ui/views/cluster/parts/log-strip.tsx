@@ -39,7 +39,7 @@ export function LogStrip({ store, cells, height }: Props): ReactNode {
           )}
           data-state={isDoomed ? 'undone' : state}
           data-mark={state === 'disk' ? 'on-disk' : state}
-          data-names={namesOf(`entry:${index}`, `entry:${store}/${index}`)}
+          data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
         >
           {isNumbered && <small>{t('entry {index}', { index })}</small>}
           {isNamed && (state === 'compacted' ? '…' : label)}

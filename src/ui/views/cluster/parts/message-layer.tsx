@@ -14,6 +14,7 @@ import type { Lane } from '../../../drawing/lane-route.ts';
 import { progressOf, spotOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
+import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
@@ -48,12 +49,15 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
   const selected = useViewer(({ selection }) =>
     selection?.type === 'message' ? selection.id : '',
   );
+  const isInScene = useInScene();
   const open = rows.map(({ region }) => region);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (tempo.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
+        // Reports to PD have no line to travel on, and in a lesson they would look like specks.
+        !(isInScene && flight.kind.startsWith('pd') && isTick(flight)) &&
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks bypass React. Once it stops, they can be selected like any message.

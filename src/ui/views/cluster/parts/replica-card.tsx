@@ -9,7 +9,7 @@ import type { Card } from '../../../../projections/picture/cards.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { longName, series } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import type { CardRoom } from '../layout/cards-layout.ts';
+import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { KeyTile } from './key-tile.tsx';
 import { LogStrip } from './log-strip.tsx';
@@ -53,6 +53,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
   const free = inner - textWidth(head, size, true);
   const hasMarks = 44 + 11 * log.length <= free;
+  const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
     <div
@@ -97,7 +98,13 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         />
       ))}
       {tiles.length === 0 && <p className="replica-empty ellipsis">{card.instead}</p>}
-      {room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} height={room.log} />}
+      {hasGap ? (
+        <p className="log-gap" data-names={`log:${store}`}>
+          {card.gap}
+        </p>
+      ) : (
+        room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} height={room.log} />
+      )}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
     </div>
   );
