@@ -326,7 +326,9 @@ function notesOf(
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
     isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
-    (hasNumbers || (detail !== 'plain' && terms.some((other) => other !== term))) &&
+    (hasNumbers ||
+      detail === 'logs' ||
+      (detail === 'usual' && terms.some((other) => other !== term))) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
     hasNumbers &&

@@ -9,7 +9,6 @@ import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
 import { zonesOf } from '../columns.ts';
-import type { ClientCard } from '../parts.ts';
 import type { Topic } from './topic.ts';
 
 const roundTrip = ({ links }: World, a: NodeId, b: NodeId): Micros =>
@@ -27,16 +26,6 @@ export function nearestMajority(world: World): NodeId[] {
   for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
     if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
   return nearest;
-}
-
-/** The card of a client whose write has just succeeded says how long that took. */
-function withTime(world: World, card: ClientCard): ClientCard {
-  const last = world.clients[card.node]?.ended.at(-1);
-  const [step] = card.steps;
-  if (step?.state !== 'committed' || last?.request.type !== 'put' || last.endedAt === null)
-    return card;
-  const words = t('Written in {time}', { time: duration(last.endedAt - last.startedAt) });
-  return { ...card, steps: [{ ...step, words }] };
 }
 
 function zonesVerdict(world: World): Verdict {
@@ -80,8 +69,4 @@ export const ZONES: Topic = {
     about: t('the wider the gap, the longer a message takes'),
   }),
   verdict: zonesVerdict,
-  overview: (world, usual) => ({
-    ...usual,
-    clients: usual.clients.map((card) => withTime(world, card)),
-  }),
 };

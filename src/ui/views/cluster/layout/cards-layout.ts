@@ -33,7 +33,9 @@ export function cardRoom(plan: Plan): CardRoom {
   const head = isLow ? 22 : height < 110 ? 26 : plan.shape === 'ring' && height >= 130 ? 40 : 31;
   const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;
   const log = logHeight(plan, height - head - padding);
-  const usual = isNarrow(plan.width) ? 50 : clamp(54, width / 2.4, 84);
+  const usual = isNarrow(plan.width)
+    ? 50
+    : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
   // A low tile has its name and its value side by side.
   const tile = height - head - padding - log < LOW_TILE ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));

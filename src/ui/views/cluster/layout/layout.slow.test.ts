@@ -10,7 +10,7 @@ import { grown, overlaps, within, type Box } from '../../../drawing/geometry.ts'
 import { cardRoom, layoutCards } from './cards-layout.ts';
 import { planColumns, rowsThatFit } from './columns-layout.ts';
 import { boxesAt, glideBetween, tileIds } from './glide.ts';
-import { boxIn, idOf } from './layout.ts';
+import { boxIn, idOf, type Room } from './layout.ts';
 import { linesOf } from './lines.ts';
 import { nextOpened } from './open-rows.ts';
 import { planRing } from './ring-layout.ts';
@@ -24,7 +24,7 @@ const SIZES = [
   { width: 390, height: 480 },
 ];
 
-function draw(world: World, size = DESK, region: number | null = null) {
+function draw(world: World, size: Room = DESK, region: number | null = null) {
   const overview = overviewOf(world, world.at, region);
   const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
   const plan = planRing(overview, size) ?? planColumns(overview, size, overview.rows, open);
@@ -63,6 +63,11 @@ function sweep(world: World, name: string) {
     for (const region of [null, 1]) {
       const drawn = draw(world, size, region);
       expect(faultsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
+      for (const detail of region === null ? [] : (['plain', 'logs', 'numbers'] as const))
+        expect(
+          faultsOf(draw(world, { ...size, detail }, region)),
+          `${name}, ${size.width} wide, ${detail}`,
+        ).toEqual([]);
       if (size === DESK)
         expect(drawn.layout.plan, `${name} needs no scrolling`).toMatchObject(DESK);
     }
@@ -82,6 +87,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', asy
   await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
   for (const [regions, ...lines] of [
     [1, 'batch-put a 1 b 1 c 1 x 1 y 1 z 1'],
+    [1, 'isolate s1'],
+    [1, 'heal', 'wait 3s'],
     [2, split(0, 1)],
     [5, split(1, 4)],
     [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],

@@ -102,14 +102,19 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
   const empty = tile.instead ?? (next === undefined ? '–' : '');
   const now = value === null ? empty : shown(value);
-  const then = next === undefined ? '' : `→${nextWords(next)}`;
+  // An undone write did not necessarily start from the value that the key has now.
+  const then = next === undefined ? '' : `${state === 'undone' ? '\u2002' : '→'}${nextWords(next)}`;
   const sizeFor = (after: string): number =>
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
   const hasNext = then !== '' && (sizeFor(then) >= 16 || now === '');
   const largest =
-    isLow || tile.isQuiet || tile.instead !== null
+    isLow || tile.instead !== null
       ? 16
-      : clamp(17, Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3), 42);
+      : clamp(
+          17,
+          Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3),
+          tile.isQuiet ? 20 : 42,
+        );
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>

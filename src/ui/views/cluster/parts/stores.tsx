@@ -75,8 +75,10 @@ export function useHeads(
     };
     // A challenge may ask the visitor to find the disk that lies.
     const isSecret = isChallenge && own?.kind === 'lying';
+    // A store's own fault says more than the news that losing it would cost nothing.
+    const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
     const remark =
-      costs[node] ?? (isSecret ? null : own) ?? (overview.rows.length > FEW_ROWS ? count : null);
+      cost ?? (isSecret ? null : own) ?? (overview.rows.length > FEW_ROWS ? count : null);
     const step = shown?.node === node && !shown.exchange ? shown.number : null;
     const store = boxIn(boxes, node);
     if (plan.shape === 'columns')

@@ -15,14 +15,19 @@ interface Props {
   readonly room: number;
 }
 
-function wordings({ kind, left }: TimeLeft): string[] {
+function wordings({ kind, left }: TimeLeft, mayBeBare: boolean): string[] {
   const time = t('{seconds}\u00a0s', { seconds: (Math.ceil(left / 100_000) / 10).toFixed(1) });
-  if (kind === 'lease') return [t('lease {time}', { time }), time, ''];
-  return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), time, ''];
+  const last = mayBeBare ? [time, ''] : [''];
+  if (kind === 'lease') return [t('lease {time}', { time }), ...last];
+  return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), ...last];
 }
 
 /** Each heartbeat resets the timer, so it is drawn outside React. */
-export function Timer({ card: { store, region, status }, isAlways, room }: Props): ReactNode {
+export function Timer({
+  card: { store, region, status, notes },
+  isAlways,
+  room,
+}: Props): ReactNode {
   const source = useShown();
   const bar = useRef<HTMLElement>(null);
   const label = useRef<HTMLElement>(null);
@@ -33,7 +38,8 @@ export function Timer({ card: { store, region, status }, isAlways, room }: Props
     const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
     // A candidate is asking already, and its head counts the votes.
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
-    const words = hasWords ? fitting(wordings(time), 14, room) : '';
+    // After a note, a bare time would seem to belong to that note.
+    const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
     if (words !== label.current.textContent) label.current.textContent = words;
     const { share = 0, kind = '' } = time ?? {};
     if (share === drawn.current) return;
