@@ -34,6 +34,7 @@ import { entryLabel } from './entry-label.ts';
 import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
+import { pendingOn } from './store-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 
@@ -47,6 +48,8 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly instead: string | null;
   /** It is drawn small and pale, beside the leader's. */
   readonly isQuiet?: boolean;
+  /** The write that waits in the log will be overwritten. */
+  readonly isDoomed: boolean;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
@@ -214,7 +217,11 @@ function tileOf(
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
   const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state });
   const instead = lackWords(world, holder ?? replica, { space, key }, held);
-  return { space, key, bound, ...held, ...notes, owner, instead };
+  const pending = held.state === 'disk' && holder && pendingOn(world, holder)[space].get(key);
+  const isDoomed = pending
+    ? replicasOf(world, holder.region).some((other) => overrules(other, pending.entry))
+    : false;
+  return { space, key, bound, ...held, ...notes, owner, instead, isDoomed };
 }
 
 function lackWords(

@@ -19,8 +19,9 @@ import { rowAt } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
 import { versionsOfKey } from '../../transactions/key-home.ts';
 import { withTiles, type Card, type Tile } from '../cards.ts';
-import type { SmallPrint } from '../parts.ts';
+import type { ClientCard, SmallPrint, Step } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
+import { stepOf } from '../txn-work.ts';
 import type { Topic } from './topic.ts';
 
 const MOST_KEYS = 6;
@@ -146,6 +147,16 @@ function locksVerdict(world: World, txn: Transaction): Verdict {
   );
 }
 
+/** A dead client keeps only the steps that it took itself, and a reader that checks the locks is not merely waiting. */
+function stepsOf(world: World, { node, status, steps }: ClientCard): readonly Step[] {
+  if (status !== 'up') return steps.filter(({ state }) => state === 'done');
+  const txn = newestWriter(world);
+  if (txn === undefined || txn.checked === null || txn.met.at(-1)?.client !== node) return steps;
+  return steps.map((step) =>
+    step.state === 'blocked' ? stepOf(t('checks every key'), 'running') : step,
+  );
+}
+
 export const LOCKS: Topic = {
   name: 'locks',
   heading(world) {
@@ -177,13 +188,13 @@ export const LOCKS: Topic = {
     const txn = newestWriter(world);
     return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
   },
-  // The tiles say who has met each lock, so it needs no line. A dead client keeps only the steps that it took itself.
+  // The tiles say who has met each lock, so it needs no line.
   overview: (world, usual) => ({
     ...usual,
     faults: usual.faults.filter(({ from, to }) => isAlive(world, from) && isAlive(world, to)),
     clients: usual.clients.map((card) => ({
       ...card,
-      steps: card.steps.filter(({ state }) => card.status === 'up' || state === 'done'),
+      steps: stepsOf(world, card),
       waits: [],
     })),
   }),

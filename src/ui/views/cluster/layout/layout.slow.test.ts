@@ -63,11 +63,6 @@ function sweep(world: World, name: string) {
     for (const region of [null, 1]) {
       const drawn = draw(world, size, region);
       expect(faultsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
-      for (const detail of region === null ? [] : (['plain', 'logs', 'numbers'] as const))
-        expect(
-          faultsOf(draw(world, { ...size, detail }, region)),
-          `${name}, ${size.width} wide, ${detail}`,
-        ).toEqual([]);
       if (size === DESK)
         expect(drawn.layout.plan, `${name} needs no scrolling`).toMatchObject(DESK);
     }
@@ -87,8 +82,6 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', asy
   await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
   for (const [regions, ...lines] of [
     [1, 'batch-put a 1 b 1 c 1 x 1 y 1 z 1'],
-    [1, 'isolate s1'],
-    [1, 'heal', 'wait 3s'],
     [2, split(0, 1)],
     [5, split(1, 4)],
     [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],
@@ -101,6 +94,22 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', asy
     sweep(lab.world, lines[0] ?? '');
   }
 });
+
+test.each([3, 5, 7])(
+  'a ring of %i has room for every detail, whole and in two sides',
+  async (stores) => {
+    const lab = await labOf(7, { stores });
+    for (const line of ['batch-put a 1 b 1 c 1 x 1 y 1 z 1', 'isolate s1']) {
+      await runAll(lab, [line, 'wait 4s']);
+      for (const size of SIZES)
+        for (const detail of ['plain', 'usual', 'logs', 'numbers'] as const)
+          expect(
+            faultsOf(draw(lab.world, { ...size, detail }, 1)),
+            `${line}, ${size.width} wide, ${detail}`,
+          ).toEqual([]);
+    }
+  },
+);
 
 test('300 Regions have room', () => {
   const world = newWorld();

@@ -97,16 +97,24 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   // A long tag must stay clear of the padlock.
   const tagRoom = box.width < 170 ? beside : beside - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [...life, ...tags, ...placeWords(state)].find(
-    (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
-  );
+  const tag = [
+    ...life,
+    ...tags,
+    ...(tile.isDoomed ? [t('not committed')] : placeWords(state)),
+  ].find((words) => !isLow && textWidth(words, tagSize, true) <= tagRoom);
   const empty = tile.instead ?? (next === undefined ? '–' : '');
   const now = value === null ? empty : shown(value);
   // An undone write did not necessarily start from the value that the key has now.
   const then = next === undefined ? '' : `${state === 'undone' ? '\u2002' : '→'}${nextWords(next)}`;
+  const width = isLow ? beside : room;
+  // The waiting value is smaller than the value, but never under 12 px.
   const sizeFor = (after: string): number =>
-    (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
-  const hasNext = then !== '' && (sizeFor(then) >= 16 || now === '');
+    Math.min(
+      width / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true)),
+      (width - textWidth(after, 12, true)) / (textWidth(now, 1, true) || 0.1),
+    );
+  const hasOwnLine = box.height >= (news ? 96 : 56);
+  const hasNext = then !== '' && (sizeFor(then) >= (hasOwnLine ? 16 : 12) || now === '');
   const largest =
     isLow || tile.instead !== null
       ? 16
@@ -121,11 +129,11 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
         <code>{name}</code>
         {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
       </span>
-      <b style={{ fontSize: Math.floor(clamp(13, sizeFor(hasNext ? then : ''), largest)) }}>
+      <b style={{ fontSize: Math.floor(clamp(12, sizeFor(hasNext ? then : ''), largest)) }}>
         {now}
         {hasNext && <small>{then}</small>}
       </b>
-      {!hasNext && then !== '' && box.height >= (news ? 96 : 56) && (
+      {!hasNext && then !== '' && hasOwnLine && (
         <b>
           <small>{then}</small>
         </b>
@@ -233,6 +241,7 @@ export function KeyTile(props: Props): ReactNode {
           isRecord && 'mark:records',
         )}
         data-record={isRecord ? print.kind : undefined}
+        data-doomed={tile.isDoomed || undefined}
         data-quiet={tile.isQuiet}
         data-low={box.height < LOW_TILE || undefined}
       >
