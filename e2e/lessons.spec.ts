@@ -21,9 +21,8 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     'Three computers keep the same data.',
   );
-  await expect(
-    page.getByRole('button', { name: /^S\d, .*: ann 100, bob 70, joe 30$/ }),
-  ).toHaveCount(3);
+  for (const name of ['ann, 100', 'bob, 70', 'joe, 30'])
+    await expect(page.getByRole('button', { name, exact: true })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await expect(page.getByRole('heading', { name: /^S\d is down\.$/ })).toBeVisible();
@@ -88,7 +87,7 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.locator('.picture-tag[data-of=s2]')).toHaveText('next leader');
   await expect(page.locator('.picture-tag[data-of=s3]')).toHaveText('your answer');
-  await expect(page.locator('.pill')).toContainText(['S3 asks first', 'S2 says no']);
+  await expect(page.locator('.pill')).toHaveText(['‹ S2 says no', 'S3 asks first ›']);
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.locator('.picture-verdict')).toContainText('It does not have joe.');
 });

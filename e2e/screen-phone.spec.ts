@@ -11,19 +11,22 @@ import { openCourse } from './support/road.ts';
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
 
-/** The controls that a finger could miss. */
-const smallTargets = (page: Page): Promise<string[]> =>
-  page
+/** The controls that a finger could miss. A new tile grows while the picture glides, so they are measured at rest. */
+async function smallTargets(page: Page): Promise<string[]> {
+  const small = await page
     .locator('button, input, [role^=menuitem], [role=combobox], .replica-card')
     .filter({ visible: true })
-    .evaluateAll((all) =>
-      all.flatMap((element) => {
+    .evaluateAll((all) => {
+      if (document.querySelector('[data-gliding]') !== null) return null;
+      return all.flatMap((element) => {
         const { width, height } = element.getBoundingClientRect();
         const name = element.getAttribute('aria-label') ?? element.textContent;
         const isSmall = element.closest('.unseen') === null && Math.min(width, height) < 43.5;
         return isSmall ? `${name}: ${width.toFixed(0)} × ${height.toFixed(0)}` : [];
-      }),
-    );
+      });
+    });
+  return small ?? smallTargets(page);
+}
 
 test('a finger kills, writes, asks why and repairs, and everything is large enough', async ({
   page,

@@ -41,11 +41,13 @@ export function useLessonOptions(): Partial<PictureOptions> {
     // A talk first says what has happened, and opens the question with the next press.
     const asking = state.asking && (!isTalk || isQuestionShown(state));
     const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));
+    const arrows = isPlain ? refusalOf(live, state) : NONE;
     return {
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
       tags,
-      arrows: isPlain ? refusalOf(live, state) : NONE,
+      arrows,
+      hasMessages: arrows.length === 0,
       onNode(node) {
         const isAnswer = asking && node in tags;
         if (isAnswer) (isTalk ? choose : answer)(node);

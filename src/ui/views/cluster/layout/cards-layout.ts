@@ -72,7 +72,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const { head, padding, log, perLine } = cardRoom(plan);
   const { width, height, inset } = plan.card;
   // A lone tile that filled a plain card would look like the card itself.
-  const widest = plan.detail === 'plain' && !plan.topic ? 160 : Infinity;
+  const widest = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
   const leaders = new Map<RegionId, NodeId>();
   for (const card of cards) {
     const { store, parts, region } = card;

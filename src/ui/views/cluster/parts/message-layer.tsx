@@ -15,6 +15,7 @@ import { progressOf, spotOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
+import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
@@ -49,6 +50,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
   const selected = useViewer(({ selection }) =>
     selection?.type === 'message' ? selection.id : '',
   );
+  const canSelect = useDetached() === null && !tempo.playing;
   const isInScene = useInScene();
   const open = rows.map(({ region }) => region);
   const routine = useRef<readonly Flight[]>([]);
@@ -87,7 +89,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
       {tempo.playing && tempo.heartbeats && (
         <Ticks flights={() => routine.current} routes={routes} speed={tempo.rate} />
       )}
-      <svg className="cluster-layer" aria-hidden={tempo.playing}>
+      <svg className="cluster-layer" aria-hidden={!canSelect}>
         {messages.map(
           ({ flight: { id }, lane, tone, words }) =>
             words !== null && (
@@ -105,7 +107,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
             data-tone={tone}
             data-mark={flight.doomed ? 'doomed' : words === null ? 'tick' : 'message'}
             data-names={`message:${flight.kind}`}
-            {...(!tempo.playing && {
+            {...(canSelect && {
               role: 'button',
               tabIndex: i === 0 ? 0 : -1,
               'aria-label': spoken(flight),
