@@ -50,7 +50,6 @@ export interface HeldKey {
 
 /** What one transaction has left on a key of one replica. */
 export interface SmallPrint {
-  /** A follower's tile is a `copy`, which says only whether it is behind. */
   readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
   /** Each line has its wordings, the longest first. */
   readonly lines: readonly (readonly string[])[];

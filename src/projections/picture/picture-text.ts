@@ -105,6 +105,6 @@ export function logLines(world: World, { store, region, log }: Card): EntryLine[
 /** A replica has this line once its leader's heartbeats have stopped. */
 export function timerLine(world: World, { store, region }: Card): string[] {
   const replica = world.replicas[store]?.[region];
-  if (!replica?.timer || timeLeft(world, replica, world.at, false) === null) return [];
-  return [t('asks in {time}', { time: duration(replica.timer.endsAt - world.at) })];
+  const time = replica && timeLeft(world, replica, world.at, false);
+  return time ? [t('asks in {time}', { time: duration(time.left) })] : [];
 }

@@ -2,6 +2,7 @@
 
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
+import { clientCard } from '../../../projections/picture/client-card.ts';
 import { overviewOf } from '../../../projections/picture/overview.ts';
 import { overviewOn, type Topic } from '../../../projections/picture/topics/topic.ts';
 import { plainMoment } from '../../../projections/status/plain-moment.ts';
@@ -78,7 +79,9 @@ const RegionTitle = (): ReactNode =>
 /** The stores get the whole wall, so the first client that has a request gets only a line. */
 function ClientLine(): ReactNode {
   const client = useModel((world, now) => {
-    const busy = overviewOf(world, now, null).clients.filter(({ steps }) => steps.length > 0);
+    const busy = Object.keys(world.clients)
+      .map((node) => clientCard(world, node, now))
+      .filter(({ steps }) => steps.length > 0);
     return busy.find(({ node }) => world.clients[node]?.open.length) ?? busy[0];
   }, []);
   return (

@@ -13,6 +13,7 @@ import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { KeyState } from '../../../../projections/picture/parts.ts';
 import { shortKey } from '../../../../projections/picture/rows.ts';
+import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
@@ -77,7 +78,7 @@ function spoken({
 
 /** Where a write is while it is only in the log. */
 const placeWords = (state: KeyState): string[] =>
-  state === 'disk' ? [t('on disk')] : state === 'memory' ? [t('in memory')] : [];
+  state === 'disk' || state === 'memory' ? [STATE_WORDS[state]()] : [];
 
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const { key, state, value, next, owner } = tile;
