@@ -33,7 +33,7 @@ function onTile({ world }: Lab, key: string): string {
   if (leader === null) return '';
   const name = { space: 'txn', key } as const;
   const { state } = heldKey(world, leader, name, world.at);
-  const { role, news } = txnNotes(world, world.at, leader, { ...name, state });
+  const { role, news } = txnNotes(world, world.at, leader, { ...name, state, fate: null });
   return [role[0], news[0]].join('; ');
 }
 

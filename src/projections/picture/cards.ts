@@ -25,16 +25,16 @@ import {
 import { standingWord } from '../raft/replica-words.ts';
 import { nodeName } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
-import type { Campaign, LogEntry, Replica } from '../state/raft.ts';
+import type { Campaign, Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { LAG_THAT_ALARMS } from '../status/alarms.ts';
 import { lastLeadership } from '../status/region-status.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
+import { type Fate, fateOf, overrules } from './fate.ts';
 import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
-import { pendingOn } from './store-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 
@@ -46,10 +46,9 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly isAfterSplit: boolean;
   /** These words take the place of a value that the replica lacks. */
   readonly instead: string | null;
-  /** It is drawn small and pale, beside the leader's. */
-  readonly isQuiet?: boolean;
-  /** The write that waits in the log will be overwritten. */
-  readonly isDoomed: boolean;
+  /** Where a transaction is the subject, the leader's tile is large, and a follower's is small and pale. */
+  readonly emphasis?: 'strong' | 'weak';
+  readonly fate: Fate | null;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
@@ -215,13 +214,10 @@ function tileOf(
     ? heldKey(world, holder, { space, key }, now)
     : { state: 'absent', value: null };
   const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
-  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state });
+  const fate = fateOf(world, holder ?? replica, { space, key, ...held });
+  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state, fate });
   const instead = lackWords(world, holder ?? replica, { space, key }, held);
-  const pending = held.state === 'disk' && holder && pendingOn(world, holder)[space].get(key);
-  const isDoomed = pending
-    ? replicasOf(world, holder.region).some((other) => overrules(other, pending.entry))
-    : false;
-  return { space, key, bound, ...held, ...notes, owner, instead, isDoomed };
+  return { space, key, bound, ...held, ...notes, owner, instead, fate };
 }
 
 function lackWords(
@@ -382,12 +378,6 @@ function logOf(
     const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
     return { index, state, label: entryLabel(entry.content), isDoomed };
   });
-}
-
-/** Whether this replica has committed another entry in that place, or an earlier entry of a newer term. */
-function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
-  const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
-  return index <= commit ? committed !== term : committed > term;
 }
 
 export interface TimeLeft {

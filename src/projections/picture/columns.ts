@@ -48,6 +48,8 @@ export interface Columns {
   readonly groups: readonly StoreGroup[];
   /** What the groups show already is left out. */
   readonly faults: readonly LinkFault[];
+  /** The gaps between zones then have no words of their own. */
+  readonly hasDelaysOnArcs?: boolean;
 }
 
 /** With `only`, the captions of a partition's sides are about that Region. */

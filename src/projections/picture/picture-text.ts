@@ -2,10 +2,10 @@
 
 import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { duration, nameIn, nodeName, nodeNames, series, shown } from '../state/format.ts';
+import { duration, nameIn, nodeName, nodeNames, series } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { World } from '../state/world.ts';
-import { openRowsOf, timeLeft, type Card, type Tile } from './cards.ts';
+import { openRowsOf, timeLeft, type Card } from './cards.ts';
 import type { Overview } from './overview.ts';
 
 /** Each store with its replica of one Region: `S3, leader, term 6, log to 9, commit 9`. */
@@ -68,22 +68,6 @@ export function linkLines(world: World, { groups, groupedBy, faults }: Overview)
       }),
     ),
   ];
-}
-
-/** `ann = 100 → 70, locked by A, primary`. */
-export function tileLine({ key, state, value, next, lock, owner, print, check }: Tile): string {
-  const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
-  const waits = next !== undefined && state !== 'undone';
-  const change = waits ? ` → ${next === null ? t('deleted') : shown(next)}` : '';
-  const parts = [
-    `${shown(key)} = ${held}${change}`,
-    owner !== null && t('locked by {owner}', { owner }),
-    lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
-    ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
-    check ?? false,
-    (state === 'memory' || state === 'disk') && t('not applied yet'),
-  ];
-  return series(parts.filter((part) => typeof part === 'string'));
 }
 
 interface EntryLine {

@@ -17,6 +17,8 @@ export interface Overview extends Columns {
   /** It is about the whole cluster, about one Region of several, or about the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly topic?: TopicName;
+  /** These stores get narrower columns than the rest. */
+  readonly minor?: readonly NodeId[];
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
   readonly rows: readonly Row[];

@@ -3,13 +3,13 @@
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
-import { entriesAfter } from '../raft/logged-writes.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { expiryOf, txnOf } from '../transactions/transaction.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { brief } from './entry-label.ts';
+import type { Fate } from './fate.ts';
 import type { KeyName, KeyState } from './parts.ts';
 import { rowOn } from './store-keys.ts';
 
@@ -21,8 +21,6 @@ export interface TxnNotes {
   readonly role: readonly string[];
   /** What the transaction has done to the key. */
   readonly news: readonly string[];
-  /** The news is about an entry that this replica has not applied yet. */
-  readonly isBehind?: boolean;
 }
 
 const NO_NOTES: TxnNotes = { decides: false, role: [], news: [] };
@@ -31,42 +29,29 @@ export function txnNotes(
   world: World,
   now: Micros,
   replica: Replica,
-  tile: KeyName & { readonly state: KeyState },
+  tile: KeyName & { readonly state: KeyState; readonly fate: Fate | null },
 ): TxnNotes {
-  const { space, state } = tile;
+  const { space, state, fate } = tile;
   const row = space === 'txn' ? rowOn(world, replica.store, tile) : undefined;
   if (row === undefined || !('lock' in row)) return NO_NOTES;
   if (state === 'locked' && row.lock !== null) {
     const { key, lock } = row;
     const isPrimary = lock.primary === key;
-    const isEnding = hasCommitToApply(world, replica, row);
+    if (fate !== null) return { ...NO_NOTES, news: [t('about to unlock'), t('unlocking')] };
     return {
-      decides: isPrimary && !(isEnding && txnOf(world, lock.startTs)?.committedAt),
+      decides: isPrimary,
       role: lockRole(lock, isPrimary),
-      news: isEnding
-        ? [t('has the commit in its log'), t('commit in the log')]
-        : lockNews(world, now, lock),
-      isBehind: isEnding,
+      news: lockNews(world, now, lock),
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
   if (state === 'memory' || state === 'disk')
     return {
       ...NO_NOTES,
-      isBehind: true,
       news: [t('in the log, not applied yet'), t('not applied yet')],
     };
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
-
-const hasCommitToApply = (world: World, replica: Replica, { key, lock }: KeyVersions): boolean =>
-  entriesAfter(world, replica, replica.applied).some(
-    ({ content }) =>
-      content.type === 'txn' &&
-      content.does === 'commit' &&
-      content.startTs === lock?.startTs &&
-      content.keys.includes(key),
-  );
 
 const decidingRole = (): string[] => [
   t('primary: decides for all'),

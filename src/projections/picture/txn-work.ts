@@ -8,7 +8,7 @@ import type { Operation } from '../state/clients.ts';
 import { capital, listed } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
-import { isTorn, keysEnded, lockedKeys } from '../transactions/transaction.ts';
+import { isTorn, keysEnded, lockedKeys, valuesRead } from '../transactions/transaction.ts';
 import {
   lacksLeader,
   lockWaits,
@@ -112,28 +112,15 @@ function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number):
     if (client === txn.client) return null;
     return stepOf(t('{step}: {client} helped', { step: words, client }), state, shortWords);
   }
-  const got = index === 0 && state === 'done' && !locks ? valuesRead(world, txn) : [];
+  // More than two values would not fit on a chip.
+  if (index > 0 || state !== 'done' || locks || keys.length > 2) return null;
+  const got = [...valuesRead(world, txn)].map(
+    ([key, value]) => [brief(key), brief(value)] as const,
+  );
   if (got.length === 0 || got.length !== keys.length) return null;
   const read = (values: readonly string[]): string =>
     t('read {values}', { values: listed(values) });
   return stepOf(read(got.map((pair) => pair.join(' = '))), state, read(got.map(([, it]) => it)));
-}
-
-/** The keys and values that its client was given. More than two would not fit on a chip. */
-function valuesRead(world: World, { client, begunAt, reads }: Transaction): [string, string][] {
-  const got = new Map<string, string>();
-  for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
-    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
-      continue;
-    const { result } = outcome;
-    if (
-      result.type === 'get' &&
-      result.value !== null &&
-      reads.some(({ key }) => key === request.key)
-    )
-      got.set(brief(request.key), brief(result.value));
-  }
-  return got.size > 2 ? [] : [...got];
 }
 
 const noted = (step: string, note?: string): string =>

@@ -159,3 +159,23 @@ export function circleOf(world: World, txn: Transaction): readonly Transaction[]
   }
   return at === txn && found.length > 1 ? found : null;
 }
+
+/** The values that its client was given for single keys. */
+export function valuesRead(
+  world: World,
+  { client, begunAt, reads }: Transaction,
+): Map<Bytes, Bytes> {
+  const got = new Map<Bytes, Bytes>();
+  for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
+      continue;
+    const { result } = outcome;
+    if (
+      result.type === 'get' &&
+      result.value !== null &&
+      reads.some(({ key }) => key === request.key)
+    )
+      got.set(request.key, result.value);
+  }
+  return got;
+}

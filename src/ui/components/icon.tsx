@@ -54,6 +54,7 @@ export const PATHS = {
   hold: 'M2.5 8a5.5 5.5 0 1 0 11 0 5.5 5.5 0 1 0-11 0M6.6 6v4M9.4 6v4',
   slow: 'M5 2.5h6v2.6L8 8l3 2.9v2.6H5v-2.6L8 8 5 5.1z',
   lossy: 'M1.5 8H4M6 8h2.2M10.2 6l4 4M14.2 6l-4 4',
+  unlock: 'M8.6 7V4.6a2.4 2.4 0 0 1 4.8 0v1M3 7h8v6H3z',
   lock: 'M5.2 7V5.2a2.8 2.8 0 0 1 5.6 0V7M4 7h8v6H4z',
   messages: 'M2.5 4h11v7h-6l-3 2.5V11h-2zM5.5 6.6h5M5.5 8.6h3',
   versions: 'M2.5 4h6M4.5 8h9M2.5 12h4M9 12h4.5',

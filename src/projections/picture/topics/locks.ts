@@ -19,7 +19,8 @@ import { rowAt } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
 import { versionsOfKey } from '../../transactions/key-home.ts';
 import { withTiles, type Card, type Tile } from '../cards.ts';
-import type { ClientCard, SmallPrint, Step } from '../parts.ts';
+import { brief } from '../entry-label.ts';
+import type { ClientCard, SmallPrint } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
 import { stepOf } from '../txn-work.ts';
 import type { Topic } from './topic.ts';
@@ -147,14 +148,29 @@ function locksVerdict(world: World, txn: Transaction): Verdict {
   );
 }
 
-/** A dead client keeps only the steps that it took itself, and a reader that checks the locks is not merely waiting. */
-function stepsOf(world: World, { node, status, steps }: ClientCard): readonly Step[] {
-  if (status !== 'up') return steps.filter(({ state }) => state === 'done');
+/** A dead writer says how far it got, and a reader what it has found out. The tiles say who met each lock, so it needs no line. */
+function inRecovery(world: World, usual: ClientCard): ClientCard {
+  const card = { ...usual, waits: [] };
   const txn = newestWriter(world);
-  if (txn === undefined || txn.checked === null || txn.met.at(-1)?.client !== node) return steps;
-  return steps.map((step) =>
-    step.state === 'blocked' ? stepOf(t('checks every key'), 'running') : step,
-  );
+  if (txn === undefined) return card;
+  const all = keysOf(txn).length;
+  const locked = txn.keys.filter(({ lockedAt }) => lockedAt !== null);
+  if (card.node === txn.client && card.status === 'down') {
+    const words = t('prewrote {count} of {all} keys', { count: locked.length, all });
+    const isUnsent = txn.path !== '1pc' && txn.calls.every(({ does }) => does !== 'commit');
+    const rest = isUnsent ? [stepOf(t('sent no commit'), 'failed')] : [];
+    return { ...card, steps: [stepOf(words, 'done'), ...rest] };
+  }
+  const met = txn.met.at(-1);
+  const isChecker = met?.client === card.node && card.status === 'up';
+  if (!isChecker || txn.checked === null || txn.checked === 'committed') return card;
+  const count = locked.filter(({ key }) => txn.checkedKeys?.includes(key)).length;
+  const steps = [stepOf(t('found {count} of {all} locks', { count, all }), 'done')];
+  if (txn.checked === 'missing')
+    steps.push(stepOf(t('so it must roll back'), 'failed', t('roll back')));
+  else if (count === all) steps.push(stepOf(t('so it is committed'), 'committed', t('committed')));
+  const doing = t('met {key}’s lock, and asked every key', { key: brief(met.key) });
+  return { ...card, doing, steps };
 }
 
 export const LOCKS: Topic = {
@@ -188,15 +204,10 @@ export const LOCKS: Topic = {
     const txn = newestWriter(world);
     return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
   },
-  // The tiles say who has met each lock, so it needs no line.
   overview: (world, usual) => ({
     ...usual,
     faults: usual.faults.filter(({ from, to }) => isAlive(world, from) && isAlive(world, to)),
-    clients: usual.clients.map((card) => ({
-      ...card,
-      steps: stepsOf(world, card),
-      waits: [],
-    })),
+    clients: usual.clients.map((card) => inRecovery(world, card)),
   }),
   rows(world, now, { rows, cards }) {
     const txn = newestWriter(world);

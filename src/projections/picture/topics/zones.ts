@@ -2,17 +2,18 @@
 
 import { rich, t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { canDecide, leaderOf } from '../../cluster/questions.ts';
+import { canDecide, isAlive, leaderOf } from '../../cluster/questions.ts';
 import { mapRegions } from '../../cluster/region-map.ts';
 import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
-import { zonesOf } from '../columns.ts';
+import { type LinkFault, zonesOf } from '../columns.ts';
+import type { Overview } from '../stores-overview.ts';
 import type { Topic } from './topic.ts';
 
-const roundTrip = ({ links }: World, a: NodeId, b: NodeId): Micros =>
-  (links[linkKey(a, b)]?.latency ?? 0) + (links[linkKey(b, a)]?.latency ?? 0);
+const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
+  links[linkKey(from, to)]?.latency ?? 0;
 
 /** The stores come in the order of their distance from the leader. There are none while writes cannot commit. */
 export function nearestMajority(world: World): NodeId[] {
@@ -21,7 +22,8 @@ export function nearestMajority(world: World): NodeId[] {
   if (region === undefined || leader === undefined) return [];
   const { working, hasMajority } = availabilityOf(world, region);
   if (!hasMajority || !working.includes(leader)) return [];
-  const trip = (store: NodeId): Micros => roundTrip(world, leader, store);
+  const trip = (store: NodeId): Micros =>
+    latencyOf(world, leader, store) + latencyOf(world, store, leader);
   const nearest: NodeId[] = [];
   for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
     if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
@@ -53,13 +55,39 @@ function zonesVerdict(world: World): Verdict {
       'fault',
     );
   const nearest = nearestMajority(world);
+  const farthest = nearest.at(-1) ?? leader;
+  if (farthest === leader) return verdict(rich('The leader alone is a majority.'), 'commit');
   return verdict(
-    rich('The nearest majority is {stores}, with <strong>a round trip of {time}</strong>.', {
-      stores: nodeNames(nearest),
-      time: duration(roundTrip(world, leader, nearest.at(-1) ?? leader)),
-    }),
+    rich(
+      '{stores} are the nearest majority: <strong>{there} there, a disk write, and {back} back</strong>.',
+      {
+        stores: nodeNames(nearest),
+        there: duration(latencyOf(world, leader, farthest)),
+        back: duration(latencyOf(world, farthest, leader)),
+      },
+    ),
     working.length < voters.length ? 'lock' : 'commit',
   );
+}
+
+/** Delays between neighbors would seem to add up, so each is given from the leader, on an arc to its zone. */
+function seenFromLeader(world: World, usual: Overview): Overview {
+  const { groups, groupedBy, stripes, faults } = usual;
+  const all = Object.keys(stripes);
+  const minor = all.filter((store) => !stripes[store]?.some(Boolean));
+  const from = all.find((store) => stripes[store]?.[0] === 'leader');
+  if (groupedBy !== 'zone' || from === undefined) return { ...usual, minor };
+  const others = faults.filter((it) => it.words !== duration(latencyOf(world, it.from, it.to)));
+  const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
+    const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
+    const isDrawn = others.some((it) =>
+      [from, to].every((end) => end === it.from || end === it.to),
+    );
+    if (stores.includes(from) || isDrawn) return [];
+    const words = duration(latencyOf(world, from, to));
+    return { from, to, words, tone: isAlive(world, to) ? 'data' : 'plain' };
+  });
+  return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }
 
 export const ZONES: Topic = {
@@ -69,4 +97,5 @@ export const ZONES: Topic = {
     about: t('the wider the gap, the longer a message takes'),
   }),
   verdict: zonesVerdict,
+  overview: seenFromLeader,
 };

@@ -18,6 +18,9 @@ export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, sc
 /** The words beside the cluster leave room below them for the totals of its accounts. */
 export const CLUSTER_WORDS: Box = { x: MARGIN, y: TOP, width: 372, height: 490 };
 
+/** A triangle of stores spans the wall, and leaves this corner to the words. */
+export const CORNER_WORDS: Box = { ...CLUSTER_WORDS, height: 330 };
+
 /** A picture of keys has type of 13, which this scale makes the smallest that the wall allows. */
 const KEYS_SCALE = SMALLEST_TYPE / 13;
 const KEYS_WORDS = 420;

@@ -75,6 +75,7 @@ const stores = (): Mark[] => [
     ),
   ),
   mark('key', t('A key and its value'), box('var(--cloth)', 'var(--cloth)')),
+  mark('decided', t('Committed, and about to be applied here'), box('none', 'var(--commit)')),
   mark('fresh', t('Just written'), box('var(--commit-soft)', 'var(--commit)')),
   mark('missed', t('A write that this store missed'), box('none', 'var(--line2)', '3 2.5')),
   mark(

@@ -21,12 +21,12 @@ import { WallPicture } from './wall-picture.tsx';
 import {
   arrangeFigure,
   arrangeKeys,
+  CORNER_WORDS,
   fitted,
   LINE_GAP,
   LINE_HEIGHT,
-  unitOf,
-  CLUSTER_WORDS,
   type Saying,
+  unitOf,
 } from '../../actions/lesson/present-layout.ts';
 import { sayingOf } from '../../actions/lesson/sayings.ts';
 import { listenInTalk } from './talk-keys.ts';
@@ -96,10 +96,9 @@ function Wall({ size }: { size: Size }) {
     );
   }
   return (
-    <>
-      <Words saying={saying} unit={unit} box={CLUSTER_WORDS} />
-      <WallPicture unit={unit} accounts={pinned} />
-    </>
+    <WallPicture wall={size} accounts={pinned} isBrief={fitted(saying, CORNER_WORDS).fits}>
+      {(box) => <Words saying={saying} unit={unit} box={box} />}
+    </WallPicture>
   );
 }
 

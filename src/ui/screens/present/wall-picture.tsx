@@ -1,13 +1,15 @@
 // The picture of the cluster on the wall, as large as it can be while nothing has to be scrolled.
 
-import { useMemo, type CSSProperties, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { clientCard } from '../../../projections/picture/client-card.ts';
 import { overviewOf } from '../../../projections/picture/overview.ts';
 import { overviewOn, type Topic } from '../../../projections/picture/topics/topic.ts';
 import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { useSize } from '../../components/use-size.ts';
+import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
+import { type Size } from '../../components/use-size.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
@@ -15,16 +17,20 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
-import { wallScale } from './wall-scale.ts';
+import { placeOnWall } from './wall-scale.ts';
 import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props {
-  readonly unit: number;
+  readonly wall: Size;
   readonly accounts: readonly Bytes[];
+  /** The words would fit in a corner. */
+  readonly isBrief: boolean;
+  /** It draws the words in the room that the picture leaves. */
+  readonly children: (box: Box) => ReactNode;
 }
 
-export function WallPicture({ unit, accounts }: Props): ReactNode {
-  const [ref, size] = useSize<HTMLDivElement>();
+export function WallPicture({ wall, accounts, isBrief, children }: Props): ReactNode {
+  const unit = unitOf(wall);
   const hasMany = useManyRegions();
   const isWhole = useView() === 'weave' || hasMany;
   const shown = useRegionShown();
@@ -40,32 +46,46 @@ export function WallPicture({ unit, accounts }: Props): ReactNode {
     hasSentence: false,
   };
   const { region, cast, topic } = options;
-  const scale = useModel(
+  const { box, scale, isAcross } = useModel(
     (world, now) =>
-      size
-        ? wallScale(
-            overviewOn(topic, world, overviewOf(world, now, region, cast)),
-            options,
-            size,
-            unit,
-          )
-        : unit,
-    [region, cast, topic, options.detail, options.keys, size, unit],
+      placeOnWall(
+        overviewOn(topic, world, overviewOf(world, now, region, cast)),
+        options,
+        wall,
+        isBrief,
+      ),
+    [region, cast, topic, options.detail, options.keys, wall, isBrief],
   );
+  const { x, y, width, height } = box;
+  const style = {
+    left: x * unit,
+    top: y * unit,
+    width: width * unit,
+    height: height * unit,
+    '--type': scale * unit,
+  };
   return (
     <>
-      <div className="present-picture" ref={ref} style={{ '--type': scale } as CSSProperties}>
-        {size !== null && (
-          <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
-        )}
+      {children(isAcross ? CORNER_WORDS : CLUSTER_WORDS)}
+      <div className="present-picture" style={style}>
+        <ClusterPicture
+          {...options}
+          width={width / scale}
+          height={height / scale}
+          placing={{ left: x, scale }}
+        />
       </div>
-      <div className="present-state">
+      <div className="present-state" data-across={isAcross || undefined}>
         {topic ? (
           <TopicLine topic={topic} />
         ) : accounts.length > 0 ? (
           <Totals keys={accounts} />
         ) : (
-          region !== null && <RegionTitle />
+          region !== null && (
+            <p className="present-title">
+              <RegionTitle />
+            </p>
+          )
         )}
         {cast === 'stores' && topic === undefined && <ClientLine />}
       </div>

@@ -1,15 +1,17 @@
-// How much the picture of the cluster is enlarged on the wall.
+// Where the picture of the cluster is on the wall, and how much it is enlarged. All sizes are in the wall's units.
 
+import { favoringLeaders } from '../../../projections/picture/emphasis.ts';
 import type { Overview } from '../../../projections/picture/overview.ts';
 import { rowAt } from '../../../projections/picture/rows.ts';
-import { SMALLEST_TYPE } from '../../actions/lesson/present-layout.ts';
+import { SMALLEST_TYPE, unitOf } from '../../actions/lesson/present-layout.ts';
 import type { Size } from '../../components/use-size.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { planColumns, rowsThatFit } from '../../views/cluster/layout/columns-layout.ts';
 import { planRing } from '../../views/cluster/layout/ring-layout.ts';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 
 const PICTURE_TYPE = 14;
-/** There are few sizes, because the picture jumps from one to the next. The large ones need cards of some width. */
+/** There are few sizes, so that the picture seldom changes its own. The large ones need cards of some width. */
 const SIZES = [
   { type: SMALLEST_TYPE, card: 150 },
   { type: 23, card: 150 },
@@ -17,12 +19,37 @@ const SIZES = [
   { type: 17, card: 0 },
 ];
 
-/** Nobody scrolls a wall, so a crowded picture gets smaller type instead. */
-export function wallScale(
-  overview: Overview,
-  { detail = 'usual', keys = [] }: PictureOptions,
+const BESIDE_WORDS = { x: 428, width: 844 };
+const ACROSS = { x: 8, width: 1264 };
+
+export interface WallPlace {
+  readonly box: Box;
+  readonly scale: number;
+  /** It spans the wall, and the words are in its empty corner. */
+  readonly isAcross: boolean;
+}
+
+export function placeOnWall(
+  usual: Overview,
+  options: PictureOptions,
   wall: Size,
-  unit: number,
+  isBrief: boolean,
+): WallPlace {
+  const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
+  const unit = unitOf(wall);
+  const height = wall.height / unit - 44;
+  const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
+  const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
+  const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
+  const box = { x: x + (wall.width / unit - 1280) / 2, y: 12, width, height };
+  return { box, scale: scaleOf(overview, options, box), isAcross };
+}
+
+/** Nobody scrolls a wall, so a crowded picture gets smaller type instead. */
+function scaleOf(
+  overview: Overview,
+  { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
+  wall: Size,
 ): number {
   const { rows } = overview;
   // A split needs two open rows, and every account needs its own.
@@ -31,14 +58,17 @@ export function wallScale(
     new Set(keys.map((key) => rowAt(rows, key))).size,
   );
   for (const { type, card } of SIZES) {
-    const scale = (unit * type) / PICTURE_TYPE;
+    const scale = type / PICTURE_TYPE;
     const room = { width: wall.width / scale, height: wall.height / scale, detail };
     const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
     const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
     const fits = plan.width <= room.width && plan.height <= room.height;
     // A Region is seen to fill only on a card with room for its keys.
     const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
-    if (fits && isHigh && open.length >= needed && plan.card.width >= card) return scale;
+    // A leader's tile needs three lines for its value and what a transaction has done to it.
+    const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 104;
+    if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
+      return scale;
   }
-  return unit;
+  return 1;
 }

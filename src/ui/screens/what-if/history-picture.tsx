@@ -10,6 +10,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
+import { tileIds } from '../../views/cluster/layout/glide.ts';
+import { idOf } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { contrastOf, differencesOf, type Contrast } from './differences.ts';
@@ -39,6 +41,9 @@ export function HistoryPicture(props: Props): ReactNode {
         tone: 'data',
         words: besideName && words && `${besideName}: ${words}`,
       };
+    // Without words, a frame around the card would only repeat the one around its key.
+    for (const card of besideName === null ? cards : [])
+      if (tileIds(card).some((id) => id in tags)) delete tags[idOf.card(card)];
     if (chosen !== null) tags[chosen] = { look: 'chosen', words: tags[chosen]?.words ?? null };
     return tags;
   };
@@ -57,6 +62,7 @@ export function HistoryPicture(props: Props): ReactNode {
         cast={props.cast}
         detail="plain"
         keys={keys}
+        mostTiles={(besideName === null && hasManyRegions(world) && keys.length) || Infinity}
         regions={contrast.regions}
         tagsOf={tagsOf}
         hasSentence={false}

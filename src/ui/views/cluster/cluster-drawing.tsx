@@ -8,7 +8,6 @@ import { useSplitAim } from '../../state/selection/aim-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../state/selection/why-marks.ts';
-import { cardRoom } from './layout/cards-layout.ts';
 import { boxIn, clamp, idOf } from './layout/layout.ts';
 import { linesOf, type Drawn } from './layout/lines.ts';
 import { pathOf, routesOf } from './layout/routes.ts';
@@ -37,7 +36,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const live = useLive();
   const detached = useDetached();
   const extras = useExtras();
-  const frame = useGlide(props.layout, props.setting);
+  const frame = useGlide(props.layout, props.setting, options.placing);
   const { layout } = frame;
   const { plan, cards } = layout;
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
@@ -53,7 +52,6 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
   const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
   const look = {
-    room: cardRoom(plan),
     hasNumbers,
     namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
     selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,

@@ -3,7 +3,7 @@
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { openRowsOf } from '../../../projections/picture/cards.ts';
-import { withQuietCopies } from '../../../projections/picture/quiet-copies.ts';
+import { favoringLeaders, withEmphasis } from '../../../projections/picture/emphasis.ts';
 import { rowAt } from '../../../projections/picture/rows.ts';
 import { storesOverview } from '../../../projections/picture/stores-overview.ts';
 import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
@@ -13,7 +13,7 @@ import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { cardRoom, layoutCards } from './layout/cards-layout.ts';
+import { layoutCards, sharedRoom } from './layout/cards-layout.ts';
 import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
@@ -52,7 +52,10 @@ export const ClusterPicture = memo(function ClusterPicture(
     [extras, region, cast, topic],
   );
   const { clients } = props;
-  const overview = useMemo(() => (clients ? { ...whole, clients } : whole), [whole, clients]);
+  const overview = useMemo(
+    () => ({ ...(favorsLeaders ? favoringLeaders(whole) : whole), ...(clients && { clients }) }),
+    [whole, clients, favorsLeaders],
+  );
   const { rows, inUse } = overview;
   const attention = useAttention(props.keys, topic);
   const keys = useTableKeys(element, rows);
@@ -69,7 +72,11 @@ export const ClusterPicture = memo(function ClusterPicture(
       .flatMap((it) => rows[rowAt(rows, it)]?.startKey ?? []),
     ...rowsOf(attention.regions),
   ];
-  const isFocused = attention.isTaught && chosen.length > 0 && rows.length > MOST_BESIDE_TAUGHT;
+  const isFocused =
+    chosen.length > 0 &&
+    (props.regions?.length
+      ? rows.length > 2
+      : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
   const room = Math.min(
     rowsThatFit(overview, { width, height }),
     isFocused ? new Set(chosen).size : Infinity,
@@ -89,15 +96,16 @@ export const ClusterPicture = memo(function ClusterPicture(
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
     return ring ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, detail, open, from, to]);
-  const { tiles, perCut, cells } = cardRoom(plan);
-  const options = { open, tiles, perCut, cells, detail, inUse, chosen: attention.keys };
+  const shared = sharedRoom(plan);
+  const tiles = Math.min(shared.tiles, props.mostTiles ?? Infinity);
+  const options = { ...shared, tiles, open, detail, inUse, chosen: attention.keys };
   const opened = usePacedModel(
     isCalm,
     (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),
     [topic, ...Object.values(options)],
   );
   const layout = useMemo(
-    () => layoutCards(plan, favorsLeaders ? withQuietCopies(opened) : opened),
+    () => layoutCards(plan, favorsLeaders ? withEmphasis(opened) : opened),
     [plan, opened, favorsLeaders],
   );
   const point = ({ target }: SyntheticEvent): void =>

@@ -11,9 +11,9 @@ import {
   actorLines,
   linkLines,
   logLines,
-  tileLine,
   timerLine,
 } from '../../../projections/picture/picture-text.ts';
+import { tileLine } from '../../../projections/picture/tile-words.ts';
 import { topicOf } from '../../../projections/picture/topics/all.ts';
 import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';

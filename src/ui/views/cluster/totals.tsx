@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
-import { totalsOf } from '../../../projections/bank/totals.ts';
+import { totalsOf, wrongTotal } from '../../../projections/bank/totals.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 
@@ -21,20 +21,34 @@ interface Props {
 
 /** Its size follows the font size of the element around it. */
 export function Totals({ keys, hasBoth = false }: Props): ReactNode {
-  const totals = useStageModel((world, now) => totalsOf(bankOf(world, now, keys)), [keys]);
+  const { totals, seen } = useStageModel(
+    (world, now) => {
+      const bank = bankOf(world, now, keys);
+      return { totals: totalsOf(bank), seen: wrongTotal(world, bank) };
+    },
+    [keys],
+  );
   const isSecret = useIsSecret();
   const hidesRead = useIsAhead('mark:total') || isSecret;
-  if (totals === null) return null;
+  // Without the second total, the first would look like lost money, unless a question is about just that.
+  if (totals === null || (hidesRead && !isSecret && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
+  const isMisled = seen !== null && verdict === 'same' && !hasBoth;
   // The tiles show what is stored anyway, so that sum gives no answer away.
-  const isOne = verdict === 'same' && !hasBoth && !isSecret;
+  const isOne = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
   return (
     <dl className="totals">
       <div data-names={isOne ? 'mark:total' : undefined}>
         <dt>{isOne ? t('Total') : t('Stored right now')}</dt>
         <dd>{stored}</dd>
       </div>
-      {!isOne && !hidesRead && (
+      {isMisled && (
+        <div data-read="bad">
+          <dt>{t('What {client} has read', { client: seen.client })}</dt>
+          <dd>{seen.sum}</dd>
+        </div>
+      )}
+      {!isOne && !isMisled && !hidesRead && (
         <div data-names="mark:total" data-read={verdict}>
           <dt>{t('What any new read returns')}</dt>
           <dd>{read}</dd>

@@ -2,18 +2,28 @@
 
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { NONE } from '../../../base/lists.ts';
+import { equalPlain } from '../../../base/plain.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { keepSmooth } from '../../state/cluster/frame-loop.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';
 import { useTempo } from '../../state/cluster/tempo.ts';
 import type { Layout } from './layout/cards-layout.ts';
-import { boxesAt, GLIDE_MS, glideBetween, haveSameBoxes, type Glide } from './layout/glide.ts';
+import {
+  boxesAt,
+  type Glide,
+  GLIDE_MS,
+  glideBetween,
+  haveSameBoxes,
+  type Placing,
+  rescaled,
+} from './layout/glide.ts';
 import { idOf } from './layout/layout.ts';
 
 interface Motion {
   readonly to: Layout;
   readonly setting: string;
+  readonly placing: Placing;
   readonly glide: Glide | null;
   readonly startedAt: number | null;
   readonly part: number;
@@ -29,18 +39,20 @@ export interface Frame {
   readonly outlined: readonly string[];
 }
 
+const FIXED: Placing = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
 /** Nothing glides when `setting` changes, as it does with the window's size, because nothing has happened in the cluster. */
-export function useGlide(to: Layout, setting: string): Frame {
+export function useGlide(to: Layout, setting: string, placing: Placing = FIXED): Frame {
   const isCalm = useReducedMotion();
   const isTooFast = !useTempo().messages;
   const session = useSession();
-  const [kept, setMotion] = useState<Motion>({ to, setting, ...AT_REST });
+  const [kept, setMotion] = useState<Motion>({ to, setting, placing, ...AT_REST });
   let motion = kept;
   if (to !== kept.to) {
-    const jumps = setting !== kept.setting || isTooFast || session.rushes();
-    motion = jumps ? { to, setting, ...AT_REST } : toward(kept, to);
+    const isResized = setting !== kept.setting && equalPlain(placing, kept.placing);
+    const jumps = isResized || isTooFast || session.rushes();
+    motion = { ...(jumps ? AT_REST : toward(kept, to, placing)), to, setting, placing };
     setMotion(motion);
   }
   useFrame((_now, wallMs) => {
@@ -58,15 +70,14 @@ export function useGlide(to: Layout, setting: string): Frame {
   return { layout, glide, part, outlined: isCalm ? arrived : NONE };
 }
 
-function toward(motion: Motion, to: Layout): Motion {
+function toward(motion: Motion, to: Layout, placing: Placing): Motion {
   const { to: from, glide, part } = motion;
-  if (haveSameBoxes(from.boxes, to.boxes)) return { ...motion, to };
+  if (haveSameBoxes(from.boxes, to.boxes)) return motion;
   const boxes = glide === null ? from.boxes : boxesAt(glide, part);
   const isNew = (card: Card): boolean => !from.boxes.has(idOf.card(card));
   return {
     ...motion,
-    to,
-    glide: glideBetween({ ...from, boxes }, to),
+    glide: glideBetween({ ...from, boxes: rescaled(boxes, motion.placing, placing) }, to),
     startedAt: null,
     part: 0,
     arrived: to.cards.filter(isNew).map(idOf.card),

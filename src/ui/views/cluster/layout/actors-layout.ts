@@ -27,23 +27,31 @@ export function planActors(
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = area.height < 560 || isNarrow(area.width) ? 60 : 76;
   const member = isNarrow(area.width) ? 62 : 72;
-  const usual = clamp(110, area.width * (clients.length > 2 ? 0.2 : 0.31), 300);
+  // The steps of a transaction need all the width there is.
+  const hasSteps = clients.some(({ startTs }) => startTs !== null);
+  const share = clients.length > 2 ? 0.2 : clients.length > 1 || hasSteps ? 0.31 : 0.45;
+  const usual = clamp(110, area.width * share, 300);
   const pdWidth =
     pd === null ? -GAP : Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
   const fitting = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
   const perLine = Math.max(1, fitting(area.width + GAP));
   const boxes: [string, Box][] = [];
   let y = area.y;
-  // The steps of a transaction need all the width there is.
-  const hasSteps = clients.some(({ startTs }) => startTs !== null);
-  const place = (line: typeof clients, room: number): void =>
-    line.forEach(({ node }, i) => {
-      const pitch = Math.min(
-        pd === null && !hasSteps ? WIDEST_ALONE : Infinity,
-        room / line.length,
-      );
-      boxes.push([node, { x: area.x + i * pitch, y, width: pitch - GAP, height }]);
-    });
+  const place = (line: typeof clients, room: number): void => {
+    const even = Math.min(pd === null && !hasSteps ? WIDEST_ALONE : Infinity, room / line.length);
+    const isShared = line.some(({ startTs }) => startTs !== null);
+    const idle = line.filter(
+      ({ startTs, steps }) => isShared && startTs === null && steps.length === 0,
+    );
+    const small = Math.min(even, NARROWEST_CLIENT + GAP);
+    const large = even + ((even - small) * idle.length) / (line.length - idle.length);
+    let { x } = area;
+    for (const client of line) {
+      const pitch = idle.includes(client) ? small : large;
+      boxes.push([client.node, { x, y, width: pitch - GAP, height }]);
+      x += pitch;
+    }
+  };
   let left = clients;
   for (; left.length > fitting(area.width - pdWidth); y += height + GAP) {
     place(left.slice(0, perLine), area.width + GAP);

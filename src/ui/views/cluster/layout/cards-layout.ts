@@ -14,7 +14,7 @@ export const NUMBERED_LOG = 50;
 /** “commit ann” fits in a cell of this width. */
 const NAMED_CELL = 88;
 
-/** How a card of the plan's size is divided. */
+/** How a card is divided. */
 export interface CardRoom {
   readonly head: number;
   readonly padding: number;
@@ -27,21 +27,27 @@ export interface CardRoom {
   readonly perCut: number;
 }
 
-export function cardRoom(plan: Plan): CardRoom {
-  const { width, height } = plan.card;
+const widthOn = ({ boxes, card }: Plan, store: NodeId): number =>
+  boxIn(boxes, store).width - 2 * card.inset;
+
+/** Without a store, it is about the widest card. */
+export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
+  const { height } = plan.card;
+  const width = store === undefined ? plan.card.width : widthOn(plan, store);
   const isLow = height < 74;
-  const head = isLow ? 22 : height < 110 ? 26 : plan.shape === 'ring' && height >= 130 ? 40 : 31;
+  const high = plan.shape === 'ring' && height >= 130 ? 40 : 31;
+  const head = isLow ? 22 : height < (plan.detail === 'plain' ? 100 : 110) ? 26 : high;
   const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;
-  const log = logHeight(plan, height - head - padding);
+  const log = logHeight(plan, width, height - head - padding);
   const usual = isNarrow(plan.width)
     ? 50
     : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
   // A low tile has its name and its value side by side.
-  const tile = height - head - padding - log < LOW_TILE ? 88 : usual;
+  const tile = height - head - padding - log < LOW_TILE || plan.hasLongKeys ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
   const named =
-    plan.detail === 'logs' ? 3 : Math.max(2, Math.floor((width - 2 * padding - 26) / NAMED_CELL));
+    plan.detail === 'logs' ? 3 : clamp(2, Math.floor((width - 2 * padding - 26) / NAMED_CELL), 4);
   const cells = log > 0 ? named : width < 220 ? 3 : 5;
   const own = topicGrid(plan.topic, {
     width: width - 2 * padding,
@@ -50,8 +56,15 @@ export function cardRoom(plan: Plan): CardRoom {
   return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...own };
 }
 
+/** All cards of a row show the same keys, so the card with the least room decides how many. */
+export function sharedRoom(plan: Plan): Pick<CardRoom, 'tiles' | 'perCut' | 'cells'> {
+  const { tiles, perCut, cells } = cardRoom(plan);
+  const fitting = plan.stores.map((store) => cardRoom(plan, store).tiles);
+  return { tiles: Math.min(tiles, ...fitting), perCut, cells };
+}
+
 /** The tiles and the log share the height `free`. */
-function logHeight({ detail, topic, card: { width } }: Plan, free: number): number {
+function logHeight({ detail, topic }: Plan, width: number, free: number): number {
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
   const tiles = { usual: 56, numbers: 44, logs: 24 }[detail];
@@ -69,13 +82,14 @@ export interface Layout {
 
 export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const boxes = new Map(plan.boxes);
-  const { head, padding, log, perLine } = cardRoom(plan);
-  const { width, height, inset } = plan.card;
+  const { height, inset } = plan.card;
   // A lone tile that filled a plain card would look like the card itself.
   const widest = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
   const leaders = new Map<RegionId, NodeId>();
   for (const card of cards) {
     const { store, parts, region } = card;
+    const { head, padding, log, perLine } = cardRoom(plan, store);
+    const width = widthOn(plan, store);
     const x = boxIn(boxes, store).x + inset;
     const tops = parts.map(({ row }) => plan.cardTop(store, row));
     const y = Math.min(...tops);

@@ -3,7 +3,7 @@
 import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
-import type { Row } from '../../../../projections/picture/rows.ts';
+import { borderText, type Row } from '../../../../projections/picture/rows.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';
@@ -28,6 +28,9 @@ const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 const THREAD = 28;
 const STRIPE = { usual: 12, thickest: 36 };
 const FOOT = 10;
+/** A minor store keeps this part of an even share. */
+const MINOR = 0.5;
+const NARROWEST_MINOR = 92;
 /** More stripes than this need all the room that they can get. */
 const MANY = 12;
 
@@ -40,6 +43,15 @@ function distanceOf({ groups }: Overview, width: number, delay: number | null): 
   return (
     (isNarrow(width) ? 18 : 28) + (clamp(0, (width - 360) * 0.4, width * 0.18) * (delay ?? 0)) / all
   );
+}
+
+/** What the minor stores give up goes to the others. */
+function widthsOf({ groups, minor = [] }: Overview, even: number): number[] {
+  const stores = groups.flatMap((group) => group.stores);
+  const major = stores.length - minor.length;
+  const narrow = major === 0 ? even : Math.min(even, Math.max(NARROWEST_MINOR, even * MINOR));
+  const wide = even + ((even - narrow) * minor.length) / major;
+  return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }
 
 /** A program's picture has columns with a high lane, because a ring leaves no room for the words of its requests. */
@@ -70,6 +82,7 @@ function frameOf(overview: Overview, size: Size) {
     (size.width - taken) / Math.max(1, heads.length),
     440,
   );
+  const widths = widthsOf(overview, column);
   const from = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
   const actors = planActors(overview, {
     ...size,
@@ -85,8 +98,12 @@ function frameOf(overview: Overview, size: Size) {
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
+  const arcs = overview.hasDelaysOnArcs && !narrow ? 56 : 26;
   const top =
-    actors.bottom + lane + (faults.length > 0 && !isAlone && size.height >= 400 ? 26 : 0) + caption;
+    actors.bottom +
+    lane +
+    (faults.length > 0 && !isAlone && size.height >= 400 ? arcs : 0) +
+    caption;
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
@@ -94,12 +111,13 @@ function frameOf(overview: Overview, size: Size) {
     caption,
     gutter,
     column,
+    widths,
     top,
     storeHead,
     margin,
     laneY: actors.bottom + lane / 2,
     width: Math.max(size.width, Math.floor(taken + column * heads.length)),
-    xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
+    xs: gaps.map((_, i) => left + sum(widths.slice(0, i)) + sum(gaps.slice(0, i + 1))),
     lowest:
       cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
@@ -134,12 +152,12 @@ export function planColumns(
   open: readonly Bytes[],
 ): Plan {
   const frame = frameOf(overview, size);
-  const { column, top, storeHead, room, name, margin, width } = frame;
+  const { column, widths, top, storeHead, room, name, margin, width } = frame;
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
   const highest = column < 110 || closed > MANY ? 100 : rows.length > 2 ? 120 : CARD.highest;
   const own = cardHeights(overview.topic, rows.length);
-  const most = own?.highest ?? Math.min(share * 0.76, highest);
+  const most = own?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
   const card = Math.floor(clamp(frame.lowest, share - THREAD, most));
   const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
@@ -154,13 +172,14 @@ export function planColumns(
   });
   const stores = overview.groups.flatMap((group) => group.stores);
   stores.forEach((store, i) =>
-    boxes.set(store, { x: frame.xs[i] ?? 0, y: top, width: column, height: y + 4 - top }),
+    boxes.set(store, { x: frame.xs[i] ?? 0, y: top, width: widths[i] ?? 0, height: y + 4 - top }),
   );
   const inset = column < 150 ? 3 : 8;
   return {
     shape: 'columns',
     detail: size.detail ?? 'usual',
     topic: overview.topic,
+    hasLongKeys: rows.some(({ startKey }) => (borderText(startKey, 9)?.length ?? 0) > 6),
     width,
     height: Math.max(size.height, Math.floor(y + FOOT)),
     boxes,
@@ -169,7 +188,7 @@ export function planColumns(
     storeHead,
     caption: frame.caption,
     gutter: frame.gutter,
-    card: { width: column - 2 * inset, height: card, inset },
+    card: { width: Math.max(column, ...widths) - 2 * inset, height: card, inset },
     cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + name,
   };
 }

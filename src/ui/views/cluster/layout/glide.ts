@@ -20,6 +20,24 @@ export interface Glide {
   readonly elected: readonly RegionId[];
 }
 
+/** A picture's left edge and its scale, in the units of the screen around it. */
+export interface Placing {
+  readonly left: number;
+  readonly scale: number;
+}
+
+/** The same places on the screen, in the units of another placing. */
+export function rescaled(boxes: Boxes, from: Placing, to: Placing): Boxes {
+  const k = from.scale / to.scale;
+  const dx = (from.left - to.left) / to.scale;
+  return new Map(
+    [...boxes].map(([id, { x, y, width, height }]) => [
+      id,
+      { x: x * k + dx, y: y * k, width: width * k, height: height * k },
+    ]),
+  );
+}
+
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
 
@@ -77,7 +95,8 @@ function counterpart(card: Card, own: Layout, other: Layout): Box {
 function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
-  const isUpright = whole.parts.length > 1 || keys.length > cardRoom(other.plan).perLine;
+  const isUpright =
+    whole.parts.length > 1 || keys.length > cardRoom(other.plan, card.store).perLine;
   const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
   const marks =
     whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;

@@ -28,6 +28,8 @@ export interface Plan {
   readonly shape: 'columns' | 'ring';
   readonly detail: Detail;
   readonly topic?: TopicName | undefined;
+  /** The rows' borders are long keys, so the tiles probably need more width. */
+  readonly hasLongKeys?: boolean;
   /** The picture scrolls if it needs more room than it has. */
   readonly width: number;
   readonly height: number;
@@ -42,7 +44,7 @@ export interface Plan {
   readonly caption: number;
   /** The width for the rows' names. It is 0 where each name stands above its row. */
   readonly gutter: number;
-  /** The size of a card in one row, and its distance from the sides of its store. */
+  /** The size of the widest card in one row, and its distance from the sides of its store. */
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
   /** Where a store's card begins in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;

@@ -15,7 +15,7 @@ import type { ShownStep } from '../../../state/selection/why-marks.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
 import { boxIn, idOf, LABEL_HEIGHT } from './layout.ts';
-import { across, curveThrough, directed, labelWidth, topOf, type Routes } from './routes.ts';
+import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
 
 export interface Line {
   readonly id: string;
@@ -24,6 +24,8 @@ export interface Line {
   /** Its name in the legend. */
   readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'message' | 'why';
   readonly isDashed: boolean;
+  /** No Raft message travels on it, because one end has no replica. */
+  readonly isIdle?: boolean;
   readonly words?: string;
   /** The words are left out where they would cover something. */
   readonly label?: Box;
@@ -61,7 +63,7 @@ export function linesOf(
   ];
   const labeled = lines.map((line): Line => {
     if (line.words === undefined) return line;
-    const width = labelWidth(line.words);
+    const width = labelWidth(line.words, line.mark === 'message');
     const at = (part: number): Box => routes.labelAt(spotOn(line.lane, part), width);
     const free = routes
       .clearParts(line.lane, width)
@@ -127,7 +129,9 @@ function linkLines({
     );
     if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || isApart) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
-    return line(a.node, b.node, { tone: 'plain', mark: isDashed ? 'link-down' : 'link', isDashed });
+    const isIdle = a.replicas === 0 || b.replicas === 0;
+    const mark = isDashed ? 'link-down' : 'link';
+    return line(a.node, b.node, { tone: 'plain', mark, isDashed, isIdle });
   });
   return [...faulty, ...healthy];
 }
@@ -185,7 +189,7 @@ const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>
     const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + down }));
     if (lane === undefined) return [];
     const look = { tone, mark: 'message', isDashed: false } as const;
-    return { id: `arrow/${i}`, lane, words: directed(words, lane), ...look };
+    return { id: `arrow/${i}`, lane, words, ...look };
   });
 
 function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {

@@ -23,10 +23,8 @@ export interface Routes {
   readonly isClear: (box: Box) => boolean;
 }
 
-export const labelWidth = (words: string): number => Math.ceil(textWidth(words, 14, true)) + 22;
-
-export const directed = (words: string, lane: Lane): string =>
-  spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${words}` : `${words} ›`;
+export const labelWidth = (words: string, hasArrow: boolean): number =>
+  Math.ceil(textWidth(words, 14, true)) + (hasArrow ? 32 : 22);
 
 export const pathOf = (lane: Lane): string =>
   `M${lane.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
@@ -114,7 +112,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       return laneBetween(a, b, obstacles);
     }
     if (!isStore(from) || !isStore(to)) return across(door(from), plan.laneY, door(to));
-    const rise = clamp(20, Math.abs(a.x - b.x) / 14, a.y - caption - plan.laneY + 14);
+    const rise = clamp(20, Math.abs(a.x - b.x) / 9, a.y - caption - plan.laneY + 14);
     return curveThrough(across(door(from), a.y - caption - rise, door(to)));
   }
 

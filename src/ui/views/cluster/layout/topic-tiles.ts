@@ -19,8 +19,8 @@ export function cardHeights(
   isNarrow = false,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
-  if (topic === 'zones') return { lowest: 70, highest: 220 };
-  return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 150 : 300 } : null;
+  if (topic === 'zones') return { lowest: 70, highest: 170 };
+  return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 190 : 300 } : null;
 }
 
 /** How many tiles fit in an area, if the topic has tiles of its own. */

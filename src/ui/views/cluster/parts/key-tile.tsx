@@ -1,7 +1,6 @@
 // A key as one replica has it: its name, its value, and the write or the lock that waits on it.
 
 import type { ReactNode } from 'react';
-import type { Bytes } from '../../../../base/bytes.ts';
 import { cutsAround, printable } from '../../../../base/printable.ts';
 import {
   codeWidth,
@@ -13,6 +12,7 @@ import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { KeyState } from '../../../../projections/picture/parts.ts';
 import { shortKey } from '../../../../projections/picture/rows.ts';
+import { nextWords, spokenTile } from '../../../../projections/picture/tile-words.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
@@ -46,73 +46,62 @@ const MARKS: Readonly<Record<KeyState, string>> = {
   'not-kept': 'not-kept',
 };
 
-const nextWords = (next: Bytes | null): string => (next === null ? t('deleted') : shown(next));
-
-/** `zoe, 100, locked by A`. */
-function spoken({
-  key,
-  state,
-  value,
-  next = null,
-  lock,
-  owner,
-  print,
-  check,
-  instead,
-}: Tile): string {
-  const change = nextWords(next);
-  const parts = [
-    shown(key),
-    state === 'not-kept' ? instead : value === null ? t('no value') : shown(value),
-    owner !== null && t('locked by {owner}', { owner }),
-    lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
-    ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
-    check ?? false,
-    state === 'memory' && t('in the log, in memory: {change}', { change }),
-    state === 'disk' && t('in the log, on disk: {change}', { change }),
-    state === 'committed' && t('just committed'),
-    state === 'undone' && t('a write was just undone'),
-  ];
-  return series(parts.filter((part) => typeof part === 'string'));
+/** How far a write has come while it is only in the log. */
+function placeWords({ state, fate }: Tile): string[] {
+  if (state !== 'disk' && state !== 'memory') return [];
+  return [fate === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
 }
 
-/** Where a write is while it is only in the log. */
-const placeWords = (state: KeyState): string[] =>
-  state === 'disk' || state === 'memory' ? [STATE_WORDS[state]()] : [];
+/** One value is large, and the other is small beside it. Once a write is decided, its value is the large one. */
+function valuesOf({
+  state,
+  value,
+  next,
+  instead,
+  fate,
+}: Tile): Record<'before' | 'main' | 'after', string> {
+  if (fate === 'decided')
+    return {
+      before: value === null ? '' : `${shown(value)}→`,
+      main: nextWords(next ?? null),
+      after: '',
+    };
+  const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
+  // An undone write did not necessarily start from the value that the key has now.
+  const after =
+    next === undefined ? '' : `${state === 'undone' ? '\u2002' : '→'}${nextWords(next)}`;
+  return { before: '', main, after };
+}
 
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
-  const { key, state, value, next, owner } = tile;
+  const { key, owner } = tile;
+  const isWeak = tile.emphasis === 'weak';
   const isLow = box.height < LOW_TILE;
   const room = box.width - 8;
-  const nameSize =
-    !tile.isQuiet && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
+  const nameSize = !isWeak && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
   const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const beside = room - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
-  const named = namesOwner && !tile.isQuiet && owner !== null && news !== tile.news[0];
+  const named = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
   // Without a line for the news, the end of a lock's life matters more than its role.
   const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
   const tagRoom = box.width < 170 ? beside : beside - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [
-    ...life,
-    ...tags,
-    ...(tile.isDoomed ? [t('not committed')] : placeWords(state)),
-  ].find((words) => !isLow && textWidth(words, tagSize, true) <= tagRoom);
-  const empty = tile.instead ?? (next === undefined ? '–' : '');
-  const now = value === null ? empty : shown(value);
-  // An undone write did not necessarily start from the value that the key has now.
-  const then = next === undefined ? '' : `${state === 'undone' ? '\u2002' : '→'}${nextWords(next)}`;
+  const tag = [...life, ...tags, ...(news && isWeak ? [] : placeWords(tile))].find(
+    (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
+  );
+  const { before, main: now, after } = valuesOf(tile);
+  const then = before + after;
   const width = isLow ? beside : room;
   // The waiting value is smaller than the value, but never under 12 px.
-  const sizeFor = (after: string): number =>
+  const sizeFor = (small: string): number =>
     Math.min(
-      width / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true)),
-      (width - textWidth(after, 12, true)) / (textWidth(now, 1, true) || 0.1),
+      width / (textWidth(now, 1, true) + 0.75 * textWidth(small, 1, true)),
+      (width - textWidth(small, 12, true)) / (textWidth(now, 1, true) || 0.1),
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
   const hasNext = then !== '' && (sizeFor(then) >= (hasOwnLine ? 16 : 12) || now === '');
@@ -122,7 +111,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
       : clamp(
           17,
           Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3),
-          tile.isQuiet ? 20 : 42,
+          isWeak ? 20 : 42,
         );
   return (
     <span className="tile-face">
@@ -131,12 +120,13 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
         {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
       </span>
       <b style={{ fontSize: Math.floor(clamp(12, sizeFor(hasNext ? then : ''), largest)) }}>
+        {hasNext && before && <small>{before}</small>}
         {now}
-        {hasNext && <small>{then}</small>}
+        {hasNext && after && <small>{after}</small>}
       </b>
-      {!hasNext && then !== '' && hasOwnLine && (
+      {!hasNext && after !== '' && hasOwnLine && (
         <b>
-          <small>{then}</small>
+          <small>{after}</small>
         </b>
       )}
       {news && <span className="tile-news">{news}</span>}
@@ -172,20 +162,28 @@ const Check = ({ tile: { check }, box }: Props): ReactNode =>
     </span>
   );
 
+/** A large tile has its name and value as a headline, and lines of small print below. */
 function PrintedFace(props: Props): ReactNode {
   const { tile, box } = props;
-  const { key, value, next, print, check } = tile;
-  const hasCheck = Boolean(check) && box.height >= WITH_CHECK;
+  const role = useIsAhead('mark:primary') ? [] : tile.role;
+  const lines = tile.print?.lines ?? [tile.news, role].filter((wordings) => wordings.length > 0);
+  const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
   const height = box.height - (hasCheck ? 26 : 0);
-  const size = box.width < 140 ? 12 : height >= 96 ? 16 : 14;
+  const size = box.width < 140 ? 12 : height >= 90 ? 16 : 14;
   const room = box.width - 6;
+  const name = shortKey(shown(tile.key), 8);
+  const { before, main, after } = valuesOf(tile);
+  const width =
+    codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
+  const largest = Math.min((height - 6) / 1.2 - 2 * size, (room - 20) / width);
   return (
     <span className="tile-face" style={{ fontSize: size }}>
-      <b style={{ fontSize: Math.floor(clamp(14, Math.min(height * 0.33, box.width / 8), 28)) }}>
-        <code>{shortKey(shown(key), 8)}</code> {value === null ? '–' : shown(value)}
-        {next !== undefined && <small>→{nextWords(next)}</small>}
+      <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>
+        <code>{name}</code> {before && <small>{before}</small>}
+        {main}
+        {after && <small>{after}</small>}
       </b>
-      {print?.lines.map((wordings, i) => (
+      {lines.map((wordings, i) => (
         <span key={i} className="tile-print">
           {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
         </span>
@@ -211,11 +209,10 @@ export function KeyTile(props: Props): ReactNode {
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
-  const Face = isSmall
-    ? SmallFace
-    : print && box.height >= (box.width < 140 ? 46 : 50)
-      ? PrintedFace
-      : UsualFace;
+  const isLarge = print
+    ? box.height >= (box.width < 140 ? 46 : 50)
+    : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
+  const Face = isSmall ? SmallFace : isLarge ? PrintedFace : UsualFace;
   return (
     <>
       {isSmall && tile.isAfterSplit && <Cut {...props} />}
@@ -224,16 +221,16 @@ export function KeyTile(props: Props): ReactNode {
         className="key-tile"
         tabIndex={-1}
         style={styleOf(box)}
-        aria-label={spoken(tile)}
+        aria-label={spokenTile(tile)}
         aria-description={
           lock && series([waiting, role[0], tile.news[0]].flatMap((it) => it || []))
         }
         aria-pressed={isSelected}
-        title={`${spoken(tile)} ${waiting ?? ''}`.trim()}
+        title={`${spokenTile(tile)} ${waiting ?? ''}`.trim()}
         data-key={key}
         data-space={space}
         data-state={state}
-        data-mark={MARKS[state]}
+        data-mark={tile.fate === 'decided' ? 'decided' : MARKS[state]}
         data-names={namesOf(
           `key:${key}`,
           tile.decides && 'mark:primary',
@@ -242,15 +239,15 @@ export function KeyTile(props: Props): ReactNode {
           isRecord && 'mark:records',
         )}
         data-record={isRecord ? print.kind : undefined}
-        data-doomed={tile.isDoomed || undefined}
-        data-quiet={tile.isQuiet}
+        data-fate={tile.fate ?? undefined}
+        data-quiet={tile.emphasis === 'weak' || undefined}
         data-low={box.height < LOW_TILE || undefined}
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
         <Face {...props} />
         {lock && (
           <span className="padlock" data-primary={lock.isPrimary || undefined}>
-            <Icon name="lock" />
+            <Icon name={tile.fate === null ? 'lock' : 'unlock'} />
           </span>
         )}
         {box.height < WITH_CHECK && <Check {...props} />}

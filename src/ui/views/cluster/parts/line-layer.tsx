@@ -25,12 +25,13 @@ export function LineLayer({ lines, children }: Props): ReactNode {
   return (
     <>
       <svg className="cluster-layer">
-        {lines.map(({ id, lane, tone, mark, isDashed, link }) => (
+        {lines.map(({ id, lane, tone, mark, isDashed, isIdle, link }) => (
           <g
             key={id}
             className="wire"
             data-tone={tone}
             data-mark={mark}
+            data-idle={isIdle || undefined}
             data-link={link && id}
             {...(link && asLink(link))}
           >
@@ -42,9 +43,8 @@ export function LineLayer({ lines, children }: Props): ReactNode {
       </svg>
       {children}
       <svg className="cluster-layer">
-        {' '}
         {lines.map(
-          ({ id, label, words = '', tone, link }) =>
+          ({ id, label, words = '', tone, link, lane, mark }) =>
             label && (
               <g
                 key={id}
@@ -52,7 +52,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
                 data-tone={tone}
                 data-link={link && id}
               >
-                <Pill words={words} />
+                <Pill words={words} lane={mark === 'message' ? lane : undefined} />
               </g>
             ),
         )}
@@ -61,7 +61,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
   );
 }
 
-function Tip({ lane }: Pick<Line, 'lane'>): ReactNode {
+export function Tip({ lane }: Pick<Line, 'lane'>): ReactNode {
   const { x, y, heading } = spotOn(lane, 1);
   return <path d="M-8-5L-1 0L-8 5" transform={`translate(${x} ${y}) rotate(${heading})`} />;
 }

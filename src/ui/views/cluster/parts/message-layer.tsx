@@ -12,14 +12,17 @@ import { focusByArrows } from '../../../components/arrow-focus.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { progressOf, spotOn } from '../../../drawing/message-path.ts';
+import { useRoute } from '../../../navigation/navigate.ts';
+import { isOnBench } from '../../../navigation/route.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
-import { useInScene } from '../../../state/lesson/scene-store.ts';
+import { useInScene, useScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
-import { directed, labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
 
@@ -44,7 +47,7 @@ interface Props extends Drawn {
   readonly hasNumbers: boolean;
 }
 
-export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactNode {
+export function MessageLayer({ rows, layout, routes, lines, hasNumbers }: Props): ReactNode {
   const source = useShown();
   const tempo = useTempo();
   const selected = useViewer(({ selection }) =>
@@ -52,14 +55,18 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
   );
   const canSelect = useDetached() === null && !tempo.playing;
   const isInScene = useInScene();
+  const hasTools = useRoute(isOnBench);
+  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const isStill = !tempo.playing && !isChallenge && !hasTools && layout.plan.shape === 'columns';
+  // A lesson does not explain ticks that have no line to travel on, or that rest on a thread.
+  const isSpeck = ({ kind }: Flight): boolean => isInScene && (isStill || kind.startsWith('pd'));
   const open = rows.map(({ region }) => region);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (tempo.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        // Reports to PD have no line to travel on, and in a lesson they would look like specks.
-        !(isInScene && flight.kind.startsWith('pd') && isTick(flight)) &&
+        !(isTick(flight) && isSpeck(flight)) &&
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks bypass React. Once it stops, they can be selected like any message.
@@ -80,7 +87,9 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
     (spots, parts) => {
       for (const [id, { hasWords, part }] of spots) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
-        parts.trails.get(id)?.setAttribute('stroke-dasharray', `${hasWords ? part : 0} 2`);
+        const trail = parts.trails.get(id);
+        trail?.setAttribute('stroke-dasharray', `${part} 2`);
+        trail?.parentElement?.setAttribute('visibility', hasWords ? 'visible' : 'hidden');
       }
     },
   );
@@ -91,14 +100,16 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
       )}
       <svg className="cluster-layer" aria-hidden={!canSelect}>
         {messages.map(
-          ({ flight: { id }, lane, tone, words }) =>
+          ({ flight: { id, doomed }, lane, tone, words }) =>
             words !== null && (
               <g key={id} className="wire" data-tone={tone}>
                 <path ref={trails.ref(id)} d={pathOf(lane)} pathLength={1} />
+                <path d={pathOf(lane)} strokeDasharray="2 4" />
+                {!doomed && <Tip lane={lane} />}
               </g>
             ),
         )}
-        {messages.toReversed().map(({ flight, tone, words }, i) => (
+        {messages.toReversed().map(({ flight, lane, tone, words }, i) => (
           <g
             key={flight.id}
             ref={marks.ref(flight.id)}
@@ -116,7 +127,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
           >
             <circle className="flight-hit" r={12} />
             {words === null ? <path d="M0-5V5" /> : <circle r={5} />}
-            {words !== null && <Pill words={words} />}
+            {words !== null && <Pill words={words} lane={lane} />}
           </g>
         ))}
       </svg>
@@ -152,9 +163,8 @@ function messageOf(
   const tone = flight.doomed === null ? look.tone : 'fault';
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
-  const said = flight.heldAt === null ? message : t('{message} (held)', { message });
-  const words = directed(said, lane);
-  return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };
+  const words = flight.heldAt === null ? message : t('{message} (held)', { message });
+  return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words, true)) };
 }
 
 function spotsAt(
@@ -171,7 +181,7 @@ function spotsAt(
     if (done === null) return [];
     const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, done);
     const spot = spotOn(lane, part);
-    const box = routes.labelAt(spot, labelWidth(words ?? ''));
+    const box = routes.labelAt(spot, labelWidth(words ?? '', true));
     const hasWords =
       words !== null &&
       said.get(lane) !== words &&

@@ -1,16 +1,35 @@
 // A few words in a pill, for a message or a line. It is drawn around its own middle.
 
 import type { ReactNode } from 'react';
+import { headingOf } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { spotOn } from '../../../drawing/message-path.ts';
 import { LABEL_HEIGHT } from '../layout/layout.ts';
 import { labelWidth } from '../layout/routes.ts';
 
-export function Pill({ words }: { readonly words: string }): ReactNode {
-  const width = labelWidth(words);
+interface Props {
+  readonly words: string;
+  /** A message has an arrow that points from the start of its lane to the end. */
+  readonly lane?: Lane | undefined;
+}
+
+export function Pill({ words, lane }: Props): ReactNode {
+  const width = labelWidth(words, lane !== undefined);
   const half = LABEL_HEIGHT / 2;
+  const way = lane && { from: spotOn(lane, 0), to: spotOn(lane, 1) };
+  const side = way === undefined ? 0 : way.to.x < way.from.x ? -1 : 1;
   return (
     <g className="pill">
       <rect x={-width / 2} y={-half} width={width} height={LABEL_HEIGHT} rx={half} />
-      <text y={5}>{words}</text>
+      <text x={-7 * side} y={5}>
+        {words}
+      </text>
+      {way && (
+        <path
+          d="M-5 0H5M1-4L5 0L1 4"
+          transform={`translate(${side * (width / 2 - half)}) rotate(${headingOf(way)})`}
+        />
+      )}
     </g>
   );
 }

@@ -18,7 +18,6 @@ import { Timer } from './timer.tsx';
 
 /** These are the same for all cards. */
 export interface CardStyle {
-  readonly room: CardRoom;
   readonly namesOwners: boolean;
   readonly hasNumbers: boolean;
   /** The encoded keys that are selected, and that Split here is aimed at. */
@@ -29,6 +28,7 @@ export interface CardStyle {
 interface Props extends CardStyle {
   readonly card: Card;
   readonly box: Box;
+  readonly room: CardRoom;
   /** The boxes of its tiles, from its own corner. */
   readonly places: readonly Box[];
   readonly column: number;

@@ -8,6 +8,7 @@ import { rowAt } from '../../../../projections/picture/rows.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { cardRoom } from '../layout/cards-layout.ts';
 import { tileIds } from '../layout/glide.ts';
 import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
@@ -38,6 +39,7 @@ export function ReplicaTable(props: Props): ReactNode {
   const cell = (card: Card): ReactNode => {
     const box = boxIn(boxes, idOf.card(card));
     const inside = (tile: Box): Box => ({ ...tile, x: tile.x - box.x - 1, y: tile.y - box.y - 1 });
+    const room = cardRoom(plan, card.store);
     const name = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
     return (
       <ReplicaCard
@@ -45,8 +47,9 @@ export function ReplicaTable(props: Props): ReactNode {
         {...look}
         card={card}
         box={box}
+        room={room}
         places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
-        indent={name ? name.box.width - plan.card.inset - look.room.padding : 0}
+        indent={name ? name.box.width - plan.card.inset - room.padding : 0}
         column={plan.stores.indexOf(card.store) + 2}
         isSelected={isWhole && card.store === store && card.region === region}
         isOutlined={outlined.includes(idOf.card(card))}

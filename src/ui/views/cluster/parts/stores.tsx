@@ -7,7 +7,8 @@ import { t } from '../../../../language/translate.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
 import { duration, nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { grown, type Box } from '../../../drawing/geometry.ts';
+import { Icon } from '../../../components/icon.tsx';
+import { type Box, grown, type Point } from '../../../drawing/geometry.ts';
 import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
@@ -22,7 +23,7 @@ import { hasSign, Meter, RemarkWords } from './remark.tsx';
 export const useSelectedNode = (): NodeId | null =>
   useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
 
-export function StoreFrames({ overview, layout: { plan, boxes, cards } }: Drawn): ReactNode {
+export function StoreFrames({ overview, layout: { boxes, cards } }: Drawn): ReactNode {
   const selected = useSelectedNode();
   return overview.heads.map(
     ({ node, status, remark }) =>
@@ -38,7 +39,7 @@ export function StoreFrames({ overview, layout: { plan, boxes, cards } }: Drawn)
           data-selected={node === selected || undefined}
           data-passing
         >
-          {plan.shape === 'ring' && !cards.some(({ store }) => store === node) && (
+          {overview.rows.length === 1 && !cards.some(({ store }) => store === node) && (
             <p>{status === 'destroyed' ? t('Its keys are gone.') : t('no replica')}</p>
           )}
         </div>
@@ -180,7 +181,7 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
         {groupedBy === 'side' && before && (
           <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />
         )}
-        {delay !== null && (
+        {delay !== null && !overview.hasDelaysOnArcs && (
           <p
             className="zone-delay"
             style={styleOf(delayBox(gap, plan.storeHead))}
@@ -203,13 +204,24 @@ const delayBox = (gap: Box, head: number): Box =>
     : { ...grown(gap, -4), height: gap.height / 2 };
 
 function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
-  const teeth = range(top, gap.y + gap.height, 14).map((y, i) => ({
-    x: gap.x + gap.width / 2 + (i % 2 === 0 ? 5 : -5),
-    y,
-  }));
+  // The messages of each side travel in the outer quarters of the gap.
+  const half = gap.width >= 240 ? 36 : 2;
+  const middle = gap.x + gap.width / 2;
+  const edge = (x: number): Point[] =>
+    range(top, gap.y + gap.height, 14).map((y, i) => ({ x: x + (i % 2 === 0 ? 4 : -4), y }));
+  const outline = [...edge(middle - half), ...edge(middle + half).toReversed()];
   return (
-    <svg className="cluster-layer" aria-hidden="true">
-      <path className="cluster-tear" d={pathOf(teeth)} data-mark="tear" />
-    </svg>
+    <>
+      <svg className="cluster-layer" aria-hidden="true">
+        <path className="cluster-tear" d={`${pathOf(outline)}Z`} data-mark="tear" />
+      </svg>
+      {/* A tear that ends below the clients has some that reach both sides. */}
+      {half > 2 && top === 0 && (
+        <p className="tear-words" style={styleOf({ ...gap, x: middle - 30, width: 60 })}>
+          <Icon name="close" />
+          {t('Nothing gets across')}
+        </p>
+      )}
+    </>
   );
 }

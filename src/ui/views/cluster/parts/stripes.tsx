@@ -4,14 +4,14 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
-import { borderText, type Row } from '../../../../projections/picture/rows.ts';
+import { borderText, type Row, rowNames } from '../../../../projections/picture/rows.ts';
 import type { ReplicaStatus } from '../../../../projections/raft/replica-status.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
-import { styleOf } from './place.ts';
+import { fitting, styleOf } from './place.ts';
 
 export interface ClosedRow {
   readonly row: Row;
@@ -93,33 +93,42 @@ export function Stripes(props: Props): ReactNode {
         data-theme={theme}
         data-mark="stripe"
       />
-      {gutter > 0 &&
-        axisOf(closed).map(({ row, box }) => (
-          <span
-            key={row.startKey}
-            className="cluster-axis ellipsis"
-            style={styleOf({ ...box, width: gutter - 14 })}
-            aria-hidden="true"
-          >
-            {borderText(row.startKey, 12) ?? t('first key')}
-          </span>
-        ))}
+      {axisOf(closed, gutter).map(({ row, box, words }) => (
+        <span
+          key={row.startKey}
+          className="cluster-axis ellipsis"
+          style={styleOf(box)}
+          aria-hidden="true"
+          data-named={words !== undefined || undefined}
+        >
+          {words ?? borderText(row.startKey, 12) ?? t('first key')}
+        </span>
+      ))}
     </>
   );
 }
 
 const AXIS_LINE = 16;
+/** A stripe of this height has its row's name, which goes above it if there is no gutter. */
+const NAMED = 28;
 
 /** A key is named only where a line of text fits beside stripes alone. */
-function axisOf(closed: readonly ClosedRow[]): ClosedRow[] {
+function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { words?: string })[] {
   let free = 0;
   return closed.flatMap((each, i) => {
-    const { box, index } = each;
+    const { row, box, index } = each;
+    if (box.height >= NAMED) {
+      const width = (gutter || box.width) - 8;
+      const place = gutter > 0 ? { y: box.y + (box.height - AXIS_LINE) / 2 } : { x: box.x + 4 };
+      const words = fitting(rowNames(row), 14, width);
+      return { ...each, words, box: { ...box, ...place, width, height: AXIS_LINE } };
+    }
+    if (gutter === 0) return [];
     const rows = Math.ceil(12 / box.height) - 1;
     if (box.y < free || closed[i + rows]?.index !== index + rows) return [];
     free = box.y + (box.height >= 14 ? 0 : box.height >= 8 ? 20 : 44);
     const y = box.y + Math.max(-2, (box.height - AXIS_LINE) / 2);
-    return { ...each, box: { ...box, y, height: AXIS_LINE } };
+    return { ...each, box: { ...box, y, width: gutter - 14, height: AXIS_LINE } };
   });
 }
 
@@ -129,18 +138,21 @@ function paint(
   closed: readonly ClosedRow[],
 ): void {
   const { overview, layout, remarks } = props;
-  const { stores, card } = layout.plan;
+  const { stores, card, gutter } = layout.plan;
   // What is rare is painted last, so that it shows even where many rows share a pixel.
   const order = ['--line', '--line2', '--inv', '--replication', '--lock', '--election', '--fault'];
   const paths = new Map(order.map((color) => [color, new Path2D()]));
-  const add = (color: string, x: number, width: number, { y, height }: Box): void => {
+  const add = (color: string, x: number, width: number, row: Box): void => {
+    const name = gutter === 0 && row.height >= NAMED ? AXIS_LINE : 0;
+    const height = row.height - name;
     const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 18);
-    const top = y + (height - thickness) / 2;
+    const top = row.y + name + (height - thickness) / 2;
     if (thickness < 4) paths.get(color)?.rect(x, top, width, thickness);
     else paths.get(color)?.roundRect(x, top, width, thickness, 3);
   };
   for (const store of stores) {
     const x = boxIn(layout.boxes, store).x + card.inset;
+    const width = boxIn(layout.boxes, store).width - 2 * card.inset;
     const locked = new Set(overview.locked[store]);
     for (const { row, index, box } of closed) {
       const status = overview.stripes[store]?.[index];
@@ -148,9 +160,9 @@ function paint(
       const flag = FLAGS[remark?.tone ?? 'plain'];
       if (flag && store === stores[0]) add(flag, x - card.inset - 7, 5, box);
       if (!status) continue;
-      add(FILLS[status], x, card.width, box);
-      if (locked.has(row.region)) add('--lock', x + card.width - 16, 16, box);
-      if (remark?.kind === 'hot' && status === 'leader') add('--fault', x, card.width / 3, box);
+      add(FILLS[status], x, width, box);
+      if (locked.has(row.region)) add('--lock', x + width - 16, 16, box);
+      if (remark?.kind === 'hot' && status === 'leader') add('--fault', x, width / 3, box);
     }
   }
   const style = getComputedStyle(context.canvas);

@@ -1,0 +1,29 @@
+// Readers ask the leader. Where a transaction is the subject, the same words on every follower would bury what it says.
+
+import { withTiles, type Card, type OpenRows, type Tile } from './cards.ts';
+import type { Overview } from './stores-overview.ts';
+
+/** A follower keeps its own value and lock, and says only why it differs from the leader. */
+const weak = (tile: Tile): Tile => ({
+  ...tile,
+  emphasis: 'weak',
+  role: [],
+  news: tile.fate !== null || tile.state === 'memory' || tile.state === 'disk' ? tile.news : [],
+});
+
+const strong = (tile: Tile): Tile => ({ ...tile, emphasis: 'strong' });
+
+export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
+  const isCopy = ({ status, region }: Card): boolean =>
+    status === 'follower' && cards.some((it) => it.region === region && it.status === 'leader');
+  return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
+}
+
+/** The stores that lead nothing give up some width. During an election, any store may need it. */
+export function favoringLeaders(overview: Overview): Overview {
+  const { rows, stripes } = overview;
+  const stores = Object.keys(stripes);
+  const isLed = rows.every((_, i) => stores.some((store) => stripes[store]?.[i] === 'leader'));
+  const minor = stores.filter((store) => !stripes[store]?.includes('leader'));
+  return isLed ? { ...overview, minor } : overview;
+}

@@ -1,0 +1,45 @@
+// A key's tile in words, for a screen reader and for paper.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
+import { series, shown } from '../state/format.ts';
+import type { Tile } from './cards.ts';
+
+export const nextWords = (next: Bytes | null): string =>
+  next === null ? t('deleted') : shown(next);
+
+const lockWords = ({ lock, owner, print, check }: Tile): (string | false)[] => [
+  owner !== null && t('locked by {owner}', { owner }),
+  lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
+  ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
+  check ?? false,
+];
+
+/** `zoe, 100, locked by A`. */
+export function spokenTile(tile: Tile): string {
+  const { key, state, value, next = null, instead } = tile;
+  const change = nextWords(next);
+  const parts = [
+    shown(key),
+    state === 'not-kept' ? instead : value === null ? t('no value') : shown(value),
+    ...lockWords(tile),
+    state === 'memory' && t('in the log, in memory: {change}', { change }),
+    state === 'disk' && t('in the log, on disk: {change}', { change }),
+    state === 'committed' && t('just committed'),
+    state === 'undone' && t('a write was just undone'),
+  ];
+  return series(parts.filter((part) => typeof part === 'string'));
+}
+
+/** `ann = 100 → 70, locked by A, primary`. */
+export function tileLine(tile: Tile): string {
+  const { key, state, value, next } = tile;
+  const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
+  const change = next !== undefined && state !== 'undone' ? ` → ${nextWords(next)}` : '';
+  const parts = [
+    `${shown(key)} = ${held}${change}`,
+    ...lockWords(tile),
+    (state === 'memory' || state === 'disk') && t('not applied yet'),
+  ];
+  return series(parts.filter((part) => typeof part === 'string'));
+}
