@@ -87,7 +87,7 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.locator('.picture-tag[data-of=s2]')).toHaveText('next leader');
   await expect(page.locator('.picture-tag[data-of=s3]')).toHaveText('your answer');
-  await expect(page.locator('.pill')).toHaveText(['‹ S2 says no', 'S3 asks first ›']);
+  await expect(page.locator('.pill')).toHaveText(['S2 says no', 'S3 asks first']);
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.locator('.picture-verdict')).toContainText('It does not have joe.');
 });

@@ -28,9 +28,13 @@ test('a far zone is drawn farther away, and a store can be switched off and on',
   page,
 }) => {
   await openStep(page, 'three-zones', 7);
-  const gaps = page.locator('.zone-delay');
-  await expect(gaps).toHaveText(['20 ms', '80 ms']);
-  const widthOf = async (i: number) => must(await gaps.nth(i).boundingBox(), 'a gap').width;
+  await expect(page.locator('[data-link] .pill')).toHaveText(['80 ms', '20 ms']);
+  const zone = async (i: number) =>
+    must(await page.locator('.zone-frame').nth(i).boundingBox(), 'a zone');
+  const widthOf = async (i: number) => {
+    const left = await zone(i);
+    return (await zone(i + 1)).x - left.x - left.width;
+  };
   await expect.poll(async () => (await widthOf(1)) / (await widthOf(0))).toBeGreaterThan(2);
   await expect(page.locator('.lesson-try')).toContainText('Click a store');
   const verdict = page.locator('.picture-verdict');

@@ -60,9 +60,9 @@ export const caseLostWrite = defineScene({
       do: ['restart s2', 'restart s3', 'get joe'],
       until: 'op(3).ended',
       within: '20s',
-      expect: ['op(3).value == null'],
+      expect: ['op(3).value == null', "entry('s2', 'r1', $joe - 1).key != 'ann'"],
       title: 'S2 answered too early.',
-      say: 'S2 said “I have it” after a few milliseconds, but its disk needed two seconds. So joe was safe on one disk only, and that one is gone.',
+      say: 'S2 said “I have it” after a few milliseconds, but its disk needed two seconds. So joe was safe on one disk only, and that one is gone. ann was lost in the same way.',
     },
   ],
 });

@@ -118,3 +118,18 @@ test('a write that was acknowledged without a sync is not said to be on disk', a
     'committed',
   ]);
 });
+
+test('a follower’s lock is decided only once the leader has applied its commit', async () => {
+  const lab = await labOf();
+  const ann = () =>
+    opened(lab.world).cards.map(({ parts }) => {
+      const { state, fate, value } = parts[0]!.tiles[0]!;
+      return `${value} ${fate ?? state}`;
+    });
+  await runAll(lab, ['wait 4s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 3s']);
+  await runAll(lab, ['move 30 ann bob as A', "wait until {txn('A').phase == 'committing'}"]);
+  await runAll(lab, ['hold append-answer', 'wait 200ms']);
+  expect(ann()).toEqual(['100 locked', '100 locked', '100 locked']);
+  await runAll(lab, ['hold append', 'hold heartbeat', 'release append-answer', 'wait 100ms']);
+  expect(ann()).toEqual(['100 decided', '100 decided', '70 committed']);
+});

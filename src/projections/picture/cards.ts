@@ -123,6 +123,7 @@ export interface CardOptions {
   /** Clients are working with these encoded keys. */
   readonly inUse: readonly Bytes[];
   readonly detail: Detail;
+  readonly marksNews?: boolean;
 }
 
 export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
@@ -148,8 +149,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
         const tile = tileOf(world, now, replica, key);
-        // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
-        const isSettled = options.detail === 'plain' && tile.state === 'committed';
+        const isSettled = options.marksNews === false && tile.state === 'committed';
         return { ...tile, state: isSettled ? 'applied' : tile.state, isAfterSplit };
       });
       const part = { row: row.startKey, tiles };
@@ -403,7 +403,19 @@ export function timeLeft(
   }
   if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))
     return null;
-  const isLed = leader !== null && leaderOf(world, region) !== null;
-  const isOverdue = !isLed || now > (heartbeatDue(world, replica) ?? now);
+  const leading = leaderOf(world, region);
+  // A voter has to wait for one message before it knows that its candidate has won.
+  const isTold =
+    leader !== null ||
+    world.flights.some(
+      (it) =>
+        it.region === region &&
+        it.from === leading?.store &&
+        it.to === store &&
+        it.doomed === null &&
+        it.heldAt === null,
+    );
+  const isOverdue =
+    leading === null || !isTold || (leader !== null && now > (heartbeatDue(world, replica) ?? now));
   return isAlways || isOverdue ? running('timer', timer.setAt, timer.endsAt) : null;
 }

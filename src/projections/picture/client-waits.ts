@@ -107,6 +107,8 @@ export function silentAfterCommit(world: World, txn: Transaction): NodeId | null
     const key = does === 'commit' ? keys.find((each) => locked.includes(each)) : undefined;
     if (key === undefined) continue;
     const flight = stuckFlight(world, client, call);
+    // Nobody waits for this commit, and a held message says itself that it is held.
+    if (flight?.heldAt) continue;
     if (flight !== undefined) return flight.from === client ? flight.to : flight.from;
     const leader = world.clients[client]?.cache[regionOfKey(world, key) ?? 0]?.leader ?? null;
     if (leader !== null && isOutOfReach(world, client, leader)) return leader;

@@ -25,5 +25,5 @@ export function favoringLeaders(overview: Overview): Overview {
   const stores = Object.keys(stripes);
   const isLed = rows.every((_, i) => stores.some((store) => stripes[store]?.[i] === 'leader'));
   const minor = stores.filter((store) => !stripes[store]?.includes('leader'));
-  return isLed ? { ...overview, minor } : overview;
+  return { ...overview, minor: isLed ? minor : [] };
 }

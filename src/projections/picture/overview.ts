@@ -25,12 +25,12 @@ export function overviewOf(
   const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
   const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
   const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
-  const pd = pdCard(world, now);
-  const isPdNews = pd.members.length > 0 || pd.status !== 'up';
+  const pd = cast === 'stores' ? null : pdCard(world, now);
+  const isPdNews = pd?.members.length !== 0 || pd.status !== 'up';
   return {
     ...stores,
     clients: cast === 'stores' ? [] : clients,
-    pd: cast === 'all' || (cast === 'clients' && isPdNews) ? pd : null,
+    pd: cast === 'all' || isPdNews ? pd : null,
     inUse,
     eventful: [...new Set([...stores.eventful, ...used])],
   };

@@ -5,13 +5,14 @@ import type { Micros } from '../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
+import { settledRead } from '../transactions/read-at.ts';
 import { expiryOf, txnOf } from '../transactions/transaction.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { brief } from './entry-label.ts';
 import type { Fate } from './fate.ts';
 import type { KeyName, KeyState } from './parts.ts';
-import { rowOn } from './store-keys.ts';
+import { rowOn, waitingIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
@@ -41,7 +42,7 @@ export function txnNotes(
     return {
       decides: isPrimary,
       role: lockRole(lock, isPrimary),
-      news: lockNews(world, now, lock),
+      news: lockNews(world, now, row, lock),
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
@@ -67,7 +68,7 @@ function lockRole(lock: LockRow, isPrimary: boolean): string[] {
 }
 
 /** A lock's time to live matters once its client will not come back for it. */
-function lockNews(world: World, now: Micros, lock: LockRow): string[] {
+function lockNews(world: World, now: Micros, row: KeyVersions, lock: LockRow): string[] {
   const txn = txnLabel(world, Number(lock.startTs));
   const owner = txnOf(world, lock.startTs);
   const locked = t('locked by {txn}', { txn });
@@ -77,6 +78,15 @@ function lockNews(world: World, now: Micros, lock: LockRow): string[] {
     ['abandoned', 'undetermined'].includes(owner.phase);
   const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return [locked];
+  // Past the commit point, a reader commits the key at once, so the time to live no longer matters.
+  const read =
+    owner?.committedAt && !lock.useAsyncCommit
+      ? settledRead(world, row, Number.MAX_SAFE_INTEGER).value
+      : null;
+  if (read !== null && read === waitingIn(row)) {
+    const counts = t('counts as {value}', { value: brief(read) });
+    return [`${locked} · ${counts}`, counts];
+  }
   const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
   return [
     `${locked} · ${life}`,

@@ -90,16 +90,31 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
     if (holder === txn && locking >= 0 && !waits.some(({ lock }) => lock?.key === key))
       waits.push({ kind: 'holds', words: t('holds (context: a lock)'), step: locking, ...place });
   }
+  if (txn !== null && waits.length === 0 && !isAlive(world, client))
+    waits.push(...leftLocks(world, txn, step));
   const keys = [...new Set(planned.flatMap((each) => each.keys))].map(
     (key) => ({ space: 'txn', key }) as const,
   );
-  const known = request.type === 'move' ? moveDoing(request, operation, txn) : txnDoing(txn);
+  const isFinishing =
+    txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
+  const usual = request.type === 'move' ? moveDoing(request, operation, txn) : txnDoing(txn);
+  const known = isFinishing ? t('has its answer: {txn} is committed', { txn: txn.name }) : usual;
   const doing =
     txn?.phase === 'undetermined'
       ? t('does not know if {txn} committed', { txn: txn.name })
       : known;
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
+
+/** More lines than two would hide the locks that they lead to. */
+const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
+  lockedKeys(txn)
+    .slice(0, 2)
+    .flatMap((key): Wait | [] => {
+      const place = placeOfLock(world, key, txn.startTs);
+      const words = t('left {key} locked', { key: brief(key) });
+      return place === null ? [] : { kind: 'holds', words, step, ...place };
+    });
 
 const plainStep = ({ words, shortWords, state }: Stage): Step => ({ words, shortWords, state });
 
@@ -178,7 +193,8 @@ function progressOf(
   if (!stage.locks && awaitsEarlierStage(operation, txn)) return { state: 'to-do' };
   const keys = isCommitted ? lockedKeys(txn) : stage.keys;
   const isStuck = silentIn(world, operation, txn) !== null || lacksLeader(world, keys);
-  return isStuck ? { state: 'running', note: t('waiting') } : { state: 'running' };
+  if (isStuck) return { state: 'running', note: t('waiting') };
+  return { state: 'running', ...(endedAt !== null && { note: t('in the background') }) };
 }
 
 function moveDoing(move: MoveRequest, { endedAt }: Operation, txn: Transaction | null): string {

@@ -186,6 +186,7 @@ class Moment {
     for (const tile of tiles) {
       this.#count(tile.state);
       const holder = [real, ...inRow].find((each) => each.range && holds(each.range, tile.bound));
+      if (holder) this.#compareFate(seen, tile);
       if (holder) this.#compareTile(seen, holder, tile.bound, tile);
       else this.#same(tile.key, tile.state, 'absent');
     }
@@ -201,6 +202,27 @@ class Moment {
           true,
         );
     }
+  }
+
+  /** A decided value has been applied on another store, and a key that is called missing has a value there. */
+  #compareFate(seen: Seen, { bound, state, fate, next, instead, lock }: Tile): void {
+    const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));
+    const isMissing = state === 'absent' && instead !== null;
+    if (isMissing) {
+      this.#count('missing');
+      this.#same(
+        `missing ${bound}`,
+        true,
+        others.some(({ value }) => value !== null),
+      );
+    }
+    if (fate !== 'decided') return;
+    this.#count(lock ? 'decided locks' : 'decided');
+    this.#same(
+      `the fate of ${bound}`,
+      true,
+      others.some((it) => it.value === next && !it.lock),
+    );
   }
 
   #compareTile(seen: Seen, real: TrueReplica, bound: Bytes, tile: HeldKey): void {

@@ -74,12 +74,14 @@ function printOf(
     // The key may have another transaction's lock.
     return { kind: 'none', lines: row?.lock ? [] : [[t('no lock')]] };
   }
+  const wasLocked = txn.keys.some(({ key, lockedAt }) => key === row?.key && lockedAt !== null);
+  const purpose = wasLocked ? [] : [[t('a late prewrite will fail'), t('prewrites fail')]];
   // Untranslated: this is TiKV’s identifier.
   const isRollback = write.writeType === 'Rollback';
   if (isRollback)
     return {
       kind: 'rollback',
-      lines: [[t('Rollback record')], [t('a late prewrite will fail'), t('prewrites fail')]],
+      lines: [[t('Rollback record')], ...purpose],
     };
   // Untranslated: this is TiKV’s identifier.
   const field = `commit_ts ${position(world, write.commitTs)}`;

@@ -7,8 +7,9 @@ import type { Region } from '../../../tikv/raftstore/region.ts';
 import { storesOf } from '../../cluster/questions.ts';
 import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { orderedMap } from '../../pd/ordered-map.ts';
+import { asksForVotes } from '../../raft/replica-status.ts';
 import type { World } from '../../state/world.ts';
-import { withTiles, type Tile } from '../cards.ts';
+import { type Card, type Tile, withTiles } from '../cards.ts';
 import type { ClientCard, Step } from '../parts.ts';
 import { replicasOn, rowNames } from '../rows.ts';
 import type { Topic } from './topic.ts';
@@ -34,7 +35,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
     return {
       words: t('Region {id}: {keys}', { id, keys: rowNames(region)[0] ?? '' }),
       shortWords: t('Region {id}', { id }),
-      state: isStale(world, region) ? 'failed' : 'done',
+      state: isStale(world, region) ? 'running' : 'done',
     };
   });
   const doing = cached.some((region) => isStale(world, region))
@@ -111,6 +112,16 @@ function sizeVerdict(world: World): Verdict {
   );
 }
 
+/** A card names its Region, because the stores differ on that during a split. The election is a side matter here. */
+function named(card: Card): Card {
+  const { region, status, role, notes } = card;
+  return {
+    ...card,
+    role: t('Region {region}', { region }),
+    notes: asksForVotes(status) ? [t('no leader yet')] : [...notes, role],
+  };
+}
+
 export const SIZES: Topic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
@@ -125,13 +136,10 @@ export const SIZES: Topic = {
       const count = regions.find(({ id }) => id === row.region)?.entries.length ?? 0;
       return { ...row, size: { count, limit: limitOf(world) } };
     });
-    // While a Region fills, every key is new, so green would single out none.
-    const calm = (tile: Tile): Tile =>
-      tile.state === 'committed' ? { ...tile, state: 'applied' } : tile;
     // The size counts applied keys, so a key gets its tile only once some replica has applied it.
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
-    const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? calm(tile) : []);
-    return { rows: sized, cards: cards.map((card) => withTiles(card, counted)) };
+    const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? tile : []);
+    return { rows: sized, cards: cards.map((card) => named(withTiles(card, counted))) };
   },
 };

@@ -111,7 +111,7 @@ const pill = (hue: string, dashes?: string) =>
   );
 
 const messages = (): Mark[] => [
-  mark('link', t('A link between two stores'), line(LINK, 'var(--line2)', 2)),
+  mark('link', t('A link between two nodes'), line(LINK, 'var(--line2)', 2)),
   mark('link-down', t('A link to a store that is down'), line(LINK, 'var(--line2)', 2, '4 4')),
   mark('cut', t('A link that is cut'), line(LINK, 'var(--fault)', 2, '4 4')),
   mark(

@@ -66,7 +66,7 @@ function scaleOf(
     // A Region is seen to fill only on a card with room for its keys.
     const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
     // A leader's tile needs three lines for its value and what a transaction has done to it.
-    const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 104;
+    const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
     if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
       return scale;
   }

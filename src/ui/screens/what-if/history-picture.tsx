@@ -62,7 +62,7 @@ export function HistoryPicture(props: Props): ReactNode {
         cast={props.cast}
         detail="plain"
         keys={keys}
-        mostTiles={(besideName === null && hasManyRegions(world) && keys.length) || Infinity}
+        isExcerpt={besideName === null && hasManyRegions(world)}
         regions={contrast.regions}
         tagsOf={tagsOf}
         hasSentence={false}

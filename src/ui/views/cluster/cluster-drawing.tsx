@@ -42,7 +42,9 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = linesOf(drawn, step, options.arrows);
+  const lines = linesOf(drawn, step, options.arrows).filter(
+    ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
+  );
   const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
   const remarks = { ...overview.remarks, ...costs.regions };
@@ -85,7 +87,12 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       />
       <LineLayer lines={lines}>
         {options.hasMessages !== false && (
-          <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
+          <MessageLayer
+            {...drawn}
+            lines={lines}
+            hasNumbers={hasNumbers}
+            isMeant={options.isMeant}
+          />
         )}
       </LineLayer>
       {tags && <TagLayer tags={tags} boxes={layout.boxes} />}

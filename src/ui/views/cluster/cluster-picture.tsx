@@ -74,9 +74,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   ];
   const isFocused =
     chosen.length > 0 &&
-    (props.regions?.length
-      ? rows.length > 2
-      : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
+    (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
   const room = Math.min(
     rowsThatFit(overview, { width, height }),
     isFocused ? new Set(chosen).size : Infinity,
@@ -97,8 +95,10 @@ export const ClusterPicture = memo(function ClusterPicture(
     return ring ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, detail, open, from, to]);
   const shared = sharedRoom(plan);
-  const tiles = Math.min(shared.tiles, props.mostTiles ?? Infinity);
-  const options = { ...shared, tiles, open, detail, inUse, chosen: attention.keys };
+  const tiles = Math.min(shared.tiles, (props.isExcerpt && props.keys?.length) || Infinity);
+  // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
+  const { marksNews = detail !== 'plain' } = props;
+  const options = { ...shared, tiles, marksNews, open, detail, inUse, chosen: attention.keys };
   const opened = usePacedModel(
     isCalm,
     (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),

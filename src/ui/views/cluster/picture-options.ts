@@ -5,6 +5,7 @@ import type { Card, Detail } from '../../../projections/picture/cards.ts';
 import type { Cast } from '../../../projections/picture/overview.ts';
 import type { ClientCard } from '../../../projections/picture/parts.ts';
 import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Placing } from './layout/glide.ts';
 import type { Arrow } from './layout/lines.ts';
@@ -18,9 +19,9 @@ export interface PictureOptions {
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
-  /** A card has no more tiles than this, even if more would fit. */
-  readonly mostTiles?: number;
-  /** The rows of these Regions open as far as they fit, and the others close. */
+  /** It shows no other keys and Regions than those that are named here. */
+  readonly isExcerpt?: boolean;
+  /** The rows of these Regions open before all others, as far as they fit. */
   readonly regions?: readonly RegionId[];
   /** These cards take the place of the cluster's clients. */
   readonly clients?: readonly ClientCard[];
@@ -29,6 +30,10 @@ export interface PictureOptions {
   /** If the screen moves or scales the picture, its things glide from where they were. */
   readonly placing?: Placing;
   readonly hasMessages?: boolean;
+  /** While time is stopped, only these messages are drawn. */
+  readonly isMeant?: (flight: Flight) => boolean;
+  /** If it is false, a value that was just written is not green. */
+  readonly marksNews?: boolean;
   readonly tags?: Tags;
   /** It takes the place of `tags` where they depend on the cards that are drawn. */
   readonly tagsOf?: (cards: readonly Card[]) => Tags;

@@ -30,8 +30,8 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   );
   const isSecret = useIsSecret();
   const hidesRead = useIsAhead('mark:total') || isSecret;
-  // Without the second total, the first would look like lost money, unless a question is about just that.
-  if (totals === null || (hidesRead && !isSecret && totals.verdict === 'differ')) return null;
+  // Without the second total, the first would look like lost money.
+  if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
   const isMisled = seen !== null && verdict === 'same' && !hasBoth;
   // The tiles show what is stored anyway, so that sum gives no answer away.

@@ -4,8 +4,10 @@ import { useMemo } from 'react';
 import { NONE } from '../../../base/lists.ts';
 import { t } from '../../../language/translate.ts';
 import { comesBefore } from '../../../lessons/road.ts';
+import { isRoutine } from '../../../projections/picture/message-look.ts';
 import { refusedVote } from '../../../projections/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
+import type { Flight } from '../../../projections/state/messages.ts';
 import { named } from '../../../projections/views/names.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { answer } from '../../actions/lesson/scene-player.ts';
@@ -13,7 +15,12 @@ import { isQuestionShown, markedOf } from '../../actions/lesson/sayings.ts';
 import { choose, useTalk } from '../../actions/lesson/talk.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
-import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import {
+  highlightShown,
+  pictureShown,
+  type SceneState,
+  useScene,
+} from '../../state/lesson/scene-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
 import type { Arrow } from './layout/lines.ts';
 import type { Tags } from './parts/tags.tsx';
@@ -48,6 +55,9 @@ export function useLessonOptions(): Partial<PictureOptions> {
       tags,
       arrows,
       hasMessages: arrows.length === 0,
+      isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
+      // The writes that fill many Regions are only the lesson's setting.
+      marksNews: !isPlain && (!hasMany || state.scene.cluster.accounts.length > 0),
       onNode(node) {
         const isAnswer = asking && node in tags;
         if (isAnswer) (isTalk ? choose : answer)(node);
@@ -55,6 +65,16 @@ export function useLessonOptions(): Partial<PictureOptions> {
       },
     };
   }, [live, state, isTalk, chosen, hasTools, hasMany]);
+}
+
+/** If a step points at other things, the replies and the routine that happen to be under way at its end would only distract. */
+function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
+  const { kind, heldAt } = flight;
+  const marks = highlightShown(state);
+  if (state.scene?.challenge || heldAt !== null) return true;
+  if (marks.length === 0 || marks.includes(`message:${kind}`)) return true;
+  if (isRoutine(flight) || kind === 'append') return !hasMany;
+  return !kind.endsWith('answer') && kind !== 'pd';
 }
 
 /** While a question is open, its stores can be clicked. Afterward, the tags say which was chosen and which was right. */
@@ -80,10 +100,10 @@ function tagsOf(
   };
 }
 
-/** If a refused vote decided the answer, it is drawn again while the visitor reads about it. */
+/** If a refused vote decided which store is the answer, it is drawn again while the visitor reads about it. */
 function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;
-  const isAnswered = (steps.at(-1)?.answer ?? null) !== null && world === null;
+  const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;
   if (!isAnswered || asking || phase !== 'standing' || touched) return NONE;
   const vote = refusedVote(source.live, session.kept(), (steps.at(-2)?.at ?? 0) * 1000);
   if (vote === null) return NONE;

@@ -9,7 +9,7 @@ import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { moveHandle } from '../../actions/lesson/scene-moves.ts';
 import { useRoute } from '../../navigation/navigate.ts';
-import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import { pictureShown, tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { idOf } from './layout/layout.ts';
@@ -25,7 +25,6 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const topic = topicOf(demo ?? (hasTools ? null : picture));
-  const { playing } = useSessionState();
   const marksMajority = !useIsSecret() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),
@@ -44,9 +43,11 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
+      // While a Region fills, every key is new, so green would single out none.
+      marksNews: topic.name !== 'sizes',
       favorsLeaders: topic.name === 'locks',
       // The messages that happen to be under way when a step ends are not what its sentence is about.
-      hasMessages: playing,
+      isMeant: () => false,
       ...(majority.length > 0 && { tagsOf }),
     };
     if (tried === null) return options;
@@ -61,5 +62,5 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, isCramped, playing, majority]);
+  }, [source, topic, tried, isCramped, majority]);
 }

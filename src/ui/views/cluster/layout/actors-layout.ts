@@ -38,7 +38,10 @@ export function planActors(
   const boxes: [string, Box][] = [];
   let y = area.y;
   const place = (line: typeof clients, room: number): void => {
-    const even = Math.min(pd === null && !hasSteps ? WIDEST_ALONE : Infinity, room / line.length);
+    const even = Math.min(
+      pd === null && !hasSteps && line.length === 1 ? WIDEST_ALONE : Infinity,
+      room / line.length,
+    );
     const isShared = line.some(({ startTs }) => startTs !== null);
     const idle = line.filter(
       ({ startTs, steps }) => isShared && startTs === null && steps.length === 0,

@@ -64,10 +64,10 @@ export function sharedRoom(plan: Plan): Pick<CardRoom, 'tiles' | 'perCut' | 'cel
 }
 
 /** The tiles and the log share the height `free`. */
-function logHeight({ detail, topic }: Plan, width: number, free: number): number {
+function logHeight({ detail, topic, hasLargeTiles }: Plan, width: number, free: number): number {
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
-  const tiles = { usual: 56, numbers: 44, logs: 24 }[detail];
+  const tiles = { usual: hasLargeTiles ? 80 : 56, numbers: 44, logs: 24 }[detail];
   const heights = detail === 'usual' ? [NAMED_LOG] : [NUMBERED_LOG, NAMED_LOG];
   return heights.find((height) => height + tiles <= free) ?? 0;
 }
@@ -99,6 +99,19 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       boxes.set(idOf.leader(region), box);
       leaders.set(region, store);
     }
+    if (plan.topic === 'sizes') {
+      // A replica that has not split has one run of keys, however many rows it spans.
+      const area = {
+        x: x + padding,
+        y: y + head,
+        width: width - 2 * padding,
+        height: box.height - head - padding,
+      };
+      const tiles = parts.flatMap((part) => part.tiles);
+      const places = smallTiles(area, tiles, perLine, rows[0]?.size?.limit ?? 0);
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), places[i] ?? area));
+      continue;
+    }
     for (const { row, tiles } of parts) {
       const area = {
         x: x + padding,
@@ -106,13 +119,12 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
         width: Math.min(width - 2 * padding, tiles.length * widest),
         height: height - head - padding - log,
       };
-      const small = plan.topic === 'sizes' ? smallTiles(area, tiles, perLine) : [];
       const place = grid(
         area,
         tiles.length,
         plan.topic === 'locks' ? largePerLine(area, tiles.length) : perLine,
       );
-      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? place(i)));
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), place(i)));
     }
   }
   return { plan, cards, boxes, leaders };

@@ -92,7 +92,8 @@ function frameOf(overview: Overview, size: Size) {
   });
   // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
   const isTight =
-    narrow && (overview.topic ? rows.length > 1 : rows.length === 2 && size.height < 380);
+    narrow &&
+    (overview.topic || overview.minor ? rows.length > 1 : rows.length === 2 && size.height < 380);
   const isAlone = overview.topic === 'locks' && actors.boxes.length === 0;
   const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
@@ -121,7 +122,7 @@ function frameOf(overview: Overview, size: Size) {
     lowest:
       cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
-    thread: isTight ? 12 : THREAD,
+    thread: isTight || (overview.topic === 'locks' && rows.length > 2) ? 12 : THREAD,
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
     room: size.height - top - storeHead - FOOT - spaces * CAPTION,
   };
@@ -158,7 +159,7 @@ export function planColumns(
   const highest = column < 110 || closed > MANY ? 100 : rows.length > 2 ? 120 : CARD.highest;
   const own = cardHeights(overview.topic, rows.length);
   const most = own?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
-  const card = Math.floor(clamp(frame.lowest, share - THREAD, most));
+  const card = Math.floor(clamp(frame.lowest, share - (closed > 0 ? THREAD : frame.thread), most));
   const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
@@ -179,6 +180,7 @@ export function planColumns(
     shape: 'columns',
     detail: size.detail ?? 'usual',
     topic: overview.topic,
+    hasLargeTiles: overview.minor !== undefined,
     hasLongKeys: rows.some(({ startKey }) => (borderText(startKey, 9)?.length ?? 0) > 6),
     width,
     height: Math.max(size.height, Math.floor(y + FOOT)),

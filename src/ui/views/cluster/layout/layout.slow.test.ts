@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { openRowsOf } from '../../../../projections/picture/cards.ts';
+import { favoringLeaders } from '../../../../projections/picture/emphasis.ts';
 import { overviewOf } from '../../../../projections/picture/overview.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import { bigFixture } from '../../../../testing/fixtures/cluster-fixtures.ts';
@@ -7,7 +8,7 @@ import { labOf, runAll } from '../../../../testing/harness/lab-of.ts';
 import { foldRecord } from '../../../../projections/fold/fold.ts';
 import { newWorld } from '../../../../projections/state/world.ts';
 import { grown, overlaps, within, type Box } from '../../../drawing/geometry.ts';
-import { cardRoom, layoutCards } from './cards-layout.ts';
+import { layoutCards, sharedRoom } from './cards-layout.ts';
 import { planColumns, rowsThatFit } from './columns-layout.ts';
 import { boxesAt, glideBetween, tileIds } from './glide.ts';
 import { boxIn, idOf, type Room } from './layout.ts';
@@ -24,11 +25,12 @@ const SIZES = [
   { width: 390, height: 480 },
 ];
 
-function draw(world: World, size: Room = DESK, region: number | null = null) {
-  const overview = overviewOf(world, world.at, region);
+function draw(world: World, size: Room = DESK, region: number | null = null, favors = false) {
+  const usual = overviewOf(world, world.at, region);
+  const overview = favors ? favoringLeaders(usual) : usual;
   const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
   const plan = planRing(overview, size) ?? planColumns(overview, size, overview.rows, open);
-  const options = { ...cardRoom(plan), open, chosen: [], inUse: [], detail: 'usual' as const };
+  const options = { ...sharedRoom(plan), open, chosen: [], inUse: [], detail: 'usual' as const };
   const opened = openRowsOf(world, world.at, options);
   const layout = layoutCards(plan, opened);
   return { overview, rows: opened.rows, layout, routes: routesOf(layout, opened.rows) };
@@ -63,6 +65,7 @@ function sweep(world: World, name: string) {
     for (const region of [null, 1]) {
       const drawn = draw(world, size, region);
       expect(faultsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
+      expect(faultsOf(draw(world, size, region, true)), `${name}, with wide leaders`).toEqual([]);
       if (size === DESK)
         expect(drawn.layout.plan, `${name} needs no scrolling`).toMatchObject(DESK);
     }

@@ -30,6 +30,8 @@ export interface Plan {
   readonly topic?: TopicName | undefined;
   /** The rows' borders are long keys, so the tiles probably need more width. */
   readonly hasLongKeys?: boolean;
+  /** Some tiles are to be large, so they get room before a named log does. */
+  readonly hasLargeTiles?: boolean;
   /** The picture scrolls if it needs more room than it has. */
   readonly width: number;
   readonly height: number;

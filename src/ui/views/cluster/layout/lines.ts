@@ -24,7 +24,7 @@ export interface Line {
   /** Its name in the legend. */
   readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'message' | 'why';
   readonly isDashed: boolean;
-  /** No Raft message travels on it, because one end has no replica. */
+  /** No Raft message travels on it, because neither end leads or one has no replica. */
   readonly isIdle?: boolean;
   readonly words?: string;
   /** The words are left out where they would cover something. */
@@ -103,7 +103,7 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
 
 /** A Region's picture draws every link between its stores. The cluster's draws only those with a fault. */
 function linkLines({
-  overview: { faults, heads, scope, groups, groupedBy },
+  overview: { faults, heads, scope, groups, groupedBy, stripes, clients },
   layout: { plan },
   routes,
 }: Drawn): Line[] {
@@ -122,6 +122,7 @@ function linkLines({
   const drawsAll =
     plan.shape === 'ring' || (scope !== 'cluster' && groupedBy === 'nothing' && heads.length <= 3);
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
+  const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
     const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);
     const isApart = groups.some(
@@ -129,11 +130,30 @@ function linkLines({
     );
     if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || isApart) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
-    const isIdle = a.replicas === 0 || b.replicas === 0;
+    const isAside = leaders.length > 0 && !leaders.includes(a.node) && !leaders.includes(b.node);
+    const isIdle =
+      (isAside && linked.length > 3 && !plan.tear) || a.replicas === 0 || b.replicas === 0;
     const mark = isDashed ? 'link-down' : 'link';
     return line(a.node, b.node, { tone: 'plain', mark, isDashed, isIdle });
   });
-  return [...faulty, ...healthy];
+  // Requests go to the leader, so a ring joins each client to it.
+  const served = clients.filter(
+    ({ status, waits }) => plan.shape === 'ring' && status === 'up' && waits.length === 0,
+  );
+  const requests = cross(served, leaders).flatMap(([{ node }, store]) => {
+    const isApart = groups.some(
+      ({ stores, actors }) => stores.includes(store) && actors?.includes(node) === false,
+    );
+    const isDrawn = faults.some(
+      ({ from, to }) => [from, to].includes(node) && [from, to].includes(store),
+    );
+    // Among many stores, a line that winds around some of them could not be followed.
+    const winds = linked.length > 3 && !plan.tear && routes.link(node, store)?.length !== 2;
+    return isApart || isDrawn || winds
+      ? []
+      : line(node, store, { tone: 'plain', mark: 'link', isDashed: false });
+  });
+  return [...faulty, ...healthy, ...requests];
 }
 
 const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {

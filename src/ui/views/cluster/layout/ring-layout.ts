@@ -27,7 +27,7 @@ type Place = readonly [across: number, level: number];
 
 /** It is null where columns say it better: for zones, for both kinds of keys, at the first split, and in a low window. */
 export function planRing(overview: Overview, room: Room): Plan | null {
-  const sides = sidesOf(overview);
+  const sides = sidesOf(overview, room);
   if (sides === null || sides.flat().length === 0) return null;
   const { detail = 'usual' } = room;
   const stores = sides.flat();
@@ -40,9 +40,10 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const widest = detail !== 'plain' ? 440 : stores.length > 4 ? 260 : 340;
   const width = Math.min(widest, (across - between) / 2);
   const area = { x: left, y: room.height > 660 ? 20 : 4, width: across, height: room.height };
-  const parted = isTorn
-    ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
-    : null;
+  const parted =
+    overview.groupedBy === 'side'
+      ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
+      : null;
   const actors = parted ?? planActors(overview, area);
   const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
   const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
@@ -96,15 +97,21 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   };
 }
 
-/** The stores of the ring as one list, or as two in a partition. */
-function sidesOf(overview: Overview): NodeId[][] | null {
+/** The stores of the ring as one list, or as two in a partition. Many logs are always stacked, so that they line up. */
+function sidesOf(overview: Overview, { detail }: Room): NodeId[][] | null {
   const { groups, stripes, rows, groupedBy, scope, remarks } = overview;
   const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
   if (scope === 'cluster' || groupedBy === 'zone' || groups.length > 2 || rows.length > 1)
     return null;
   if (scope === 'only-region' && isSplitting) return null;
   const drawsAll = scope === 'only-region' || groupedBy === 'side';
-  return groups.map(({ stores }) => stores.filter((store) => drawsAll || stripes[store]?.[0]));
+  const sides = groups.map(({ stores }) =>
+    stores.filter((store) => drawsAll || stripes[store]?.[0]),
+  );
+  const all = sides.flat();
+  if (detail !== 'logs' || sides.length > 1 || all.length <= 3) return sides;
+  const half = Math.floor(all.length / 2);
+  return [all.slice(0, half), all.slice(half)];
 }
 
 function clockwise(count: number): Place[] {

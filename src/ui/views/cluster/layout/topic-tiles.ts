@@ -4,6 +4,7 @@ import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { TopicName } from '../../../../projections/views/view-row.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
+import { clamp } from './layout.ts';
 
 /** These sizes include the gap to the next tile. */
 const SMALL = { width: 54, narrowest: 34, height: 24 };
@@ -40,17 +41,23 @@ export function topicGrid(
 export const largePerLine = ({ height }: Size, count: number): number =>
   Math.ceil(count / Math.max(1, Math.floor((height + GAP) / LARGE.height)));
 
-/** Small tiles keep their size, so a card is seen to fill. The keys after a coming cut begin a new line. */
-export function smallTiles(area: Box, tiles: readonly Tile[], perLine: number): Box[] {
+/** A card is full at `limit` keys, and more are squeezed in. The keys after a coming cut begin a new line. */
+export function smallTiles(
+  area: Box,
+  tiles: readonly Tile[],
+  perLine: number,
+  limit: number,
+): Box[] {
+  const pitch = clamp(SMALL.height, (area.height + GAP) / Math.ceil(limit / perLine), 56);
   const dx = (area.width + GAP) / perLine;
   let column = 0;
   let y = 0;
   const places = tiles.map(({ isAfterSplit }) => {
-    if (isAfterSplit || column === perLine) [column, y] = [0, y + SMALL.height];
+    if (isAfterSplit || column === perLine) [column, y] = [0, y + pitch];
     if (isAfterSplit) y += CUT_HEIGHT;
     return { x: area.x + dx * column++, y };
   });
-  const squeeze = Math.min(1, (area.height + GAP) / (y + SMALL.height));
-  const size = { width: dx - GAP, height: SMALL.height * squeeze - GAP };
+  const squeeze = Math.min(1, (area.height + GAP) / (y + pitch));
+  const size = { width: dx - GAP, height: pitch * squeeze - GAP };
   return places.map((place) => ({ ...size, x: place.x, y: area.y + place.y * squeeze }));
 }

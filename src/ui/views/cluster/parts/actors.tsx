@@ -1,7 +1,7 @@
 // The cards above the stores: each client with the steps of its request, and PD with its members.
 
 import type { ReactNode } from 'react';
-import { wrapped } from '../../../../language/text-width.ts';
+import { textWidth, wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { ClientCard, PdCard } from '../../../../projections/picture/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
@@ -15,22 +15,40 @@ import type { Drawn } from '../layout/lines.ts';
 import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './stores.tsx';
 
-export const Actors = ({ overview: { clients, pd }, layout: { boxes } }: Drawn): ReactNode => (
+export const Actors = ({
+  overview: { clients, pd },
+  layout: { boxes, plan },
+}: Drawn): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
     {clients.map((client) => (
-      <Client key={client.node} client={client} box={boxIn(boxes, client.node)} />
+      <Client
+        key={client.node}
+        client={client}
+        box={boxIn(boxes, client.node)}
+        isPlain={plan.detail === 'plain'}
+      />
     ))}
     {pd !== null && <Pd pd={pd} boxes={boxes} />}
   </div>
 );
 
-function Client({ client, box }: { readonly client: ClientCard; readonly box: Box }): ReactNode {
+interface ClientProps {
+  readonly client: ClientCard;
+  readonly box: Box;
+  /** A beginner does not know yet that c1 is a client. */
+  readonly isPlain: boolean;
+}
+
+function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const { node, name = node, status, doing, steps } = client;
   // A finger could not tell two buttons apart on one card.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const invites = !useInScene() && steps.length === 0 && status === 'up';
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
+  const title = t('Client {name}', { name });
+  const isIntroduced =
+    isPlain && name === node && textWidth(`${title} ${doing}`, 15, true) <= box.width - 30;
   const chips = placeSteps(steps, box.width).map(({ index, words, state, width }) => (
     <span key={index} className="step-chip ellipsis" style={{ width }} data-state={state}>
       {words}
@@ -50,7 +68,7 @@ function Client({ client, box }: { readonly client: ClientCard; readonly box: Bo
         data-node={node || undefined}
       >
         <span className="actor-head ellipsis">
-          <strong>{name}</strong> {doing}
+          <strong>{isIntroduced ? title : name}</strong> {doing}
         </span>
         {startTs === null && (
           <span className="actor-steps">

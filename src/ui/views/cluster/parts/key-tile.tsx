@@ -68,8 +68,9 @@ function valuesOf({
     };
   const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
   // An undone write did not necessarily start from the value that the key has now.
-  const after =
-    next === undefined ? '' : `${state === 'undone' ? '\u2002' : '→'}${nextWords(next)}`;
+  if (state === 'undone' && next !== undefined)
+    return { before: '', main, after: `\u2002${t('not {value}', { value: nextWords(next) })}` };
+  const after = next === undefined ? '' : `→${nextWords(next)}`;
   return { before: '', main, after };
 }
 
@@ -170,12 +171,12 @@ function PrintedFace(props: Props): ReactNode {
   const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
   const height = box.height - (hasCheck ? 26 : 0);
   const size = box.width < 140 ? 12 : height >= 90 ? 16 : 14;
-  const room = box.width - 6;
+  const room = box.width - (tile.print ? 6 : 16);
   const name = shortKey(shown(tile.key), 8);
   const { before, main, after } = valuesOf(tile);
   const width =
     codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
-  const largest = Math.min((height - 6) / 1.2 - 2 * size, (room - 20) / width);
+  const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
   return (
     <span className="tile-face" style={{ fontSize: size }}>
       <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>

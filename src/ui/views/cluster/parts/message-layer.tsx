@@ -12,16 +12,15 @@ import { focusByArrows } from '../../../components/arrow-focus.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { progressOf, spotOn } from '../../../drawing/message-path.ts';
-import { useRoute } from '../../../navigation/navigate.ts';
-import { isOnBench } from '../../../navigation/route.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
-import { useInScene, useScene } from '../../../state/lesson/scene-store.ts';
+import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
 import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import type { PictureOptions } from '../picture-options.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
@@ -45,9 +44,16 @@ function rankOf(flight: Flight): number {
 interface Props extends Drawn {
   readonly lines: readonly Line[];
   readonly hasNumbers: boolean;
+  readonly isMeant: PictureOptions['isMeant'];
 }
 
-export function MessageLayer({ rows, layout, routes, lines, hasNumbers }: Props): ReactNode {
+export function MessageLayer({
+  rows,
+  routes,
+  lines,
+  hasNumbers,
+  isMeant = () => true,
+}: Props): ReactNode {
   const source = useShown();
   const tempo = useTempo();
   const selected = useViewer(({ selection }) =>
@@ -55,18 +61,15 @@ export function MessageLayer({ rows, layout, routes, lines, hasNumbers }: Props)
   );
   const canSelect = useDetached() === null && !tempo.playing;
   const isInScene = useInScene();
-  const hasTools = useRoute(isOnBench);
-  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
-  const isStill = !tempo.playing && !isChallenge && !hasTools && layout.plan.shape === 'columns';
-  // A lesson does not explain ticks that have no line to travel on, or that rest on a thread.
-  const isSpeck = ({ kind }: Flight): boolean => isInScene && (isStill || kind.startsWith('pd'));
   const open = rows.map(({ region }) => region);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (tempo.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        !(isTick(flight) && isSpeck(flight)) &&
+        // Reports to PD have no line to travel on, and in a lesson they would look like specks.
+        !(isInScene && flight.kind.startsWith('pd') && isTick(flight)) &&
+        (tempo.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks bypass React. Once it stops, they can be selected like any message.

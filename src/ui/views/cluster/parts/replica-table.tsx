@@ -99,21 +99,23 @@ export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): 
     const box = boxIn(layout.boxes, idOf.row(startKey));
     const kind = remarks[region]?.kind;
     const isTinted = kind === 'hot' || kind === 'cost';
-    const lift = box.height > layout.plan.card.height ? 4 : 0;
+    const lift = box.height > layout.plan.card.height ? 8 : 0;
     return [
       (isTinted || pointedAt.includes(region)) && (
         <div
           key={idOf.row(startKey)}
           className="row-band"
-          style={styleOf({ ...box, x: box.x - 8, y: box.y - lift, width: box.width + 16 })}
+          style={styleOf({
+            ...box,
+            x: box.x - 8,
+            y: box.y - lift,
+            width: box.width + 16,
+            height: box.height - lift / 2,
+          })}
           data-tinted={isTinted || undefined}
           data-mark={kind === 'hot' ? 'heat' : undefined}
-        >
-          <i
-            style={{ width: layout.plan.gutter > 0 ? layout.plan.gutter + 6 : undefined }}
-            data-names={`region:r${region}`}
-          />
-        </div>
+          data-names={`region:r${region}`}
+        />
       ),
       space !== null && space !== rows[i - 1]?.space && (
         <p

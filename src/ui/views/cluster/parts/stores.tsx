@@ -66,22 +66,32 @@ export function useHeads(
   const { plan, boxes } = layout;
   const shown = useShownStep((it) => it.step);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const isUneven =
+    overview.rows.length > 1 && overview.scope === 'cluster' && plan.stores.length > 3;
+  const isCounted = overview.rows.length > FEW_ROWS || isUneven;
   return plan.stores.map((node) => {
     const { remark: own = null, replicas = 0 } =
       overview.heads.find((it) => it.node === node) ?? {};
+    const store = boxIn(boxes, node);
+    const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
+    const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
+    const leads = t('leads {count}', { count: new Set(led.map(({ region }) => region)).size });
+    const wordings = [
+      ...(led.length > 0 ? [series([has, leads])] : []),
+      has,
+      t('has {replicas}', { replicas }),
+    ];
     const count: Remark = {
       kind: 'count',
-      words: t('has {replicas}', { replicas }),
+      words: fitting(wordings, 13.5, store.width - 62),
       tone: 'plain',
     };
     // A challenge may ask the visitor to find the disk that lies.
     const isSecret = isChallenge && own?.kind === 'lying';
     // A store's own fault says more than the news that losing it would cost nothing.
     const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
-    const remark =
-      cost ?? (isSecret ? null : own) ?? (overview.rows.length > FEW_ROWS ? count : null);
+    const remark = cost ?? (isSecret ? null : own) ?? (isCounted ? count : null);
     const step = shown?.node === node && !shown.exchange ? shown.number : null;
-    const store = boxIn(boxes, node);
     if (plan.shape === 'columns')
       return { node, remark, step, box: { ...store, height: plan.storeHead } };
     const said =
