@@ -66,7 +66,7 @@ test('the first split shows the size and the cut, and who knows of it', async ()
   ]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
   expect(after('all-cut').clients[0]?.steps).toMatchObject([
-    { words: 'Region 1: all keys', state: 'failed' },
+    { words: 'Region 1: all keys', state: 'running' },
   ]);
   expect(after('learned').clients[0]?.steps.map(({ words }) => words)).toEqual([
     'Region 1001: before log000016',
@@ -112,11 +112,14 @@ test('zones stand apart by their delays, with or without labels', async () => {
         { stores: ['s3', 's4'], delay: 20_000 },
         { stores: ['s5'], delay: 80_000 },
       ],
-      faults: [{ from: 's1', to: 's5' }],
+      faults: [
+        { from: 's1', to: 's3' },
+        { from: 's1', to: 's5' },
+      ],
     });
   expect(after('distances').verdict).toContain('One zone holds 2 of 3 replicas');
-  expect(after('nearest').verdict).toMatch(/S1 and S3, with a round trip of 40\sms/);
-  expect(after('zone-lost').verdict).toMatch(/S1 and S5, with a round trip of 160\sms/);
+  expect(after('nearest').verdict).toMatch(/S1 and S3 are the nearest majority: 20\sms there/);
+  expect(after('zone-lost').verdict).toMatch(/S1 and S5 are the nearest majority: 80\sms there/);
 });
 
 test('a read at a new leader waits for the empty entry', async () => {

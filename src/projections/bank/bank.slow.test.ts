@@ -103,7 +103,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
 test('a reader’s card has the values that it got, and the writer’s says who finished its commit', async () => {
   const { lab } = await bank(true);
   await runAll(lab, ['kill c1 at before-secondary-commit', 'move 30 ann bob', 'wait 5s']);
-  expect(onTile(lab, 'bob')).toBe('lock says: ask ann; locked by A · expired');
+  expect(onTile(lab, 'bob')).toBe('lock says: ask ann; locked by A · counts as 130');
   await runAll(lab, ['c2: begin', 'c2: get ann', 'c2: get bob', 'wait 2s']);
   expect(lastChip(lab, 'c2')).toBe('Read ann = 70 and bob = 130');
   expect(lastChip(lab, 'c1')).toBe('Commit bob: c2 helped');
@@ -181,7 +181,11 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   expect(accounts.map(({ read }) => read).join(' ')).toBe(then);
   expect(now().transfers.at(-1)?.killedAt).toBe(step);
   if (left.endsWith('locked'))
-    expect(onTile(lab, 'bob')).toMatch(/^lock says: ask ann; locked by A · expires in \d s$/);
+    expect(onTile(lab, 'bob')).toMatch(
+      now().transfers.at(-1)?.committedAt
+        ? /^lock says: ask ann; locked by A · counts as 130$/
+        : /^lock says: ask ann; locked by A · expires in \d s$/,
+    );
   // Whoever reads the accounts later cleans up, and finds what was foretold.
   await runAll(lab, ['wait 4s', 'c2: read ann bob', 'wait 2s']);
   expect(

@@ -128,8 +128,13 @@ test('a follower’s lock is decided only once the leader has applied its commit
     });
   await runAll(lab, ['wait 4s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 3s']);
   await runAll(lab, ['move 30 ann bob as A', "wait until {txn('A').phase == 'committing'}"]);
-  await runAll(lab, ['hold append-answer', 'wait 200ms']);
+  await runAll(lab, ['hold MsgAppendResponse', 'wait 200ms']);
   expect(ann()).toEqual(['100 locked', '100 locked', '100 locked']);
-  await runAll(lab, ['hold append', 'hold heartbeat', 'release append-answer', 'wait 100ms']);
+  await runAll(lab, [
+    'hold MsgAppend',
+    'hold MsgHeartbeat',
+    'release MsgAppendResponse',
+    'wait 100ms',
+  ]);
   expect(ann()).toEqual(['100 decided', '100 decided', '70 committed']);
 });

@@ -36,6 +36,7 @@ import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
+import { FRESH_FOR } from './store-keys.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 
 export interface Tile extends KeyName, HeldKey, TxnNotes {
@@ -251,8 +252,7 @@ function faceOf(
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
   const log = initialized ? logOf(world, replica, group, cells) : [];
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
-  const fate =
-    detail === 'logs' && doomed !== undefined ? [t('{entry} will be lost', { entry: doomed })] : [];
+  const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
@@ -269,6 +269,13 @@ function faceOf(
     log,
     gap: detail === 'numbers' && initialized && !isGone ? gapWords(world, replica) : null,
   };
+}
+
+/** It names an entry that will be overwritten, or that just was. */
+function lossWords(world: World, { log: { removed } }: Replica, doomed?: string): string[] {
+  if (doomed !== undefined) return [t('{entry} will be lost', { entry: doomed })];
+  const [gone] = removed !== null && world.at < removed.at + FRESH_FOR ? removed.entries : [];
+  return gone ? [t('{entry} was replaced', { entry: entryLabel(gone.content) })] : [];
 }
 
 function gapWords(world: World, replica: Replica): string | null {

@@ -51,6 +51,8 @@ export interface HeldKey {
 /** What one transaction has left on a key of one replica. */
 export interface SmallPrint {
   readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
+  /** The key was rolled back without ever having been locked. */
+  readonly wasMissing?: boolean;
   /** Each line has its wordings, the longest first. */
   readonly lines: readonly (readonly string[])[];
 }
@@ -90,9 +92,9 @@ export interface Step {
   readonly state: 'to-do' | 'running' | 'blocked' | 'done' | 'committed' | 'failed';
 }
 
-/** What a client waits for, or a lock of its own that another client waits for. */
+/** What a client waits for, or a lock of its own that another client waits for or that it left when it died. */
 export interface Wait {
-  readonly kind: 'no-answer' | 'waits' | 'holds';
+  readonly kind: 'no-answer' | 'waits' | 'holds' | 'left';
   readonly words: string;
   /** The index of the step that it belongs to. */
   readonly step: number;

@@ -206,15 +206,17 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
         : 'disk';
     if (state === 'disk' || isAlive(world, store)) return { state, value, next: pending.value };
   }
+  const isFresh =
+    row !== undefined &&
+    value !== null &&
+    isAlive(world, store) &&
+    isJustCommitted(world, store, row, now);
   const undone = undoneOn(world, replica)[space].get(key);
-  if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value)
+  // The write that has replaced a lost one is the later news.
+  const isReplaced = isFresh && space === 'raw' && row.changedAt >= (undone?.at ?? 0);
+  if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value && !isReplaced)
     return { state: 'undone', value, next: undone.value };
-  if (row === undefined || value === null) return { state: 'absent', value };
-  return {
-    state:
-      isAlive(world, store) && isJustCommitted(world, store, row, now) ? 'committed' : 'applied',
-    value,
-  };
+  return { state: value === null ? 'absent' : isFresh ? 'committed' : 'applied', value };
 }
 
 function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): boolean {

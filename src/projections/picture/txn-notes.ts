@@ -22,6 +22,8 @@ export interface TxnNotes {
   readonly role: readonly string[];
   /** What the transaction has done to the key. */
   readonly news: readonly string[];
+  /** Its lock was left behind after the commit point, so a reader gets the value that waits. */
+  readonly isNextRead?: boolean;
 }
 
 const NO_NOTES: TxnNotes = { decides: false, role: [], news: [] };
@@ -42,7 +44,7 @@ export function txnNotes(
     return {
       decides: isPrimary,
       role: lockRole(lock, isPrimary),
-      news: lockNews(world, now, row, lock),
+      ...lockNews(world, now, row, lock),
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
@@ -68,7 +70,12 @@ function lockRole(lock: LockRow, isPrimary: boolean): string[] {
 }
 
 /** A lock's time to live matters once its client will not come back for it. */
-function lockNews(world: World, now: Micros, row: KeyVersions, lock: LockRow): string[] {
+function lockNews(
+  world: World,
+  now: Micros,
+  row: KeyVersions,
+  lock: LockRow,
+): Pick<TxnNotes, 'news' | 'isNextRead'> {
   const txn = txnLabel(world, Number(lock.startTs));
   const owner = txnOf(world, lock.startTs);
   const locked = t('locked by {txn}', { txn });
@@ -77,7 +84,7 @@ function lockNews(world: World, now: Micros, row: KeyVersions, lock: LockRow): s
     !isAlive(world, owner.client) ||
     ['abandoned', 'undetermined'].includes(owner.phase);
   const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
-  if (seconds > 0 && !isLeft) return [locked];
+  if (seconds > 0 && !isLeft) return { news: [locked] };
   // Past the commit point, a reader commits the key at once, so the time to live no longer matters.
   const read =
     owner?.committedAt && !lock.useAsyncCommit
@@ -85,14 +92,11 @@ function lockNews(world: World, now: Micros, row: KeyVersions, lock: LockRow): s
       : null;
   if (read !== null && read === waitingIn(row)) {
     const counts = t('counts as {value}', { value: brief(read) });
-    return [`${locked} · ${counts}`, counts];
+    return { news: [`${locked} · ${counts}`, counts], isNextRead: true };
   }
   const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
-  return [
-    `${locked} · ${life}`,
-    life,
-    ...(seconds > 0 ? [t('{seconds} s left', { seconds })] : []),
-  ];
+  const short = seconds > 0 ? [t('{seconds} s left', { seconds })] : [];
+  return { news: [`${locked} · ${life}`, life, ...short] };
 }
 
 function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState): TxnNotes {

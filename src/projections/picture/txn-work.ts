@@ -112,8 +112,8 @@ const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
     .slice(0, 2)
     .flatMap((key): Wait | [] => {
       const place = placeOfLock(world, key, txn.startTs);
-      const words = t('left {key} locked', { key: brief(key) });
-      return place === null ? [] : { kind: 'holds', words, step, ...place };
+      const words = t('left a lock');
+      return place === null ? [] : { kind: 'left', words, step, ...place };
     });
 
 const plainStep = ({ words, shortWords, state }: Stage): Step => ({ words, shortWords, state });

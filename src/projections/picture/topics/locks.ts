@@ -59,20 +59,28 @@ function printOf(
     // Untranslated: these are TiKV’s identifiers.
     const fields =
       least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
-    const expired = now >= (own?.expiresAt ?? Infinity) ? [t('expired')] : [];
-    const state = [
-      ...fields.flatMap((field) => [[field, ...expired].join(' · '), field]),
-      ...expired,
-    ];
+    const pointer = pointerWords(row.lock, row.key);
+    const expired =
+      now >= (own?.expiresAt ?? Infinity) ? pointer.map((it) => `${t('expired')} · ${it}`) : [];
     return {
       kind: 'lock',
-      lines: [pointerWords(row.lock, row.key), ...(state.length > 0 ? [state] : [])],
+      lines: [[...expired, ...pointer], ...(fields.length > 0 ? [fields] : [])],
     };
   }
   const write = row?.writes.find(({ startTs }) => startTs === txn.startTs);
   if (write === undefined) {
     // The key may have another transaction's lock.
-    return { kind: 'none', lines: row?.lock ? [] : [[t('no lock')]] };
+    if (row?.lock) return { kind: 'none', lines: [] };
+    const isComing = world.flights.some(
+      ({ from, message, doomed }) =>
+        from === txn.client &&
+        doomed === null &&
+        message.type === 'txn-request' &&
+        message.request.type === 'prewrite' &&
+        message.request.mutations.some(({ key }) => key === row?.key),
+    );
+    const coming = isComing ? [[t('its prewrite has not arrived'), t('on its way')]] : [];
+    return { kind: 'none', lines: [[t('no lock')], ...coming] };
   }
   const wasLocked = txn.keys.some(({ key, lockedAt }) => key === row?.key && lockedAt !== null);
   const purpose = wasLocked ? [] : [[t('a late prewrite will fail'), t('prewrites fail')]];
@@ -81,6 +89,7 @@ function printOf(
   if (isRollback)
     return {
       kind: 'rollback',
+      wasMissing: !wasLocked,
       lines: [[t('Rollback record')], ...purpose],
     };
   // Untranslated: this is TiKV’s identifier.
@@ -163,6 +172,10 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
     const rest = isUnsent ? [stepOf(t('sent no commit'), 'failed')] : [];
     return { ...card, steps: [stepOf(words, 'done'), ...rest] };
   }
+  // What a client did before this transaction is not part of its story.
+  const { open = [], ended = [] } = world.clients[card.node] ?? {};
+  if (card.status === 'up' && open.length === 0 && (ended.at(-1)?.endedAt ?? 0) < txn.begunAt)
+    return { ...card, doing: t('is idle'), steps: [], startTs: null };
   const met = txn.met.at(-1);
   const isChecker = met?.client === card.node && card.status === 'up';
   if (!isChecker || txn.checked === null || txn.checked === 'committed') return card;
@@ -193,7 +206,7 @@ export const LOCKS: Topic = {
           ? t('{client} writes {keys} in an async commit', { client, keys })
           : t('{client} writes {keys} in a transaction', { client, keys }),
       about:
-        between === undefined
+        between === undefined || txn.checked === 'missing'
           ? ''
           : t('{between} means just after timestamp {ts}.', { between, ts: between.slice(0, -1) }),
     };
@@ -208,7 +221,10 @@ export const LOCKS: Topic = {
   },
   overview: (world, usual) => ({
     ...usual,
-    faults: usual.faults.filter(({ from, to }) => isAlive(world, from) && isAlive(world, to)),
+    // The words of a slow link would hide the prewrite that travels on it.
+    faults: usual.faults.filter(
+      ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
+    ),
     clients: usual.clients.map((card) => inRecovery(world, card)),
   }),
   rows(world, now, { rows, cards }) {
@@ -219,7 +235,7 @@ export const LOCKS: Topic = {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
       const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
-      if (leader !== store) return tile;
+      if (leader !== store) return tile.fate === null ? { ...tile, news: [] } : tile;
       const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
       return { ...tile, print, check: checkOf(txn, key) };
     };

@@ -1,7 +1,6 @@
 // The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
 
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
 import {
@@ -117,7 +116,6 @@ function survivorTags(
   const lost = lostWritesOf(forecast);
   const isFinal = isCertain(forecast) && (isRecovered || restartable.length === 0);
   const loss: Tag = { look: 'note', tone: 'fault', words: isFinal ? t('lost') : t('at risk') };
-  const named = new Set<Bytes>();
   for (const card of cards) {
     const { store, parts } = card;
     const rescue = forecast.regions.find(
@@ -129,11 +127,8 @@ function survivorTags(
     for (const { bound, value, next } of parts.flatMap(({ tiles }) => tiles))
       if (
         lost.some((it) => boundOf(it.space, it.key) === bound && [value, next].includes(it.value))
-      ) {
-        // Several disks had the same write, and it is lost only once.
-        tags[idOf.tile(store, bound)] = named.has(bound) ? { ...loss, words: null } : loss;
-        named.add(bound);
-      }
+      )
+        tags[idOf.tile(store, bound)] = loss;
   }
   return tags;
 }

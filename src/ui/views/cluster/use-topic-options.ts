@@ -6,6 +6,7 @@ import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
 import { topicOf } from '../../../projections/picture/topics/all.ts';
 import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
+import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { moveHandle } from '../../actions/lesson/scene-moves.ts';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -43,11 +44,14 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // While a Region fills, every key is new, so green would single out none.
-      marksNews: topic.name !== 'sizes',
+      // While a Region fills, every key is new, and among locks, green is for a commit record.
+      marksNews: topic.name === 'zones',
       favorsLeaders: topic.name === 'locks',
-      // The messages that happen to be under way when a step ends are not what its sentence is about.
-      isMeant: () => false,
+      // Of the messages that are under way when a step ends, only a late prewrite is what its sentence is about.
+      isMeant: ({ message }: Flight) =>
+        topic.name === 'locks' &&
+        message.type === 'txn-request' &&
+        message.request.type === 'prewrite',
       ...(majority.length > 0 && { tagsOf }),
     };
     if (tried === null) return options;

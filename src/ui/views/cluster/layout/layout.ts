@@ -50,7 +50,7 @@ export interface Plan {
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
   /** Where a store's card begins in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
-  /** The gap between the two stacks of a ring that a partition has pulled apart. */
+  /** The ring is two stacks. Unless a partition has pulled them apart, the width is 0 and they share one lane. */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
   /** A wide ring has room for its sentence here. */
   readonly middle?: Box;

@@ -14,7 +14,7 @@ import { spotOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
-import { boxIn, idOf, LABEL_HEIGHT } from './layout.ts';
+import { boxIn, idOf, isNarrow, LABEL_HEIGHT } from './layout.ts';
 import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
 
 export interface Line {
@@ -159,6 +159,7 @@ function linkLines({
 const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
   'no-answer': 'wait',
   holds: 'wait',
+  left: 'wait',
   waits: 'fault',
 };
 
@@ -173,6 +174,8 @@ function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[]
       const link = routes.link(client, node);
       const door = link?.at(-1);
       if (link === null || door === undefined) return [];
+      // In a narrow picture, this line would cross the rows' names.
+      if (kind === 'left' && isNarrow(plan.width)) return [];
       const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
       if (tile === undefined) {
         const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);

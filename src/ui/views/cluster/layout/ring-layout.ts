@@ -92,7 +92,12 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     gutter: 0,
     card: { width: width - 2 * RIM, height: height - 2 * RIM, inset: RIM },
     cardTop: (store) => boxIn(boxes, store).y + RIM,
-    ...(isTorn && { tear: { width: across - 2 * width, partsActors: parted !== null } }),
+    ...(isTorn && {
+      tear: {
+        width: overview.groups.length > 1 ? across - 2 * width : 0,
+        partsActors: parted !== null,
+      },
+    }),
     ...(hasMiddle && { middle: { ...MIDDLE, x: (room.width - MIDDLE.width) / 2, y } }),
   };
 }

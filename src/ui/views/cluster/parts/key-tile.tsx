@@ -59,8 +59,9 @@ function valuesOf({
   next,
   instead,
   fate,
+  isNextRead,
 }: Tile): Record<'before' | 'main' | 'after', string> {
-  if (fate === 'decided')
+  if (fate === 'decided' || isNextRead)
     return {
       before: value === null ? '' : `${shown(value)}→`,
       main: nextWords(next ?? null),
@@ -152,11 +153,12 @@ function SmallFace({ tile: { key }, box }: Props): ReactNode {
 /** A lower tile has no room for what a reader found, which then goes above it. */
 const WITH_CHECK = 84;
 
-const Check = ({ tile: { check }, box }: Props): ReactNode =>
+const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
   check && (
     <span
       className="tile-check ellipsis"
       data-names="mark:checks"
+      data-tone={print?.wasMissing ? 'fault' : 'data'}
       data-narrow={box.width < 190 || undefined}
     >
       {check}
@@ -179,7 +181,7 @@ function PrintedFace(props: Props): ReactNode {
   const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
   return (
     <span className="tile-face" style={{ fontSize: size }}>
-      <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>
+      <b style={{ fontSize: Math.floor(clamp(14, largest, tile.print ? 30 : 48)) }}>
         <code>{name}</code> {before && <small>{before}</small>}
         {main}
         {after && <small>{after}</small>}

@@ -20,7 +20,6 @@ import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../../state/cluster/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
 import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
-import type { PictureOptions } from '../picture-options.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
@@ -44,7 +43,7 @@ function rankOf(flight: Flight): number {
 interface Props extends Drawn {
   readonly lines: readonly Line[];
   readonly hasNumbers: boolean;
-  readonly isMeant: PictureOptions['isMeant'];
+  readonly isMeant: ((flight: Flight) => boolean) | undefined;
 }
 
 export function MessageLayer({
