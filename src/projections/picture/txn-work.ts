@@ -98,7 +98,7 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
   const isFinishing =
     txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
   const usual = request.type === 'move' ? moveDoing(request, operation, txn) : txnDoing(txn);
-  const known = isFinishing ? t('has its answer: {txn} is committed', { txn: txn.name }) : usual;
+  const known = isFinishing ? t('was told “committed”') : usual;
   const doing =
     txn?.phase === 'undetermined'
       ? t('does not know if {txn} committed', { txn: txn.name })

@@ -29,13 +29,15 @@ const headOf = (world: World, now: Micros): Head => ({
   sentence: clusterSentence(world, alarmsOf(world, now)),
 });
 
-export function ClusterHead(): ReactNode {
+export function ClusterHead({ phone }: { readonly phone: boolean }): ReactNode {
   const { regions, stores, sentence } = useModel(headOf);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
   const isInScene = useInScene();
   const hasVerdict = useHasVerdict();
   useSaying({ note: sentence });
+  // A phone needs the title's height for the picture.
+  if (phone && hasVerdict && unfocus === null) return <ClusterVerdict />;
   const title = t('{count, plural, one {# Region} other {# Regions}}', { count: regions });
   const about = t('on {count, plural, one {# store} other {# stores}}', { count: stores });
   return (

@@ -34,7 +34,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
   // On a phone, the workbench's next step needs a line of its own.
   const foot = !isBank ? 0 : !phone ? 72 : isInScene ? 44 : 88;
-  const wholeHead = about.topic ? <TopicHead topic={about.topic} /> : <ClusterHead />;
+  const wholeHead = about.topic ? <TopicHead topic={about.topic} /> : <ClusterHead phone={phone} />;
   const usualHead = isWhole ? wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
   // Both depths share one element, so that its cards glide from one layout to the other.

@@ -60,6 +60,7 @@ export function linesOf(
     ...waitLines(drawn),
     ...snapshotLines(drawn),
     ...linkLines(drawn),
+    ...requestLines(drawn),
   ];
   const labeled = lines.map((line): Line => {
     if (line.words === undefined) return line;
@@ -103,7 +104,7 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
 
 /** A Region's picture draws every link between its stores. The cluster's draws only those with a fault. */
 function linkLines({
-  overview: { faults, heads, scope, groups, groupedBy, stripes, clients },
+  overview: { faults, heads, scope, groups, groupedBy, stripes },
   layout: { plan },
   routes,
 }: Drawn): Line[] {
@@ -136,24 +137,36 @@ function linkLines({
     const mark = isDashed ? 'link-down' : 'link';
     return line(a.node, b.node, { tone: 'plain', mark, isDashed, isIdle });
   });
-  // Requests go to the leader, so a ring joins each client to it.
-  const served = clients.filter(
-    ({ status, waits }) => plan.shape === 'ring' && status === 'up' && waits.length === 0,
-  );
-  const requests = cross(served, leaders).flatMap(([{ node }, store]) => {
+  return [...faulty, ...healthy];
+}
+
+/** Requests go to the leader, so a ring joins each client to it, unless that line would be hard to follow. */
+function requestLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
+  const { clients, groups, faults, stripes } = overview;
+  if (plan.shape !== 'ring') return [];
+  const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
+  return cross(clients, leaders).flatMap(([{ node: from, status, waits }, to]): Line | [] => {
+    const lane = routes.link(from, to);
     const isApart = groups.some(
-      ({ stores, actors }) => stores.includes(store) && actors?.includes(node) === false,
+      (it) => it.stores.includes(to) && it.actors?.includes(from) === false,
     );
-    const isDrawn = faults.some(
-      ({ from, to }) => [from, to].includes(node) && [from, to].includes(store),
+    const isFaulty = faults.some((it) =>
+      [from, to].every((end) => end === it.from || end === it.to),
     );
-    // Among many stores, a line that winds around some of them could not be followed.
-    const winds = linked.length > 3 && !plan.tear && routes.link(node, store)?.length !== 2;
-    return isApart || isDrawn || winds
-      ? []
-      : line(node, store, { tone: 'plain', mark: 'link', isDashed: false });
+    if (lane === null || status !== 'up' || waits.length > 0 || isApart || isFaulty) return [];
+    const { y, height } = boxIn(boxes, from);
+    const isBehindOthers = y + 2 * height < plan.laneY;
+    const winds = lane.length > 2 && lane[1]?.y !== plan.laneY;
+    if (isBehindOthers || winds) return [];
+    return {
+      id: `${from}-${to}`,
+      lane,
+      link: { from, to },
+      tone: 'plain',
+      mark: 'link',
+      isDashed: false,
+    };
   });
-  return [...faulty, ...healthy, ...requests];
 }
 
 const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {

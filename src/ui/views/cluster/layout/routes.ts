@@ -109,7 +109,14 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     if (isRing && (isStore(from) || isStore(to))) {
       const others = plan.stores.filter((store) => store !== from && store !== to);
       const obstacles = others.map((store) => boxIn(boxes, store));
-      return laneBetween(a, b, obstacles);
+      const lane = laneBetween(a, b, obstacles);
+      if (lane.length === 2 || isStore(from) === isStore(to)) return lane;
+      // A request takes the clients' lane and comes down from above, if that spares it a detour between the stores.
+      const { x, y } = door(isStore(from) ? from : to);
+      const isOpen = !obstacles.some((box) =>
+        overlaps(box, { x: x - 4, y: 0, width: 8, height: y }),
+      );
+      return isOpen ? across(door(from), plan.laneY, door(to)) : lane;
     }
     if (!isStore(from) || !isStore(to)) return across(door(from), plan.laneY, door(to));
     const rise = clamp(20, Math.abs(a.x - b.x) / 9, a.y - caption - plan.laneY + 14);

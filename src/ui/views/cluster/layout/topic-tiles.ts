@@ -48,16 +48,19 @@ export function smallTiles(
   perLine: number,
   limit: number,
 ): Box[] {
-  const pitch = clamp(SMALL.height, (area.height + GAP) / Math.ceil(limit / perLine), 56);
   const dx = (area.width + GAP) / perLine;
   let column = 0;
-  let y = 0;
+  let line = 0;
+  let cuts = 0;
   const places = tiles.map(({ isAfterSplit }) => {
-    if (isAfterSplit || column === perLine) [column, y] = [0, y + pitch];
-    if (isAfterSplit) y += CUT_HEIGHT;
-    return { x: area.x + dx * column++, y };
+    if (isAfterSplit || column === perLine) [column, line] = [0, line + 1];
+    if (isAfterSplit) cuts += CUT_HEIGHT;
+    return { x: area.x + dx * column++, line, below: cuts };
   });
-  const squeeze = Math.min(1, (area.height + GAP) / (y + pitch));
-  const size = { width: dx - GAP, height: pitch * squeeze - GAP };
-  return places.map((place) => ({ ...size, x: place.x, y: area.y + place.y * squeeze }));
+  const usual = clamp(SMALL.height, (area.height + GAP) / Math.ceil(limit / perLine), 56);
+  // Many cuts on a low card get no more than half of it.
+  const squeeze = Math.min(1, area.height / 2 / cuts);
+  const dy = Math.min(usual, (area.height + GAP - cuts * squeeze) / (line + 1));
+  const size = { width: dx - GAP, height: dy - GAP };
+  return places.map((it) => ({ ...size, x: it.x, y: area.y + it.line * dy + it.below * squeeze }));
 }
