@@ -8,10 +8,15 @@ import { followerRead } from '../lessons/scenes/follower-read.ts';
 import { newLeaderRead } from '../lessons/scenes/new-leader-read.ts';
 import { threeZones } from '../lessons/scenes/three-zones.ts';
 import { txnAsyncRecovery } from '../lessons/scenes/txn-async-recovery.ts';
+import { txnTwoKeys } from '../lessons/scenes/txn-two-keys.ts';
+import { changedPast } from '../lessons/stories/changed-past.ts';
+import { bankOf } from '../projections/bank/bank.ts';
+import { wrongTotal } from '../projections/bank/totals.ts';
 import type { Verdict } from '../projections/figures/kit/figure.ts';
 import { LOGS } from '../projections/figures/logs/logs-figure.ts';
 import { readSteps } from '../projections/figures/logs/read-words.ts';
 import { openRowsOf } from '../projections/picture/cards.ts';
+import { clientCard } from '../projections/picture/client-card.ts';
 import { overviewOf } from '../projections/picture/overview.ts';
 import { topicOf } from '../projections/picture/topics/all.ts';
 import { overviewOn, rowsOn } from '../projections/picture/topics/topic.ts';
@@ -89,8 +94,12 @@ test('the locks of an async commit decide it, and its timestamp', async () => {
   const checks = (step: string) => after(step).tiles.map(({ check }) => check);
   expect(kinds('two-locks')).toEqual(['lock', 'lock', 'none']);
   expect(after('checks').tiles[0]?.print?.lines.map(([words]) => words)).toEqual([
-    'primary, lists bob, eve',
-    'min_commit_ts 10½ · expired',
+    'expired · primary, lists bob, eve',
+    'min_commit_ts 10½',
+  ]);
+  expect(after('checks').clients.map(({ steps }) => steps.map(({ words }) => words))).toEqual([
+    ['Prewrote 3 of 3 keys', 'Sent no commit'],
+    ['Found 3 of 3 locks', 'So it is committed'],
   ]);
   expect(checks('dies')).toEqual([null, null, null]);
   expect(after('dies').verdict).toBe(
@@ -143,4 +152,19 @@ test('a read at a follower waits for the read index', async () => {
     'The stores’ data differs: ann = 2 on S1 and S2, ann = 1 on S3.',
   );
   expect(after('served').verdict).toBe('The stores’ data agrees: ann = 2.');
+});
+
+test('a client that has its answer is not drawn as waiting', async () => {
+  const after = await pictures(txnTwoKeys, ({ world }) => clientCard(world, 'c1', world.at));
+  const writer = after('told');
+  expect(writer).toMatchObject({ doing: 'was told “committed”', waits: [] });
+  expect(writer.steps.at(-1)?.words).toBe('Commit bob: in the background');
+});
+
+test('a reader’s own total is drawn only when it is wrong', async () => {
+  const total = ({ world }: Lab) => wrongTotal(world, bankOf(world, world.at, ['ann', 'bob']));
+  const story = await pictures(changedPast.scene, total);
+  expect(story('commit')).toBeNull();
+  expect(story('half')).toEqual({ client: 'c2', sum: '100 + 130 = 230' });
+  expect((await pictures(txnTwoKeys, total))('total')).toBeNull();
 });

@@ -137,4 +137,6 @@ test('a follower’s lock is decided only once the leader has applied its commit
     'wait 100ms',
   ]);
   expect(ann()).toEqual(['100 decided', '100 decided', '70 committed']);
+  await runAll(lab, ['kill s1', 'isolate s2']);
+  expect(ann()).toEqual(['100 locked', '100 locked', '70 committed']);
 });

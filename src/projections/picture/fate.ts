@@ -1,6 +1,8 @@
 // What the rest of a Raft group has settled about a write that one replica has not applied yet.
 
 import { replicasOf } from '../cluster/questions.ts';
+import { canTalk } from '../cluster/reach.ts';
+import { canServe } from '../cluster/store-status.ts';
 import { entriesAfter } from '../raft/logged-writes.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
@@ -20,6 +22,8 @@ export function fateOf(world: World, replica: Replica, held: KeyName & HeldKey):
   if (!held.lock && group.some((other) => overrules(other, entry))) return 'doomed';
   const ahead = group.reduce((a, b) => (b.applied > a.applied ? b : a));
   if (ahead.applied < index || entryAt(ahead.log, index)?.term !== term) return null;
+  // A store that is down or cut off is not about to apply anything.
+  if (!canServe(world, replica.store) || !canTalk(world, replica.store, ahead.store)) return null;
   // A committed prewrite only places a lock.
   if (content.type === 'txn' && !held.lock) return null;
   // A committed entry can still be refused when it is applied, and a later one can replace its value.

@@ -5,6 +5,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
+import { versionsOfKey } from '../transactions/key-home.ts';
 import { settledRead } from '../transactions/read-at.ts';
 import { expiryOf, txnOf } from '../transactions/transaction.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
@@ -85,9 +86,11 @@ function lockNews(
     ['abandoned', 'undetermined'].includes(owner.phase);
   const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return { news: [locked] };
+  // Readers never see a lock that only a lagging replica still has.
+  const isMet = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
   // Past the commit point, a reader commits the key at once, so the time to live no longer matters.
   const read =
-    owner?.committedAt && !lock.useAsyncCommit
+    isMet && owner?.committedAt && !lock.useAsyncCommit
       ? settledRead(world, row, Number.MAX_SAFE_INTEGER).value
       : null;
   if (read !== null && read === waitingIn(row)) {

@@ -119,10 +119,17 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
         width: Math.min(width - 2 * padding, tiles.length * widest),
         height: height - head - padding - log,
       };
+      // A line takes one more tile rather than leave it alone on a second, so that a split parts the card in one place.
+      const isSnug =
+        tiles.length === perLine + 1 &&
+        area.width >= 60 * tiles.length &&
+        !plan.hasLongKeys &&
+        perLine > 1;
+      const usual = isSnug ? tiles.length : perLine;
       const place = grid(
         area,
         tiles.length,
-        plan.topic === 'locks' ? largePerLine(area, tiles.length) : perLine,
+        plan.topic === 'locks' ? largePerLine(area, tiles.length) : usual,
       );
       tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), place(i)));
     }

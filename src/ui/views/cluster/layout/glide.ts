@@ -6,7 +6,7 @@ import type { Card } from '../../../../projections/picture/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
 import { mix, type Box } from '../../../drawing/geometry.ts';
-import { cardRoom, type Layout } from './cards-layout.ts';
+import { type Layout } from './cards-layout.ts';
 import { boxIn, idOf, type Boxes } from './layout.ts';
 
 export const GLIDE_MS = 600;
@@ -95,8 +95,8 @@ function counterpart(card: Card, own: Layout, other: Layout): Box {
 function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
-  const isUpright =
-    whole.parts.length > 1 || keys.length > cardRoom(other.plan, card.store).perLine;
+  const lines = new Set(tileIds(whole).map((id) => boxIn(other.boxes, id).y));
+  const isUpright = whole.parts.length > 1 || lines.size > 1;
   const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
   const marks =
     whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;

@@ -161,3 +161,14 @@ test('an event closes no row that is new or under the pointer, but a choice does
   expect(open(false, { isHeld: true })).toEqual([['a', false]]);
   expect(open(true, { chosen: ['c'] })).toEqual([['c', true]]);
 });
+
+test('the three keys of a first visit do not cross each other in a split', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'batch-put ann 1 bob 2 joe 3', 'wait 1s']);
+  const before = draw(lab.world).layout;
+  await runAll(lab, ['split bob', 'wait 1s']);
+  const after = draw(lab.world).layout;
+  const boxes = boxesAt(glideBetween(before, after), 0.4);
+  const [bob, joe] = tileIds(after.cards.at(-1)!).map((id) => boxIn(boxes, id));
+  expect(overlaps(bob!, joe!)).toBe(false);
+});

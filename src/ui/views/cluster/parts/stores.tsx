@@ -75,7 +75,9 @@ export function useHeads(
     const store = boxIn(boxes, node);
     const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
     const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
-    const leads = t('leads {count}', { count: new Set(led.map(({ region }) => region)).size });
+    const leads = t('{count, plural, one {# leader} other {# leaders}}', {
+      count: new Set(led.map(({ region }) => region)).size,
+    });
     const wordings = [
       ...(led.length > 0 ? [series([has, leads])] : []),
       has,
@@ -83,7 +85,7 @@ export function useHeads(
     ];
     const count: Remark = {
       kind: 'count',
-      words: fitting(wordings, 13.5, store.width - 62),
+      words: fitting(wordings, 13, store.width - 60),
       tone: 'plain',
     };
     // A challenge may ask the visitor to find the disk that lies.
