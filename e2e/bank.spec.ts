@@ -25,11 +25,14 @@ async function staysLocked(page: Page): Promise<boolean> {
   return !met;
 }
 
-/** The values on the leaders' tiles, without those that a rollback has struck out. */
+/** The large values on the leaders' tiles, without the names and small values beside them. */
 const balances = (page: Page): Promise<string> =>
-  page
-    .locator('.replica-card[data-mark=leader] .key-tile b')
-    .evaluateAll((values) => values.map((it) => it.firstChild?.textContent).join(' '));
+  page.locator('.replica-card[data-mark=leader] .key-tile b').evaluateAll((values) =>
+    values
+      .flatMap((it) => [...it.childNodes].filter((node) => node instanceof Text))
+      .flatMap(({ data }) => data.trim() || [])
+      .join(' '),
+  );
 
 /** Opens the bank by its button in a new cluster, at full speed from then on. */
 async function openBank(page: Page): Promise<void> {
@@ -181,5 +184,5 @@ test('a phone shows both accounts in a lesson and in a challenge', async ({ page
   await page.getByRole('button', { name: 'Kill c1 at a step' }).click();
   await page.getByRole('button', { name: /^Kill c1 before bob’s commit/ }).click();
   await run(page, 'speed 1s');
-  await expect(account(page, 'bob')).toContainText('expired');
+  await expect(account(page, 'bob')).toContainText('counts as 130');
 });

@@ -70,12 +70,21 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
       }),
     };
   if (operation === undefined || (isOld && operation !== ended.at(-1))) return null;
+  if (isOutdated(world, operation)) return null;
   if (txn !== undefined && belongsTo(world, operation, txn))
     return withoutSetup(txnWork(world, operation, txn), txn);
   const isStarting =
     operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
   return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
 }
+
+/** The answer of a read would be taken for the present, although a later transaction writes its keys. */
+const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
+  request.type === 'read' &&
+  transactions.list.some(
+    ({ begunAt, buffer }) =>
+      begunAt > (endedAt ?? Infinity) && buffer.some(([key]) => request.keys.includes(key)),
+  );
 
 /** A wait is counted in whole seconds, so that the card does not change in every frame. */
 function loadStep([oldest]: readonly Operation[], now: Micros): Step {

@@ -1,5 +1,6 @@
 // What a tile with enough room says about the transaction at its key. It goes by that replica's own lock and versions.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../state/mvcc.ts';
@@ -13,7 +14,7 @@ import { isAlive } from '../cluster/questions.ts';
 import { brief } from './entry-label.ts';
 import type { Fate } from './fate.ts';
 import type { KeyName, KeyState } from './parts.ts';
-import { rowOn, waitingIn } from './store-keys.ts';
+import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
@@ -52,9 +53,18 @@ export function txnNotes(
   if (state === 'memory' || state === 'disk')
     return {
       ...NO_NOTES,
-      news: [t('in the log, not applied yet'), t('not applied yet')],
+      news: pendingNews(world, replica, row.key),
     };
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
+}
+
+/** A prewrite in one phase places no lock. */
+function pendingNews(world: World, replica: Replica, key: Bytes): string[] {
+  const content = pendingOn(world, replica).txn.get(key)?.entry.content;
+  const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
+  return path === undefined || path === '1pc'
+    ? [t('not applied yet')]
+    : [t('has the lock in its log'), t('lock in the log')];
 }
 
 const decidingRole = (): string[] => [

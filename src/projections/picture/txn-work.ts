@@ -120,12 +120,16 @@ const plainStep = ({ words, shortWords, state }: Stage): Step => ({ words, short
 
 /** A finished stage says what it has read, or which other client has finished it. */
 function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number): Step | null {
-  const { state, keys, words, shortWords, locks } = stage;
+  const { state, keys, words, locks } = stage;
   if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
     const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
     const client = met?.client ?? txn.client;
     if (client === txn.client) return null;
-    return stepOf(t('{step}: {client} helped', { step: words, client }), state, shortWords);
+    return stepOf(
+      t('{step}: {client} helped', { step: words, client }),
+      state,
+      t('by {client}', { client }),
+    );
   }
   // More than two values would not fit on a chip.
   if (index > 0 || state !== 'done' || locks || keys.length > 2) return null;

@@ -61,7 +61,9 @@ function printOf(
       least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
     const pointer = pointerWords(row.lock, row.key);
     const expired =
-      now >= (own?.expiresAt ?? Infinity) ? pointer.map((it) => `${t('expired')} · ${it}`) : [];
+      now >= (own?.expiresAt ?? Infinity)
+        ? pointer.map((lock) => t('expired · {lock}', { lock }))
+        : [];
     return {
       kind: 'lock',
       lines: [[...expired, ...pointer], ...(fields.length > 0 ? [fields] : [])],

@@ -6,16 +6,18 @@ import { t } from '../../../language/translate.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 import { familyOf, isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
+import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { Button } from '../../components/button.tsx';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
+import { ActionButton } from '../../views/controls/action-button.tsx';
 import { Chip } from '../lesson/marked.tsx';
 import { plainVisit } from '../first-visit/first-visit-words.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
-import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { pictureShown, useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { WallPicture } from './wall-picture.tsx';
 import {
@@ -144,6 +146,7 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
 function TalkButtons() {
   const live = useLive();
   const [shown, setShown] = useState(false);
+  const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
   const timer = useRef(0);
   useEffect(() => {
     const onMove = ({ clientY }: PointerEvent) => {
@@ -176,6 +179,7 @@ function TalkButtons() {
       >
         {t('Next')}
       </Button>
+      {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
       <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
         {t('Black screen')}
       </Button>

@@ -49,10 +49,14 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
   const places = isTorn ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
+  // A client's faulty link needs room for its words.
+  const hasFault = overview.clients.some(({ node }) =>
+    overview.faults.some(({ from, to }) => from === node || to === node),
+  );
   const lane =
     actors.boxes.length === 0
       ? 16
-      : clamp(room.height < 480 ? 16 : 34, room.height / levels - 280, 64);
+      : clamp(room.height < 480 && !hasFault ? 16 : 34, room.height / levels - 280, 64);
   const foot = RING_FOOT + (isTorn ? CAPTION : 0);
   const free = room.height - actors.bottom - lane - caption - foot;
   const least = isTorn ? 10 : clamp(18, (free * 0.7) / levels ** 2, 110);

@@ -70,7 +70,7 @@ function valuesOf({
   const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
   // An undone write did not necessarily start from the value that the key has now.
   if (state === 'undone' && next !== undefined)
-    return { before: '', main, after: `\u2002${t('not {value}', { value: nextWords(next) })}` };
+    return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
   const after = next === undefined ? '' : `→${nextWords(next)}`;
   return { before: '', main, after };
 }
