@@ -45,6 +45,8 @@ const storms = Array.from(
 );
 // In these two, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
 if (count === undefined) storms.push(['members', 94], ['members', 5044]);
+// In this one, the only store that has applied a write restarts.
+if (count === undefined) storms.push(['liars', 71399]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(

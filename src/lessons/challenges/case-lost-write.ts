@@ -34,7 +34,7 @@ export const caseLostWrite = defineScene({
       do: ['destroy s1', 'kill s2', 'disk s2 ok'],
       until: '100ms',
       highlight: ['store:s1'],
-      say: 'A moment later the power fails everywhere, and S1’s disk is destroyed.',
+      say: 'A moment later the power fails everywhere, and S1’s disk is destroyed. There is no trace of joe, and even ann may be lost.',
     },
     {
       id: 'who',

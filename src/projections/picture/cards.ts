@@ -13,6 +13,7 @@ import {
   leadersOf,
   leaseOf,
   replicasOf,
+  termSpans,
 } from '../cluster/questions.ts';
 import { entryState, lastIndexOf, type EntryState } from '../raft/entry.ts';
 import {
@@ -50,6 +51,8 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   /** Where a transaction is the subject, the leader's tile is large, and a follower's is small and pale. */
   readonly emphasis?: 'strong' | 'weak';
   readonly fate: Fate | null;
+  /** Its decided value is drawn without the old one, because the moment until it is applied is beside the point. */
+  readonly isCalm?: boolean;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
@@ -125,6 +128,8 @@ export interface CardOptions {
   readonly inUse: readonly Bytes[];
   readonly detail: Detail;
   readonly marksNews?: boolean;
+  /** A question is still to come, and a write that is marked as doomed would answer it. */
+  readonly hidesDoom?: boolean;
 }
 
 export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
@@ -149,9 +154,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       const tiles = (replica.initialized ? keys : []).map((key, k): Tile => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
-        const tile = tileOf(world, now, replica, key);
-        const isSettled = options.marksNews === false && tile.state === 'committed';
-        return { ...tile, state: isSettled ? 'applied' : tile.state, isAfterSplit };
+        return tonedDown({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
       });
       const part = { row: row.startKey, tiles };
       const at = cards.findLastIndex((card) => card.store === store);
@@ -163,6 +166,14 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
     }
   }
   return { rows, cards };
+}
+
+function tonedDown(tile: Tile, { marksNews = true, hidesDoom }: CardOptions): Tile {
+  const { state, fate, lock } = tile;
+  if (hidesDoom && fate === 'doomed' && !lock) return { ...tile, fate: null };
+  if (marksNews) return tile;
+  if (state === 'committed') return { ...tile, state: 'applied' };
+  return fate === 'decided' && !lock ? { ...tile, isCalm: true } : tile;
 }
 
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
@@ -237,7 +248,7 @@ function lackWords(
 function faceOf(
   world: World,
   replica: Replica,
-  { cells, detail }: CardOptions,
+  { cells, detail, hidesDoom }: CardOptions,
 ): Omit<Card, keyof Bounds | 'parts'> {
   const { store, region, arriving, installing, initialized } = replica;
   const isUp = isAlive(world, store);
@@ -250,7 +261,8 @@ function faceOf(
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
-  const log = initialized ? logOf(world, replica, group, cells) : [];
+  const whole = initialized ? logOf(world, replica, group, cells) : [];
+  const log = hidesDoom ? whole.map((cell) => ({ ...cell, isDoomed: false })) : whole;
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
   const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
@@ -335,6 +347,7 @@ function notesOf(
       t('needs {count, plural, one {# vote} other {# votes}}', { count: votesMissing(campaign) }),
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
+    detail === 'logs' && hasSteppedDown(world, replica) && t('was the leader'),
     isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
     (hasNumbers ||
       detail === 'logs' ||
@@ -350,6 +363,10 @@ function notesOf(
     hasNumbers && t('commit {index}', { index: commit }),
   ].filter((note) => note !== false);
 }
+
+const hasSteppedDown = (world: World, { store, region, term, role }: Replica): boolean =>
+  role !== 'leader' &&
+  termSpans(world, region).some((it) => it.leader === store && it.term === term);
 
 const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): string =>
   first > RAFT_INIT_LOG_INDEX + 1 && first <= index

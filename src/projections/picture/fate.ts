@@ -1,6 +1,6 @@
 // What the rest of a Raft group has settled about a write that one replica has not applied yet.
 
-import { replicasOf } from '../cluster/questions.ts';
+import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { canServe } from '../cluster/store-status.ts';
 import { entriesAfter } from '../raft/logged-writes.ts';
@@ -20,14 +20,19 @@ export function fateOf(world: World, replica: Replica, held: KeyName & HeldKey):
   const { index, term, content } = entry;
   const group = replicasOf(world, replica.region);
   if (!held.lock && group.some((other) => overrules(other, entry))) return 'doomed';
-  const ahead = group.reduce((a, b) => (b.applied > a.applied ? b : a));
-  if (ahead.applied < index || entryAt(ahead.log, index)?.term !== term) return null;
-  // A store that is down or cut off is not about to apply anything.
-  if (!canServe(world, replica.store) || !canTalk(world, replica.store, ahead.store)) return null;
+  const leader = leaderOf(world, replica.region);
+  if (leader === null || leader.applied < index || entryAt(leader.log, index)?.term !== term)
+    return null;
+  // It learns of the commit only if both stores work and can talk.
+  if (
+    ![replica, leader].every(({ store }) => canServe(world, store)) ||
+    !canTalk(world, replica.store, leader.store)
+  )
+    return null;
   // A committed prewrite only places a lock.
   if (content.type === 'txn' && !held.lock) return null;
   // A committed entry can still be refused when it is applied, and a later one can replace its value.
-  const { value, lock, state } = heldKey(world, ahead, held, world.at);
+  const { value, lock, state } = heldKey(world, leader, held, world.at);
   if (state === 'not-kept' || value === null || lock) return null;
   if (content.type === 'txn' && content.does === 'rollback') return 'doomed';
   return value === held.next ? 'decided' : null;

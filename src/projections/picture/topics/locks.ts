@@ -44,7 +44,11 @@ function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: By
   if (primary !== key) return [t('points to {key}', { key: shown(primary) })];
   if (!useAsyncCommit || secondaries.length === 0) return [t('primary')];
   const keys = series(secondaries.map(shown));
-  return [t('primary, lists {keys}', { keys }), t('lists {keys}', { keys })];
+  return [
+    t('primary, lists {keys}', { keys }),
+    t('primary: {keys}', { keys }),
+    t('lists {keys}', { keys }),
+  ];
 }
 
 function printOf(

@@ -8,7 +8,9 @@ import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
+import type { Card } from '../cards.ts';
 import { type LinkFault, zonesOf } from '../columns.ts';
+import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
 import type { Topic } from './topic.ts';
 
@@ -90,6 +92,13 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }
 
+/** Its store has just restarted, and it has applied as much as the leader. */
+function hasCaughtUp(world: World, now: Micros, { store, region, status }: Card): boolean {
+  const bootedAt = world.nodes[store]?.bootedAt ?? 0;
+  const isBack = status === 'follower' && bootedAt > FRESH_FOR && now < bootedAt + FRESH_FOR;
+  return isBack && world.replicas[store]?.[region]?.applied === leaderOf(world, region)?.applied;
+}
+
 export const ZONES: Topic = {
   name: 'zones',
   heading: () => ({
@@ -98,4 +107,10 @@ export const ZONES: Topic = {
   }),
   verdict: zonesVerdict,
   overview: seenFromLeader,
+  rows: (world, now, { rows, cards }) => ({
+    rows,
+    cards: cards.map((card) =>
+      hasCaughtUp(world, now, card) ? { ...card, notes: [t('caught up'), ...card.notes] } : card,
+    ),
+  }),
 };

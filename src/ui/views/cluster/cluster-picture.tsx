@@ -97,8 +97,17 @@ export const ClusterPicture = memo(function ClusterPicture(
   const shared = sharedRoom(plan);
   const tiles = Math.min(shared.tiles, (props.isExcerpt && props.keys?.length) || Infinity);
   // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
-  const { marksNews = detail !== 'plain' } = props;
-  const options = { ...shared, tiles, marksNews, open, detail, inUse, chosen: attention.keys };
+  const { marksNews = detail !== 'plain', hidesDoom = false } = props;
+  const options = {
+    ...shared,
+    tiles,
+    marksNews,
+    hidesDoom,
+    open,
+    detail,
+    inUse,
+    chosen: attention.keys,
+  };
   const opened = usePacedModel(
     isCalm,
     (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),

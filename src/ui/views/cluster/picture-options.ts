@@ -34,6 +34,7 @@ export interface PictureOptions {
   readonly isMeant?: (flight: Flight) => boolean;
   /** If it is false, a value that was just written is not green. */
   readonly marksNews?: boolean;
+  readonly hidesDoom?: boolean;
   readonly tags?: Tags;
   /** It takes the place of `tags` where they depend on the cards that are drawn. */
   readonly tagsOf?: (cards: readonly Card[]) => Tags;

@@ -23,6 +23,7 @@ import {
 } from '../../state/lesson/scene-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
 import type { Arrow } from './layout/lines.ts';
+import { hasQuestionAhead } from './parts/stores.tsx';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 
@@ -52,6 +53,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
     return {
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
+      hidesDoom: hasQuestionAhead(state),
       tags,
       arrows,
       hasMessages: arrows.length === 0,

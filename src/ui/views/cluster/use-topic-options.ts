@@ -44,8 +44,8 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // While a Region fills, every key is new, and among locks, green is for a commit record.
-      marksNews: topic.name === 'zones',
+      // Green would single out nothing while a Region fills, and elsewhere it is for a record or a majority.
+      marksNews: false,
       favorsLeaders: topic.name === 'locks',
       // Of the messages that are under way when a step ends, only a late prewrite is what its sentence is about.
       isMeant: ({ message }: Flight) =>

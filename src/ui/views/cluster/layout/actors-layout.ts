@@ -39,7 +39,9 @@ export function planActors(
   let y = area.y;
   const place = (line: typeof clients, room: number): void => {
     const even = Math.min(
-      pd === null && !hasSteps && line.length === 1 ? WIDEST_ALONE : Infinity,
+      pd === null && !hasSteps && line.length === 1 && (line[0]?.steps.length ?? 0) < 2
+        ? WIDEST_ALONE
+        : Infinity,
       room / line.length,
     );
     const isShared = line.some(({ startTs }) => startTs !== null);

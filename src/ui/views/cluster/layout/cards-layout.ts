@@ -99,26 +99,20 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       boxes.set(idOf.leader(region), box);
       leaders.set(region, store);
     }
-    if (plan.topic === 'sizes') {
-      // A replica that has not split has one run of keys, however many rows it spans.
-      const area = {
-        x: x + padding,
-        y: y + head,
-        width: width - 2 * padding,
-        height: box.height - head - padding,
-      };
-      const tiles = parts.flatMap((part) => part.tiles);
-      const places = smallTiles(area, tiles, perLine, rows[0]?.size?.limit ?? 0);
-      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), places[i] ?? area));
-      continue;
-    }
-    for (const { row, tiles } of parts) {
+    // Small tiles form one run until their replica splits, unless the name of a row is in between.
+    const isOneRun = plan.topic === 'sizes' && plan.gutter > 0;
+    const runs = isOneRun
+      ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
+      : parts;
+    for (const { row, tiles } of runs) {
       const area = {
         x: x + padding,
         y: plan.cardTop(store, row) + head,
         width: Math.min(width - 2 * padding, tiles.length * widest),
-        height: height - head - padding - log,
+        height: (isOneRun ? box.height : height) - head - padding - log,
       };
+      const size = rows[0]?.size;
+      const small = size ? smallTiles(area, tiles, perLine, size.limit) : [];
       // A line takes one more tile rather than leave it alone on a second, so that a split parts the card in one place.
       const isSnug =
         tiles.length === perLine + 1 &&
@@ -131,7 +125,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
         tiles.length,
         plan.topic === 'locks' ? largePerLine(area, tiles.length) : usual,
       );
-      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), place(i)));
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? place(i)));
     }
   }
   return { plan, cards, boxes, leaders };

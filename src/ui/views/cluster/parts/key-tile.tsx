@@ -47,8 +47,8 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 };
 
 /** How far a write has come while it is only in the log. */
-function placeWords({ state, fate }: Tile): string[] {
-  if (state !== 'disk' && state !== 'memory') return [];
+function placeWords({ state, fate, isCalm }: Tile): string[] {
+  if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
   return [fate === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
 }
 
@@ -60,10 +60,11 @@ function valuesOf({
   instead,
   fate,
   isNextRead,
+  isCalm,
 }: Tile): Record<'before' | 'main' | 'after', string> {
   if (fate === 'decided' || isNextRead)
     return {
-      before: value === null ? '' : `${shown(value)}→`,
+      before: value === null || isCalm ? '' : `${shown(value)}→`,
       main: nextWords(next ?? null),
       after: '',
     };
@@ -243,6 +244,7 @@ export function KeyTile(props: Props): ReactNode {
         )}
         data-record={isRecord ? print.kind : undefined}
         data-fate={tile.fate ?? undefined}
+        data-calm={tile.isCalm}
         data-quiet={tile.emphasis === 'weak' || undefined}
         data-low={box.height < LOW_TILE || undefined}
       >

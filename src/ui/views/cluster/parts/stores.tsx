@@ -149,8 +149,8 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
   });
 }
 
-/** What a side can do would give away the answer. */
-const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
+/** What a side can do, or which write is doomed, would give away the answer. */
+export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
   scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
 
 export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
