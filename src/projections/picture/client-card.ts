@@ -148,7 +148,8 @@ function requestWork(world: World, operation: Operation): Work {
     };
   }
   const node = silentNode(world, operation);
-  if (node === null) return work;
+  const status = operationStatus(operation);
+  if (node === null) return status.kind === 'waiting' ? { ...work, asked: status.store } : work;
   const steps = work.steps.map((step): Step => ({ ...step, state: 'blocked' }));
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }

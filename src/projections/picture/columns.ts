@@ -42,6 +42,9 @@ export interface LinkFault {
   readonly words: string;
 }
 
+export const joins = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean =>
+  (from === a && to === b) || (from === b && to === a);
+
 export interface Columns {
   readonly heads: readonly StoreHead[];
   readonly groupedBy: 'nothing' | 'side' | 'zone';
@@ -177,6 +180,11 @@ function delayShown(
 
 const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
+
+/** The link is only long: it is open, loses nothing, and takes the same time both ways. */
+export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
+  delayBetween(world, [from], [to]) !== null &&
+  ways(world, from, to).every((link) => !link.cut && mishapWords(link).length === 0);
 
 function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
   const nodes = Object.keys(world.nodes);

@@ -116,6 +116,8 @@ export interface ClientCard {
   /** There are at most five, and none before the first request. */
   readonly steps: readonly Step[];
   readonly waits: readonly Wait[];
+  /** The store that owes it an answer to a single request. */
+  readonly asked?: NodeId;
   /** The keys that its request or transaction is about. */
   readonly keys: readonly KeyName[];
 }

@@ -46,7 +46,7 @@ function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: By
   const keys = series(secondaries.map(shown));
   return [
     t('primary, lists {keys}', { keys }),
-    t('primary: {keys}', { keys }),
+    t('primary of {keys}', { keys }),
     t('lists {keys}', { keys }),
   ];
 }

@@ -9,7 +9,7 @@ import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
 import type { Card } from '../cards.ts';
-import { type LinkFault, zonesOf } from '../columns.ts';
+import { isMereDistance, joins, type LinkFault, zonesOf } from '../columns.ts';
 import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
 import type { Topic } from './topic.ts';
@@ -79,13 +79,10 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   const minor = all.filter((store) => !stripes[store]?.some(Boolean));
   const from = all.find((store) => stripes[store]?.[0] === 'leader');
   if (groupedBy !== 'zone' || from === undefined) return { ...usual, minor };
-  const others = faults.filter((it) => it.words !== duration(latencyOf(world, it.from, it.to)));
+  const others = faults.filter((it) => !isMereDistance(world, it));
   const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
     const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
-    const isDrawn = others.some((it) =>
-      [from, to].every((end) => end === it.from || end === it.to),
-    );
-    if (stores.includes(from) || isDrawn) return [];
+    if (stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
     const words = duration(latencyOf(world, from, to));
     return { from, to, words, tone: isAlive(world, to) ? 'data' : 'plain' };
   });

@@ -19,7 +19,7 @@ export interface PictureOptions {
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
-  /** It shows no other keys and Regions than those that are named here. */
+  /** Only the keys and Regions that are named here get tiles and open rows, even if more would fit. */
   readonly isExcerpt?: boolean;
   /** The rows of these Regions open before all others, as far as they fit. */
   readonly regions?: readonly RegionId[];

@@ -11,7 +11,12 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { moveHandle } from '../../actions/lesson/scene-moves.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { pictureShown, tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import {
+  highlightShown,
+  pictureShown,
+  tryShown,
+  useScene,
+} from '../../state/lesson/scene-store.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { idOf } from './layout/layout.ts';
 import type { Tags } from './parts/tags.tsx';
@@ -23,6 +28,7 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
   const picture = useScene(pictureShown);
+  const marks = useScene(highlightShown);
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const topic = topicOf(demo ?? (hasTools ? null : picture));
@@ -47,11 +53,12 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       // Green would single out nothing while a Region fills, and elsewhere it is for a record or a majority.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
-      // Of the messages that are under way when a step ends, only a late prewrite is what its sentence is about.
-      isMeant: ({ message }: Flight) =>
-        topic.name === 'locks' &&
-        message.type === 'txn-request' &&
-        message.request.type === 'prewrite',
+      // Unless a step names a kind of message, only a late prewrite has to do with its sentence.
+      isMeant: ({ kind, message }: Flight) =>
+        marks.includes(`message:${kind}`) ||
+        (topic.name === 'locks' &&
+          message.type === 'txn-request' &&
+          message.request.type === 'prewrite'),
       ...(majority.length > 0 && { tagsOf }),
     };
     if (tried === null) return options;
@@ -66,5 +73,5 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, isCramped, majority]);
+  }, [source, topic, tried, isCramped, marks, majority]);
 }

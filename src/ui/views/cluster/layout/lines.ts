@@ -3,6 +3,7 @@
 import { cross, least, pairs } from 'd3';
 import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
+import { joins } from '../../../../projections/picture/columns.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
@@ -125,7 +126,7 @@ function linkLines({
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
   const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
-    const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);
+    const isDrawn = faults.some((it) => joins(it, a.node, b.node));
     const isApart = groups.some(
       ({ stores }) => stores.includes(a.node) !== stores.includes(b.node),
     );
@@ -140,19 +141,20 @@ function linkLines({
   return [...faulty, ...healthy];
 }
 
-/** Requests go to the leader, so a ring joins each client to it, unless that line would be hard to follow. */
+/** A ring joins each client to the store that it has asked, or else to the leader, unless that line would be hard to follow. */
 function requestLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
   const { clients, groups, faults, stripes } = overview;
   if (plan.shape !== 'ring') return [];
   const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
-  return cross(clients, leaders).flatMap(([{ node: from, status, waits }, to]): Line | [] => {
+  const ends = clients.flatMap((client) =>
+    cross([client], client.asked ? [client.asked] : leaders),
+  );
+  return ends.flatMap(([{ node: from, status, waits }, to]): Line | [] => {
     const lane = routes.link(from, to);
     const isApart = groups.some(
       (it) => it.stores.includes(to) && it.actors?.includes(from) === false,
     );
-    const isFaulty = faults.some((it) =>
-      [from, to].every((end) => end === it.from || end === it.to),
-    );
+    const isFaulty = faults.some((it) => joins(it, from, to));
     if (lane === null || status !== 'up' || waits.length > 0 || isApart || isFaulty) return [];
     const { y, height } = boxIn(boxes, from);
     const isBehindOthers = y + 2 * height < plan.laneY;

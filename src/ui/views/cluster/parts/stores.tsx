@@ -227,7 +227,7 @@ function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactN
       <svg className="cluster-layer" aria-hidden="true">
         <path className="cluster-tear" d={`${pathOf(outline)}Z`} data-mark="tear" />
       </svg>
-      {/* A tear that ends below the clients has some that reach both sides. */}
+      {/* If the tear ends below the clients, some of them may reach both sides. */}
       {half > 2 && top === 0 && (
         <p className="tear-words" style={styleOf({ ...gap, x: middle - 30, width: 60 })}>
           <Icon name="close" />
