@@ -33,8 +33,6 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   do await page.waitForTimeout(SETTLING_MS);
   while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
   const first = await watch(browser, page, FIRST_SCREEN_MS);
-  // By now the cluster has trimmed its log, which it does only once while nobody writes.
-  const later = await watch(browser, page, FIRST_SCREEN_MS);
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
   await run('run');
@@ -49,11 +47,6 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
     {
       name: `${build}: idle first screen`,
       value: share(first, FIRST_SCREEN_MS),
-      unit: '% of a core',
-    },
-    {
-      name: `${build}: the same, half a minute later`,
-      value: share(later, FIRST_SCREEN_MS),
       unit: '% of a core',
     },
     { name: `${build}: idle workbench`, value: share(idle), unit: '% of a core' },
