@@ -1,7 +1,7 @@
-// What an open page costs: the processor time of all of Chromium's processes while it idles, is paused, or runs a load.
+// What an open page costs: the processor time of all of Chromium's processes while it idles or is paused.
 
 import { sum } from 'd3';
-import type { Browser, Page } from 'playwright';
+import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { inTurns } from './bench-first-screen.ts';
 import type { Figure } from './figures.ts';
@@ -39,8 +39,6 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   const idle = await watch(browser, page);
   await run('stop');
   const paused = await watch(browser, page);
-  await run('load uniform 10/s', 'speed max', 'run');
-  const loaded = await watch(browser, page);
   await page.close();
   const share = ({ cpu }: Watched, ms = WATCHED_MS): number => (100_000 * cpu) / ms;
   return [
@@ -51,37 +49,31 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
     },
     { name: `${build}: idle workbench`, value: share(idle), unit: '% of a core' },
     { name: `${build}: paused workbench`, value: paused.frames, unit: 'frames' },
-    {
-      name: `${build}: a load at top speed`,
-      value: loaded.virtual / loaded.cpu,
-      unit: 'virtual s per processor s',
-    },
   ];
 }
 
-/** Both times are in seconds. */
 interface Watched {
+  /** It is in seconds. */
   readonly cpu: number;
-  readonly virtual: number;
   readonly frames: number;
+}
+
+export async function processorSeconds(session: CDPSession): Promise<number> {
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  return sum(processInfo, ({ cpuTime }) => cpuTime);
 }
 
 async function watch(browser: Browser, page: Page, forMs = WATCHED_MS): Promise<Watched> {
   const session = await browser.newBrowserCDPSession();
   const after = async (ms: number): Promise<Watched> => {
     await page.waitForTimeout(ms);
-    const inPage = await page.evaluate(async () => {
-      const { lab, frameCount } = globalThis as Counting;
-      return { frames: frameCount, virtual: (await lab.now()) / 1000 };
-    });
-    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-    return { ...inPage, cpu: sum(processInfo, ({ cpuTime }) => cpuTime) };
+    const frames = await page.evaluate(() => (globalThis as Counting).frameCount);
+    return { frames, cpu: await processorSeconds(session) };
   };
   const from = await after(SETTLING_MS);
   const to = await after(forMs);
   return {
     cpu: to.cpu - from.cpu,
-    virtual: to.virtual - from.virtual,
     frames: to.frames - from.frames,
   };
 }

@@ -8,7 +8,7 @@ import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts'
 import { measureExperiments } from './bench-experiments.ts';
 import { measureFigures } from './bench-figures.ts';
 import { measureLaptop } from './bench-laptop.ts';
-import { measureMemory } from './bench-memory.ts';
+import { measureLoad, measureMemory } from './bench-load.ts';
 import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
@@ -32,6 +32,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   txn: measureTxn,
   'first-screen': measureFirstScreen,
   laptop: measureLaptop,
+  load: measureLoad,
   memory: measureMemory,
   reload: measureReload,
   weave: measureFrames,
@@ -59,7 +60,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   txn        transfers between two accounts, committed in each way, beside what the protocol needs
   first-screen
              a first visit at 1.6 Mbit/s and 150 ms, in turns with the built page in LOOM_OLD_DIST if that is set
-  laptop     the processor time of an idle, a paused and a loaded page, in the same turns
+  laptop     the processor time of an idle and a paused page, in the same turns
+  load       the speed of a page that draws a steady load, in the same turns
   memory     the heaps of a page and its workers during half a virtual hour of load, in the same turns
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions

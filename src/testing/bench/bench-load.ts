@@ -1,9 +1,10 @@
-// Whether an open page's memory levels off under a steady load.
+// An open page under a steady load: how fast it runs, and whether its memory levels off.
 
 import { sum } from 'd3';
-import type { Browser, CDPSession } from 'playwright';
+import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { inTurns } from './bench-first-screen.ts';
+import { processorSeconds } from './bench-laptop.ts';
 import type { Figure } from './figures.ts';
 import type { SlowSite } from './slow-site.ts';
 
@@ -11,19 +12,37 @@ const MINUTES = [2, 10, 20, 30];
 
 type WithLab = typeof globalThis & { lab: BrowserLab };
 
-export const measureMemory = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+export const measureMemory = (rounds: number): Promise<Figure[]> => inTurns(rounds, memoryOf);
+export const measureLoad = (rounds: number): Promise<Figure[]> => inTurns(rounds, speedOf);
 
-async function visit(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
     serviceWorkers: 'block',
   });
   page.setDefaultTimeout(120_000);
-  await page.goto(site.address);
+  await page.goto(`${site.address}?seed=7`);
   await page.locator('.stage [data-node]').first().waitFor();
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
   await page.evaluate(() => (globalThis as WithLab).lab.run('load uniform 10/s'));
+  return page;
+}
+
+/** The cluster grows under the load, so every build is timed over the same virtual seconds. */
+async function speedOf(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+  const page = await loadedPage(browser, site);
+  const session = await browser.newBrowserCDPSession();
+  const from = await page.evaluate(playTo, 20_000);
+  const before = await processorSeconds(session);
+  const to = await page.evaluate(playTo, 120_000);
+  const value = (to - from) / 1000 / ((await processorSeconds(session)) - before);
+  await page.close();
+  return [{ name: `${build}: a load at top speed`, value, unit: 'virtual s per processor s' }];
+}
+
+async function memoryOf(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+  const page = await loadedPage(browser, site);
   const session = await browser.newBrowserCDPSession();
   const figures: Figure[] = [];
   for (const minutes of MINUTES) {
@@ -40,12 +59,13 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   return figures;
 }
 
-/** This runs in the page. */
-async function playTo(ms: number): Promise<void> {
+/** This runs in the page, and returns the time at which it stopped. */
+async function playTo(ms: number): Promise<number> {
   const { lab } = globalThis as WithLab;
   await lab.play('max');
   while ((await lab.now()) < ms) await new Promise((done) => setTimeout(done, 100));
   await lab.stop();
+  return lab.now();
 }
 
 /** The bytes of a thread's objects and buffers that survive a garbage collection. Playwright has no sessions for workers. */
