@@ -1,7 +1,7 @@
 // The picture of the cluster, live: its gestures, its table, its cost while idle, and its text in a crowded cluster.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
-import { nodeOf, thingBar } from './support/bench.ts';
+import { nodeOf, statusLine, thingBar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -72,6 +72,37 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
     await page.keyboard.press(key);
   await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
   expect(await axeFindings(page, picture)).toEqual([]);
+});
+
+test('a click goes to what was pressed, even if the picture moves before the release', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await runAll(page, ['config set region-schedule-limit 0', ...ACCOUNTS]);
+  const pressDuring = async (thing: Locator, line: string, arrives: Locator) => {
+    await thing.hover();
+    await page.mouse.down();
+    await runAll(page, [line, 'wait 3s']);
+    await expect(arrives).toBeVisible();
+    await expect(page.locator('[data-gliding]')).toHaveCount(0);
+    // The bar looks for its thing every 100 ms.
+    await page.waitForTimeout(250);
+    await page.mouse.up();
+  };
+  const tile = (key: string) => page.locator(`[data-cell^="s3 "] [data-key=${key}]`);
+  await expect(tile('zoe')).toHaveAccessibleName('zoe, 100');
+  await expect(page.locator('[data-gliding]')).toHaveCount(0);
+  // A split gives the key a new element in another card.
+  await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.row-keys').nth(1));
+  await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
+  await page.keyboard.press('Escape');
+  await pressDuring(tile('ann'), 'join s4', nodeOf(page, 's4'));
+  await expect(thingBar(page)).toHaveAccessibleName(/ann/);
+
+  await nodeOf(page, 's4').click();
+  const kill = thingBar(page).getByRole('button', { name: 'Kill', exact: true });
+  await pressDuring(kill, 'join s5', nodeOf(page, 's5'));
+  await expect(statusLine(page)).toContainText('You killed S4');
 });
 
 test('heartbeats move without changing any other part of the picture', async ({ page }) => {

@@ -20,7 +20,8 @@ Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-const LEADER = '.replica-card[data-mark="leader"]';
+/** The middle of a card belongs to a key, which has a bar of its own. */
+const LEADER = '.replica-card[data-mark="leader"] .replica-head';
 
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 

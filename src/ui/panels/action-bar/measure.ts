@@ -59,12 +59,18 @@ export function takenIn(frame: Element, except = PASSING): Box[] {
 /** A thing moves without telling anyone, so it is looked for this often while something stands beside it. */
 const LOOK_MS = 100;
 
-/** Calls `measure` after each render, when the frame changes its size, and several times a second. */
+/** A button that moved between the press and the release would lose its click. */
+// Untranslated: this is a selector.
+const isPressed = (frame: Element): boolean => frame.querySelector('.thing-bar:active') !== null;
+
+/** Calls `measure` after each render, when the frame changes its size, and several times a second, except while a bar is pressed. */
 export function useMeasuring(frame: Element, measure: () => void): void {
   const latest = useRef(measure);
   useLayoutEffect(() => {
-    latest.current = measure;
-    measure();
+    latest.current = (): void => {
+      if (!isPressed(frame)) measure();
+    };
+    latest.current();
   });
   useLayoutEffect(() => {
     const look = (): void => latest.current();

@@ -19,6 +19,7 @@ import { StoreFrames, StoreGroups } from './parts/stores.tsx';
 import { TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
+import { useClick } from './use-click.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag, type Drag } from './use-drag.ts';
 import { extrasNow, useExtras, withExtras } from './use-extras.ts';
@@ -49,6 +50,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const costs = useCosts();
   const remarks = { ...overview.remarks, ...costs.regions };
   const [drag, beginDrag] = useDrag();
+  const clicks = useClick((event) => click(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);
   const aimed = useSplitAim();
   const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
@@ -67,7 +69,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       data-shape={plan.shape}
       data-gliding={frame.glide !== null || undefined}
       onPointerDown={beginDrag}
-      onClick={(event) => click(detached ?? live, drawn, options, event)}
+      {...clicks}
     >
       <div className="cluster-ground" />
       <StoreGroups {...drawn} />
