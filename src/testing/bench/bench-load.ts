@@ -8,7 +8,7 @@ import { processorSeconds } from './bench-laptop.ts';
 import type { Figure } from './figures.ts';
 import type { SlowSite } from './slow-site.ts';
 
-const MINUTES = [2, 10, 20, 30];
+const MINUTES = [2, 10, 20, 30, 45, 60];
 
 type WithLab = typeof globalThis & { lab: BrowserLab };
 
