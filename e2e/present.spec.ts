@@ -153,4 +153,14 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await openLoom(page, `?${fast}`);
   await expect(page.locator('.present-words')).toHaveText('Three computers keep the same data.');
   await checkWall(page);
+
+  // The buttons show while one of them has the focus.
+  const kill = page.getByRole('button', { name: /^Kill the leader, or restart/ });
+  const down = page.locator('.replica-card[data-mark=down]');
+  await expect(page.locator('.replica-card[data-mark=leader]')).toBeVisible();
+  await kill.focus();
+  await kill.click();
+  await expect(down).toHaveCount(1);
+  await kill.click();
+  await expect(down).toHaveCount(0);
 });
