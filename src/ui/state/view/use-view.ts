@@ -16,7 +16,7 @@ import {
 } from '../../../projections/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { pictureShown, useScene } from '../lesson/scene-store.ts';
-import { useModel, type Live } from '../cluster/live.ts';
+import { type Live, usePacedModel, useShown, useStageModel } from '../cluster/live.ts';
 import { regionShown } from '../cluster/readings.ts';
 import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
@@ -27,9 +27,13 @@ export const regionNow = ({ source }: Live): RegionId =>
 
 const givenRegion = (_world: World, _now: Micros, region: RegionId): RegionId => region;
 
-export const useRegionShown = (): RegionId => useModel(givenRegion);
+export const useRegionShown = (): RegionId => useStageModel(givenRegion);
 
-export const useManyRegions = (): boolean => useModel(hasManyRegions);
+/** The first split must be noticed in the frame that draws it. Otherwise the picture of one Region would lose half of its keys. */
+export function useManyRegions(): boolean {
+  const isCalm = hasManyRegions(useShown().world);
+  return usePacedModel(isCalm, hasManyRegions, []);
+}
 
 const NONE: readonly Bytes[] = [];
 

@@ -1,7 +1,7 @@
 // What it would cost to take each store away, while a tool or an action is about to.
 
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
+import { hasManyRegions, storesOf } from '../../../projections/cluster/questions.ts';
 import type { Remark } from '../../../projections/picture/parts.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { costOfLosing, type RegionCost } from '../../../projections/status/availability.ts';
@@ -34,8 +34,12 @@ export function costsOf(world: World, tool: Tool | null, aimed: NodeId | null): 
   const stores = storesOf(world).filter((store) => lossOf(world, tool, store) !== null);
   const lost = aimed === null ? [] : stopped(costOfLosing(world, aimed));
   const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
+  // With one Region, the cards already say who leads.
+  const remarks = stores
+    .map((it) => [it, summary(costOfLosing(world, it))] as const)
+    .filter(([, { tone }]) => tone === 'fault' || hasManyRegions(world));
   return {
-    stores: Object.fromEntries(stores.map((it) => [it, summary(costOfLosing(world, it))])),
+    stores: Object.fromEntries(remarks),
     regions: Object.fromEntries(lost.map(({ id }) => [id, stops])),
   };
 }
