@@ -32,6 +32,12 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   const tile = (key: string) => page.locator(`[data-cell^="s1 "] [data-key=${key}]`);
   const picture = page.locator('.cluster-picture');
   await expect(picture).toHaveAttribute('data-shape', 'ring');
+  // With one Region, a count of leaders would only crowd out each card's role.
+  await page.keyboard.press('k');
+  await expect(statusLine(page)).toContainText('Kill: choose');
+  await expect(page.locator('.store-head')).toHaveText(['S1', 'S2', 'S3']);
+  await page.keyboard.press('Escape');
+
   await tile('zoe').click();
   const split = thingBar(page).getByRole('button', { name: 'Split here' });
   await split.hover();
@@ -74,26 +80,24 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   expect(await axeFindings(page, picture)).toEqual([]);
 });
 
-test('no key leaves the picture during the first split, while time runs', async ({ page }) => {
-  await openStopped(page, '?seed=7&host=one&storage=memory');
-  await runAll(page, [...ACCOUNTS, 'wait 1s']);
-  await expect(page.locator('.key-tile')).toHaveCount(6);
-  // With one Region, a count of leaders would only crowd out each card's role.
-  await page.keyboard.press('k');
-  await expect(statusLine(page)).toContainText('Kill: choose');
-  await expect(page.locator('.store-head')).toHaveText(['S1', 'S2', 'S3']);
-  await page.keyboard.press('Escape');
-
-  const counts = await page.locator('main').evaluateHandle((main) => {
-    const seen = new Set<number>();
-    const count = () => seen.add(main.querySelectorAll('.key-tile').length);
-    new MutationObserver(count).observe(main, { subtree: true, childList: true });
-    return seen;
+for (const screen of ['bench', 'present'])
+  test(`no key leaves the picture during the first split while time runs: ${screen}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openStopped(page, `?${screen}&seed=7&host=one&storage=memory`);
+    await runAll(page, ['stop', 'wait 4s', 'batch-put ann 100 bob 70 joe 30', 'wait 3s']);
+    await expect(page.locator('.key-tile')).toHaveCount(9);
+    const counts = await page.locator('body').evaluateHandle((body) => {
+      const seen = new Set<number>();
+      const count = () => seen.add(body.querySelectorAll('.key-tile').length);
+      new MutationObserver(count).observe(body, { subtree: true, childList: true });
+      return seen;
+    });
+    await runAll(page, ['speed 50ms', 'run', 'split joe']);
+    await expect(page.locator('.replica-card')).toHaveCount(6);
+    expect(await counts.evaluate((seen) => [...seen])).toEqual([9]);
   });
-  await runAll(page, ['run', 'split zoe --txn']);
-  await expect(page.locator('.replica-card')).toHaveCount(6);
-  expect(await counts.evaluate((seen) => [...seen])).toEqual([6]);
-});
 
 test('a click goes to what was pressed, even if the picture moves before the release', async ({
   page,

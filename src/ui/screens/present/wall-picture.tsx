@@ -10,7 +10,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
 import { type Size } from '../../components/use-size.ts';
 import type { Box } from '../../drawing/geometry.ts';
-import { useModel } from '../../state/cluster/live.ts';
+import { useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
@@ -46,7 +46,9 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
     hasSentence: false,
   };
   const { region, cast, topic } = options;
-  const { box, scale, isAcross } = useModel(
+  // The rows of the first split need their smaller scale at once, or a key would lose its tile.
+  const { box, scale, isAcross } = usePacedModel(
+    hasMany,
     (world, now) =>
       placeOnWall(
         overviewOn(topic, world, overviewOf(world, now, region, cast)),
