@@ -1,6 +1,6 @@
 // All clusters of this browser, with what they take, to open and to delete.
 
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
@@ -30,29 +30,36 @@ export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
   const live = useLive();
   return (
     <Window title={t('Clusters in this browser')} open={open} onClose={onClose}>
-      <ClusterRows onOpened={onClose} />
-      <div className="dialog-actions">
-        <Button
-          icon="folder"
-          onClick={() => {
-            onClose();
-            void chooseRecording(live);
-          }}
-        >
-          {t('Open a recording')}
-        </Button>
-        <Button icon="add" onClick={onNew}>
-          {t('New cluster')}
-        </Button>
-        <Button look="primary" onClick={onClose}>
-          {t('Done (context: closes a dialog)')}
-        </Button>
-      </div>
+      <ClusterRows onOpened={onClose}>
+        <div className="dialog-actions">
+          <Button
+            icon="folder"
+            onClick={() => {
+              onClose();
+              void chooseRecording(live);
+            }}
+          >
+            {t('Open a recording')}
+          </Button>
+          <Button icon="add" onClick={onNew}>
+            {t('New cluster')}
+          </Button>
+          <Button look="primary" onClick={onClose}>
+            {t('Done (context: closes a dialog)')}
+          </Button>
+        </div>
+      </ClusterRows>
     </Window>
   );
 }
 
-export function ClusterRows({ onOpened }: { onOpened: () => void }) {
+interface RowsProps {
+  readonly onOpened: () => void;
+  /** These appear with the list, which would otherwise push them away from under the pointer. */
+  readonly children?: ReactNode;
+}
+
+export function ClusterRows({ onOpened, children }: RowsProps) {
   const session = useSession();
   const [listed, setListed] = useState<Listed | null>(null);
   const refresh = useCallback(() => {
@@ -82,6 +89,7 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
       {listed.usage !== null && (
         <p className="dialog-text">{usageWords(listed.usage, listed.quota)}</p>
       )}
+      {children}
     </>
   );
 }
