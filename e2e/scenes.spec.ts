@@ -111,7 +111,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await expect(page.locator('.lesson')).toContainText('You are exploring');
   expect(await page.evaluate(() => window.lab.status().playing)).toBe(true);
   await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
-  await page.keyboard.press('PageDown');
+  await page.getByRole('button', { name: /^S2, down/ }).press('PageDown');
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');
   await standing(page, 2);
   expect(await hash(page)).toBe(before);

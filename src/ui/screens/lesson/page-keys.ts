@@ -20,10 +20,15 @@ const TURNS: Readonly<Record<string, () => void>> = {
 
 const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
+/** A click on a store leaves the focus in the picture, and a remote must still turn the page. */
+// Untranslated: these are the start of a key's name and a selector.
+const isTaken = (event: KeyboardEvent): boolean =>
+  isInside(event, TAKEN) && !(event.key.startsWith('Page') && isInside(event, '.cluster-table'));
+
 /** Listens until the returned function is called. */
 export const listenToPages = (): (() => void) =>
   listenToKeys('lesson', (event) => {
     if (event.defaultPrevented || hasModifier(event) || event.shiftKey) return null;
-    if (useScene.getState().scene === null || isInside(event, TAKEN)) return null;
+    if (useScene.getState().scene === null || isTaken(event)) return null;
     return TURNS[event.key] ?? null;
   });
