@@ -15,6 +15,7 @@ import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
 import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
 import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import type { Marked } from '../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
@@ -72,6 +73,11 @@ export interface Linking {
   readonly of: Micros;
   /** It runs for `what-if` instead. */
   readonly comparing?: true;
+}
+
+interface GiveOptions extends Marked {
+  /** The client for programs passes `inEnglish`. */
+  readonly inLanguage?: <T>(write: () => T) => T;
 }
 
 /** How many inputs run before another call gets its turn. */
@@ -242,47 +248,47 @@ export class LabCore {
   /**
    * Gives any command: from a button, a line, a script, a scene or `undo`. Only replays, whose commands were
    * read from a recording, and what hosts report go past this gate. A command that depends on what is true when its turn
-   * comes is a function. The client for programs passes `inEnglish` as `inLanguage`.
+   * comes is a function.
    */
-  async give(
-    wanted: Command | (() => Command),
-    inLanguage = <T>(write: () => T): T => write(),
-  ): Promise<RunAnswer> {
+  async give(wanted: Command | (() => Command), options: GiveOptions = {}): Promise<RunAnswer> {
     const made = (): Command => (typeof wanted === 'function' ? wanted() : wanted);
     if (this.upstream !== null) return this.upstream.give(made());
-    return this.serve(async () => {
-      const command = made();
-      const unfit = inLanguage(() => this.#unfit(command));
-      if (unfit !== null) return lineRefused(unfit, this.now());
-      // Only edition 1 gets here with a command that exceeds a limit.
-      const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
-      const { refused } = this.world.pd;
-      const before = this.journal.total;
-      const given = await this.conductor.give(command);
-      const at = this.now();
-      const { pd } = this.world;
-      // PD received the command and refused it. That is its answer, so the command stays in the recording.
-      if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
-        return this.#pdRefused(pd.refused.reason);
-      if (!given.ok)
-        return this.refuse(
-          given.refusal.kind,
-          inLanguage(() => refusalWords(given.refusal)),
-        );
-      // An upgrade may have come first.
-      const told = this.journal
-        .since(before)
-        .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
-      const record = must(told, 'the record of a command').n;
-      const line = printCommand(command);
-      const warned = beyond !== null && {
-        warning: paragraph([
-          t('Edition 1 accepts this line.'),
-          t('Later editions refuse it: {reason}', { reason: beyond.reason }),
-        ]),
-      };
-      return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
-    });
+    return this.serve(() => this.giveInTurn(made(), options));
+  }
+
+  /** The same for a caller that is being served. */
+  async giveInTurn(command: Command, options: GiveOptions): Promise<RunAnswer> {
+    const { mark, inLanguage = (write) => write() } = options;
+    const unfit = inLanguage(() => this.#unfit(command));
+    if (unfit !== null) return lineRefused(unfit, this.now());
+    // Only edition 1 gets here with a command that exceeds a limit.
+    const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
+    const { refused } = this.world.pd;
+    const before = this.journal.total;
+    const given = await this.conductor.give(command, { mark });
+    const at = this.now();
+    const { pd } = this.world;
+    // PD received the command and refused it. That is its answer, so the command stays in the recording.
+    if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
+      return this.#pdRefused(pd.refused.reason);
+    if (!given.ok)
+      return this.refuse(
+        given.refusal.kind,
+        inLanguage(() => refusalWords(given.refusal)),
+      );
+    // An upgrade may have come first.
+    const told = this.journal
+      .since(before)
+      .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
+    const record = must(told, 'the record of a command').n;
+    const line = printCommand(command);
+    const warned = beyond !== null && {
+      warning: paragraph([
+        t('Edition 1 accepts this line.'),
+        t('Later editions refuse it: {reason}', { reason: beyond.reason }),
+      ]),
+    };
+    return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
   }
 
   /** Why the command must not reach the cluster at all; null if it may. */

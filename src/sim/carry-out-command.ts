@@ -31,7 +31,8 @@ export async function giveCommand(
   const refused = refusal(command, sim.refusing());
   if (refused !== null) return { ok: false, refusal: refused };
   const index = sim.commands.length;
-  const timed = { at: sim.now, after: sim.lastKey, command };
+  const { mark } = options;
+  const timed = { at: sim.now, after: sim.lastKey, command, ...(mark && { mark }) };
   sim.commands.push(timed);
   await sim.options.beforeCommand?.(timed, index);
   try {

@@ -1,6 +1,7 @@
 // What the simulation writes into the journal. `C` is the type of commands: they are built on the simulation, so it cannot
 // name them. record.ts fills it in for every reader.
 
+import type { Mark } from './mark.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { TikvEvent } from '../tikv/node/event.ts';
 import type { Message } from '../tikv/node/message.ts';
@@ -17,6 +18,8 @@ export interface RecordOf<C> {
   readonly id: RecordId;
   readonly cause: RecordId | null;
   readonly event: EventOf<C>;
+  /** Only the record of a command can have one. */
+  readonly mark?: Mark;
 }
 
 export type EventOf<C> =

@@ -1,6 +1,7 @@
 // Numbers and hashes the records. The conductor then hands them on and keeps none; views and judges keep what they
 // need. (determinism.md#canonical-hash, #bounded-journal)
 
+import type { Mark } from './mark.ts';
 import { must } from '../base/assert.ts';
 import { hashDigits, hashWords, newHash, type Hash } from '../base/hash.ts';
 import { NONE, pushed } from '../base/lists.ts';
@@ -42,6 +43,11 @@ export class Journal<C> {
     if (this.#hash !== null) hashRecord(this.#hash, record);
     this.#count += 1;
     this.#batch = pushed(this.#batch, record);
+  }
+
+  /** The record is hashed already, so its mark stays out of the hash. */
+  markNewest(mark: Mark): void {
+    this.#batch = this.#batch.with(-1, { ...must(this.#batch.at(-1), 'a record to mark'), mark });
   }
 
   /** The records since the last call. */

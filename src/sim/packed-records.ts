@@ -225,6 +225,7 @@ const NUMBERED = Object.entries(FORMS).map(([type, form], number) => {
 });
 const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
 const AS_JSON = NUMBERED.length;
+const WITH_MARK = AS_JSON + 1;
 
 /** In place of a cause's number: there is no cause, or it is the same as for the record before. */
 const NO_CAUSE = -1;
@@ -237,14 +238,16 @@ export function packRecords(records: readonly JournalRecord[]): Packed {
   out.int(records[0]?.n ?? 0).int(records.length);
   let before: RecordId | null = null;
   for (const record of records) {
-    const { at, id, cause, event } = record;
+    const { at, id, cause, event, mark } = record;
     out.int(at).shared(id.node).int(id.n);
     if (cause === before) out.int(SAME_CAUSE);
     else if (cause === null) out.int(NO_CAUSE);
     else out.int(cause.n).shared(cause.node);
     before = cause;
     const form = BY_TYPE.get(event.type);
-    if (form === undefined || form.fits?.(event, record) === false) out.int(AS_JSON).part(event);
+    if (mark !== undefined) out.int(WITH_MARK).part(event).part(mark);
+    else if (form === undefined || form.fits?.(event, record) === false)
+      out.int(AS_JSON).part(event);
     else form.pack(out.int(form.number), event);
   }
   return out.finish();
@@ -262,9 +265,11 @@ export function unpackRecords(packed: Packed): JournalRecord[] {
     const causeN = from.int();
     if (causeN !== SAME_CAUSE)
       cause = causeN === NO_CAUSE ? null : { node: from.part(), n: causeN };
-    const form = NUMBERED[from.int()];
+    const number = from.int();
+    const form = NUMBERED[number];
     const event = form?.unpack(from, form.type, id.node, cause) ?? fromJson(from.part());
-    records.push({ n, at, id, cause, event } satisfies Required<JournalRecord>);
+    const record = { n, at, id, cause, event } satisfies Required<Omit<JournalRecord, 'mark'>>;
+    records.push(number === WITH_MARK ? { ...record, mark: from.part() } : record);
   }
   return records;
 }

@@ -8,11 +8,15 @@ import type { Command } from './command.ts';
 import type { Refusal } from './commands/refusal.ts';
 import { Conductor } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
+import { actionAround } from './mark.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import { planOf, type Recording, type TimedCommand } from './recording.ts';
 import { runBefore, type ReplayOptions } from './replay.ts';
 
-/** One change. `index` counts from 0. A command that is moved or added comes after the others of its instant. */
+/**
+ * One change. `index` counts from 0. A command that is moved or added comes after the others of its instant, and one that is
+ * removed takes the rest of its action along.
+ */
 export type Edit =
   | { readonly type: 'remove'; readonly index: number }
   | { readonly type: 'move'; readonly index: number; readonly at: Micros }
@@ -75,10 +79,10 @@ export async function rebaseOn(
     await runBefore(conductor, keyAt(place), (at) => onProgress?.({ commands: done, at }));
     if (!arriveAt(conductor, place)) fits = false;
   };
-  for (const [done, { index, at, after, command }] of commands.entries()) {
+  for (const [done, { index, at, after, command, mark }] of commands.entries()) {
     if (done < before) continue;
     await goTo({ at, after }, done);
-    const given = await conductor.give(command);
+    const given = await conductor.give(command, { mark });
     if (!given.ok) dropped.push({ index, at, command, refusal: given.refusal });
     await onProgress?.({ commands: done + 1, at });
   }
@@ -105,8 +109,11 @@ function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[
   if (edit === null) return commands;
   if (edit.type === 'add') return inserted(commands, { ...edit, after: null, index: null });
   const { command, index } = must(commands[edit.index], `command ${edit.index + 1}`);
+  if (edit.type === 'remove') {
+    const { from, to } = actionAround(commands, edit.index);
+    return commands.toSpliced(from, to - from);
+  }
   const others = commands.filter((each) => each.index !== index);
-  if (edit.type === 'remove') return others;
   return inserted(others, { at: edit.at, after: null, command: withoutKeys(command), index });
 }
 

@@ -5,6 +5,7 @@ import type { DiskImage } from '../tikv/node/node.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { Command } from './command.ts';
 import type { InputKey } from './key.ts';
+import { isSetup, type Marked } from './mark.ts';
 import type { Timed } from './simulation.ts';
 
 /** Time ends after 300 days: a little later PD's timestamps (milliseconds · 2^18) would no longer be exact numbers. */
@@ -39,3 +40,13 @@ export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
   cluster,
   ...(base === undefined ? {} : { base }),
 });
+
+/** The commands that say what an action is: not its setup, nor the transaction around a write. */
+export function askedIn<Each extends Pick<TimedCommand, 'command'> & Marked>(
+  action: readonly Each[],
+): readonly Each[] {
+  const isFrame = ({ command }: Each): boolean =>
+    command.type === 'request' && ['begin', 'commit'].includes(command.request.type);
+  const asked = action.filter((each) => !isSetup(each) && !isFrame(each));
+  return asked.length > 0 ? asked : action;
+}

@@ -106,10 +106,10 @@ function moveOn(conductor: Conductor, at: Micros, otherwise: Misfit): void {
 
 async function giveAgain(
   conductor: Conductor,
-  { command }: TimedCommand,
+  { command, mark }: TimedCommand,
   number: number,
 ): Promise<void> {
-  const given = await conductor.give(command);
+  const given = await conductor.give(command, { mark });
   if (!given.ok)
     throw new ReplayRefused({
       kind: 'command-refused',

@@ -1,6 +1,7 @@
 // The state of a simulation: nodes, network, journal, recording and clock. It is changed by window.ts (time),
 // node-lifecycle.ts (nodes) and commands/. Other code reaches all of them through the conductor.
 
+import type { Mark } from './mark.ts';
 import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
 import { interned } from '../base/remember.ts';
@@ -53,6 +54,7 @@ export interface Timed<C> {
   readonly at: Micros;
   readonly after: InputKey | null;
   readonly command: C;
+  readonly mark?: Mark;
 }
 
 export interface SimulationOptions<C> {
@@ -116,6 +118,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     const id = this.nextWorldRecord();
     this.worldRecords += 1;
     this.journal.append(at, id, cause, event);
+    const mark = event.type === 'command/given' ? this.commands.at(-1)?.mark : undefined;
+    if (mark !== undefined) this.journal.markNewest(mark);
     return id;
   }
 

@@ -262,7 +262,7 @@ export class PageSession implements Session {
   readonly loadRest: Session['loadRest'] = () =>
     void this.#caller.call.loadRest().catch(() => undefined);
 
-  readonly give: Session['give'] = (command) => this.#caller.call.give(command);
+  readonly give: Session['give'] = (command, mark) => this.#caller.call.give(command, mark);
   /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
   readonly run = async (line: string): Promise<RunAnswer> => {
     const answer = await this.#caller.call.run(line);

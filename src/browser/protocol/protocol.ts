@@ -1,6 +1,7 @@
 // The messages between the page and the conductor's thread: calls with answers, and unsolicited news. They keep their
 // order, so the page has all records up to an answer when that answer arrives.
 
+import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
@@ -116,7 +117,7 @@ export interface ConductorCalls
   dismiss(notice: number): void;
   skipRerun(): void;
   loadRest(): void;
-  give(command: Command): Given;
+  give(command: Command, mark?: Mark): Given;
   /** For `lab.client`: time is moved until the request has its outcome. */
   ask(request: ClientRequest, client: NodeId | null): Asked;
   /** As `until`, but frames move time: what happens on the way is seen. One at a time. */

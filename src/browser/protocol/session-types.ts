@@ -1,6 +1,7 @@
 // The whole interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
 // session.ts implements it.
 
+import type { Mark, Marked } from '../../sim/mark.ts';
 import { t } from '../../language/translate.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -219,7 +220,7 @@ export interface ClusterRow extends ClusterInfo {
 }
 
 /** What you do at a past moment: a command, or a console line. */
-export type Act = { readonly command: Command } | { readonly line: string };
+export type Act = (Marked & { readonly command: Command }) | { readonly line: string };
 
 export interface Acted {
   /** Null if the line moves time. It has not run yet, so run it in the new history. */
@@ -324,7 +325,7 @@ export interface Session {
   setAutoPace(on: boolean): void;
   dismiss(notice: number): void;
 
-  give(command: Command): Promise<Given>;
+  give(command: Command, mark?: Mark): Promise<Given>;
   /** A console line, as `window.lab.run` takes it. */
   run(line: string): Promise<unknown>;
 

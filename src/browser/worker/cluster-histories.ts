@@ -117,7 +117,7 @@ export class ClusterHistories extends Histories<Rehearsed> {
 }
 
 async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
-  if ('command' in act) return lab.give(act.command);
+  if ('command' in act) return lab.give(act.command, { mark: act.mark });
   const { readLine, runLine } = await import('./later-code.ts');
   const read = readLine(act.line, lab.names());
   if (read.ok && MOVES_TIME.has(read.action.type)) return null;

@@ -212,8 +212,11 @@ class ConductorService {
 
   #labCalls() {
     return {
-      give: (command) =>
-        this.#onLab(async ({ lab }) => givenOf(await lab.give(command)), noCluster().give),
+      give: (command, mark) =>
+        this.#onLab(
+          async ({ lab }) => givenOf(await lab.give(command, { mark })),
+          noCluster().give,
+        ),
       ask: (request, client) =>
         this.#onLab(({ lab }) => ask(lab, request, client), noCluster().ask),
       run: (line) =>

@@ -4,6 +4,7 @@
 
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
+import { firstWrites } from '../../lab/first-writes.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -322,29 +323,6 @@ async function openingInstant({ seed, cluster }: Plan): Promise<Micros> {
   });
   await conductor.advance(OPENING_AT_MOST, () => first !== null);
   return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
-}
-
-const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
-/** After the last of them every store has applied it. */
-const SETTLED: Micros = 600_000;
-
-/** What a first visit finds, found by writing it in memory. */
-async function firstWrites({ seed, cluster }: Plan): Promise<Recording> {
-  let ended = 0;
-  const conductor = await Conductor.start({
-    seed,
-    cluster,
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
-    },
-  });
-  for (const [i, [key, value]] of Object.entries(FIRST_WRITES).entries()) {
-    await conductor.give({ type: 'request', client: 'c1', request: { type: 'put', key, value } });
-    await conductor.advance(conductor.now + OPENING_AT_MOST, () => ended > i);
-  }
-  await conductor.advance(conductor.now + SETTLED);
-  return conductor.recording();
 }
 
 const isCampaign = (type: string): boolean =>

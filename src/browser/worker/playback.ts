@@ -69,10 +69,10 @@ export class Playback {
     const conductor = this.#conductor;
     if (!arriveAt(conductor, place)) this.#fits = false;
     const index = this.#given++;
-    const command = this.#recording.commands[index]?.command;
+    const { command, mark } = this.#recording.commands[index] ?? {};
     if (command === undefined)
       return this.#onEnd?.({ hash: conductor.hash(), dropped: this.#dropped, fits: this.#fits });
-    const given = await conductor.give(command);
+    const given = await conductor.give(command, { mark });
     if (!given.ok) this.#dropped.push({ index, at: place.at, command, refusal: given.refusal });
   }
 }

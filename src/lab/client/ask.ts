@@ -23,7 +23,9 @@ export async function ask(
   client: NodeId | null,
 ): Promise<Asked> {
   for (;;) {
-    const given = await lab.give(() => commandFor(lab.world, request, client), inEnglish);
+    const given = await lab.give(() => commandFor(lab.world, request, client), {
+      inLanguage: inEnglish,
+    });
     if (!given.ok) return { ok: false, reason: given.reason };
     const command = given.kind === 'command' ? given.command : null;
     if (command?.type !== 'request' || given.kind !== 'command' || given.op === null) continue;

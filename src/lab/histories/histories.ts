@@ -9,8 +9,9 @@ import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
+import { actionAround } from '../../sim/mark.ts';
 import type { Dropped } from '../../sim/rebase.ts';
-import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
@@ -252,23 +253,27 @@ export class Histories<D extends Draft = Draft> {
   }
 
   /**
-   * Replays the live history up to now without one command, by default the newest. The result keeps the number and name
+   * Replays the live history up to now without one command's action, by default the newest. The result keeps the number and name
    * of the live history, and the one with the command is kept as undone.
    */
   async undo(which: GivenAt | null = null): Promise<Read<Switched>> {
     const recording = this.#host.conductor().recording();
-    const without = recording.commands.findLastIndex(({ at, command }) =>
+    const index = recording.commands.findLastIndex(({ at, command, mark }) =>
       which === null
-        ? !NOT_GIVEN.has(command.type)
+        ? !NOT_GIVEN.has(command.type) && mark?.isOpening !== true
         : at === which.at && equalPlain(command, which.command),
     );
-    if (without < 0) return nothingToUndo();
-    const { at, command } = must(recording.commands[without], 'the command to undo');
+    if (index < 0) return nothingToUndo();
+    const { from: without, to } = actionAround(recording.commands, index);
+    const { at } = must(recording.commands[without], 'the command to undo');
+    const lines = askedIn(recording.commands.slice(without, to)).map(({ command }) =>
+      printCommand(command),
+    );
     const made = await this.#host.draft({ recording, without });
     if (!made.ok) return made;
     return this.#enter(made.draft, (live, rows) => {
       const { number, name, from, line, ...rest } = live;
-      const undone = shortLine(command);
+      const undone = clipped(lines.join('; '), LINE_MAX);
       const identity = {
         ...named(name ?? ''),
         ...(from !== undefined && { from }),

@@ -1,6 +1,7 @@
 // Reads and writes recordings. Input from a file, link or paste is accepted whole, or refused with the place and a
 // remedy. Output is canonical, so equal recordings are equal texts.
 
+import { type Mark, ROLES } from '../../sim/mark.ts';
 import * as v from 'valibot';
 import { isPlain, type Plain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
@@ -206,6 +207,12 @@ const image = v.strictObject({
 
 const place = { at: time, after: v.nullable(inputKey) };
 
+const mark = v.strictObject({
+  continues: v.exactOptional(v.literal(true)),
+  role: v.exactOptional(v.picklist(ROLES)),
+  isOpening: v.exactOptional(v.literal(true)),
+} satisfies FieldsOf<Mark>);
+
 export const HASH = /^[0-9a-f]{16}$/;
 const notAHash = (): string => t('must be 16 hexadecimal digits');
 
@@ -219,7 +226,11 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   cluster,
   base: v.exactOptional(v.array(v.strictTuple([node, image]))),
   commands: v.array(
-    v.strictObject({ ...place, command: COMMANDS.schema } satisfies FieldsOf<TimedCommand>),
+    v.strictObject({
+      ...place,
+      command: COMMANDS.schema,
+      mark: v.exactOptional(mark),
+    } satisfies FieldsOf<TimedCommand>),
   ),
   end: v.nullable(v.strictObject(place)),
 } satisfies FieldsOf<WithHash>);

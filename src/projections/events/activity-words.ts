@@ -1,7 +1,7 @@
 // "What happened" in words: a sentence for each item, and an explanation for the first item of each kind.
 
 import { byType, type ByType } from '../../base/by-type.ts';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import { commandText } from '../commands/all.ts';
@@ -11,6 +11,7 @@ import type { ActivityItem, Single, Topic } from '../state/activity.ts';
 import type { World } from '../state/world.ts';
 import { brokenWords } from '../rules/broken-words.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
+import { keysWord } from '../transactions/txn-words.ts';
 import { asSentence, withoutStop } from '../wording/line.ts';
 import { endedSentence } from '../clients/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
@@ -104,6 +105,14 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
 
 const SINGLES: ByType<Single, string, [voice: Voice]> = {
   command: commandSentence,
+  setup: ({ converted, written, started }) =>
+    paragraph([
+      started.length === 0 ? null : t('Loom started {clients}.', { clients: listed(started) }),
+      converted.length === 0
+        ? null
+        : t('Loom made {keys} transactional.', { keys: keysWord(converted) }),
+      written.length === 0 ? null : t('Loom wrote {keys}.', { keys: keysWord(written) }),
+    ]),
   operation: ({ operation }) => endedSentence(operation.client, operation),
   'client-died': ({ client, step }) =>
     t('{client} died {moment}.', { client, moment: commitMoment(step) }),
@@ -190,6 +199,8 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
     ),
   retire: () => t('A store can leave only after its replicas have moved to other stores.'),
   command: null,
+  setup: null,
+  convert: () => t('They were raw keys, which transactions cannot see. Their values are the same.'),
   write: () => t('A write is confirmed once a majority of the replicas have it on disk.'),
   commit: () => t('All of a transaction’s writes take effect at one timestamp.'),
   gc: () =>

@@ -73,6 +73,7 @@ const SUMMARIES: ByType<Single, string, [voice: Voice]> = {
       : t('{actor} gave a command.', { actor: actorSubject(voice.actor) }),
   operation: ({ operation }) => outcomeSummary(operation),
   'client-died': ({ client }) => t('{client} died during its commit.', { client }),
+  setup: () => t('Loom prepared the cluster.'),
   'merge-rolled-back': () => t('A merge was rolled back.'),
   'pd-leader': () => t('PD has a new leader.'),
   'pd-refused': () => t('PD refused.'),

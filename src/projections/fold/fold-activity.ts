@@ -1,6 +1,7 @@
 // The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
+import type { Mark } from '../../sim/mark.ts';
 import { equalPlain, withFields } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -61,6 +62,34 @@ export function noteCommand(world: World, at: Micros, command: Command): void {
   const hitsLeader =
     (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);
   putSingle(world, at, commandTopic(world, command), { type: 'command', given, hitsLeader });
+}
+
+const NO_SETUP: Single & { type: 'setup' } = {
+  type: 'setup',
+  converted: [],
+  written: [],
+  started: [],
+};
+
+/** All commands that prepare one action make one line. */
+export function noteSetup(world: World, at: Micros, command: Command, mark: Mark = {}): void {
+  const item = openItem(world, 'single');
+  const earlier =
+    item?.single.type === 'setup' && (mark.isOpening || item.at === at) ? item.single : NO_SETUP;
+  const setup = { ...earlier };
+  if (command.type === 'join' || command.type === 'restart')
+    setup.started = [...setup.started, command.node];
+  else if (command.type === 'request' && 'value' in command.request) {
+    const list = mark.role === 'convert' ? 'converted' : 'written';
+    setup[list] = [...setup[list], command.request.key];
+  } else return;
+  const activity: Own<World['history']> = own(world, world, 'history');
+  if (earlier !== NO_SETUP && item !== undefined) activity.splice(activity.lastIndexOf(item), 1);
+  put(world, at, {
+    type: 'single',
+    topic: setup.converted.length > 0 ? 'convert' : 'setup',
+    single: setup,
+  });
 }
 
 function isTheLeader(world: World, node: NodeId): boolean {

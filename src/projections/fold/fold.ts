@@ -1,10 +1,12 @@
 // Folds one record into a world. Only records change a world, in journal order, each once. A fold stores facts and writes no sentence.
 
 import { AssertionFailed } from '../../base/assert.ts';
+import { isSetup } from '../../sim/mark.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
+import { isSetupOp } from '../state/samples.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
@@ -15,6 +17,7 @@ import {
   foldTimestamps,
   foldVersions,
 } from './fold-mvcc.ts';
+import { foldConverted, foldMarked, foldTwins } from './fold-samples.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import {
   noteClient,
@@ -22,6 +25,7 @@ import {
   noteElection,
   noteMerge,
   notePd,
+  noteSetup,
   noteSplit,
 } from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
@@ -60,7 +64,23 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   world.at = at;
   world.records += 1;
   if (event.type !== 'network/sent' && event.type !== 'network/delivered') world.changes += 1;
-  BY_TYPE.get(event.type)?.(world, at, id, event);
+  if (event.type === 'command/given') foldCommand(world, record, event);
+  else BY_TYPE.get(event.type)?.(world, at, id, event);
+}
+
+function foldCommand(
+  world: Own<World>,
+  { at, mark }: JournalRecord,
+  { command, op }: EventOf<'command/given'>,
+): void {
+  if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
+  else noteCommand(world, at, command);
+  foldUndo(world, command);
+  markFault(world, at, command);
+  foldRules(world, command);
+  foldHolds(world, command);
+  if (mark !== undefined && command.type === 'request' && op !== null)
+    foldMarked(world, op, command.request, mark);
 }
 
 const inNode: Fold<Exclude<EventOf<`node/${string}`>, EventOf<'node/rule-asked'>>> = (
@@ -139,197 +159,197 @@ const inPd: Fold<EventOf<`pd/${string}`>> = (world, at, { node }, event) => {
 };
 
 /** A new event does not compile until it has an entry here, or a place in ignored.ts. */
-const FOLDS: { readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent>]: Fold<EventOf<Type>> } =
-  {
-    'world/started': (world, at, _id, event) => foldStarted(world, at, event),
-    'command/given': (world, at, _id, { command }) => {
-      noteCommand(world, at, command);
-      foldUndo(world, command);
-      markFault(world, at, command);
-      foldRules(world, command);
-      foldHolds(world, command);
-    },
+const FOLDS: {
+  readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent | 'command/given'>]: Fold<
+    EventOf<Type>
+  >;
+} = {
+  'world/started': (world, at, _id, event) => foldStarted(world, at, event),
 
-    'network/sent': (world, at, id, event) => {
-      foldNetwork(world, at, id, event);
-      foldCall(world, event);
-    },
-    'network/delivered': foldNetwork,
-    'network/lost': foldNetwork,
-    'network/duplicated': foldNetwork,
-    'network/held': foldNetwork,
-    'network/rescheduled': foldNetwork,
-    'network/cut': foldNetwork,
-    'network/healed': foldNetwork,
-    'network/link-set': foldNetwork,
+  'network/sent': (world, at, id, event) => {
+    foldNetwork(world, at, id, event);
+    foldCall(world, event);
+  },
+  'network/delivered': foldNetwork,
+  'network/lost': foldNetwork,
+  'network/duplicated': foldNetwork,
+  'network/held': foldNetwork,
+  'network/rescheduled': foldNetwork,
+  'network/cut': foldNetwork,
+  'network/healed': foldNetwork,
+  'network/link-set': foldNetwork,
 
-    'node/joined': inNode,
-    'node/paused': inNode,
-    'node/resumed': inNode,
-    'node/clock-set': inNode,
-    'node/booted': (world, at, _id, event) => {
-      foldNode(world, at, event);
-      if (isPdNode(event.node) && !isPdGroup(world)) foldPdDown(world);
-    },
-    'node/killed': inLostNode,
-    'node/destroyed': inLostNode,
-    'node/panicked': inLostNode,
-    'node/rule-asked': (world, _at, _id, { said, tikvSays }) => {
-      world.hasStrayed ||= said !== tikvSays;
-    },
-    'disk/write-started': inDisk,
-    'disk/durable': inDisk,
-    'disk/fault-set': inDisk,
+  'node/joined': inNode,
+  'node/paused': inNode,
+  'node/resumed': inNode,
+  'node/clock-set': inNode,
+  'node/booted': (world, at, _id, event) => {
+    foldNode(world, at, event);
+    if (isPdNode(event.node) && !isPdGroup(world)) foldPdDown(world);
+  },
+  'node/killed': inLostNode,
+  'node/destroyed': inLostNode,
+  'node/panicked': inLostNode,
+  'node/rule-asked': (world, _at, _id, { said, tikvSays }) => {
+    world.hasStrayed ||= said !== tikvSays;
+  },
+  'disk/write-started': inDisk,
+  'disk/durable': inDisk,
+  'disk/fault-set': inDisk,
 
-    'raft/became-leader': (world, at, { node }, event) => {
-      noteElection(world, at, node, event);
-      foldRaft(world, at, node, event);
-    },
-    'raft/became-follower': inRaft,
-    'raft/became-pre-candidate': inRaft,
-    'raft/became-candidate': inRaft,
-    'raft/voted': inRaft,
-    'raft/vote-received': inRaft,
-    'raft/timeout-set': inRaft,
-    'raft/progress-changed': inRaft,
-    'raft/appended': inRaft,
-    'raft/truncated': inRaft,
-    'raft/snapshot-restored': inRaft,
-    'raft/persisted': inRaft,
-    'raft/committed': inRaft,
-    'raft/conf-changed': inRaft,
+  'raft/became-leader': (world, at, { node }, event) => {
+    noteElection(world, at, node, event);
+    foldRaft(world, at, node, event);
+  },
+  'raft/became-follower': inRaft,
+  'raft/became-pre-candidate': inRaft,
+  'raft/became-candidate': inRaft,
+  'raft/voted': inRaft,
+  'raft/vote-received': inRaft,
+  'raft/timeout-set': inRaft,
+  'raft/progress-changed': inRaft,
+  'raft/appended': inRaft,
+  'raft/truncated': inRaft,
+  'raft/snapshot-restored': inRaft,
+  'raft/persisted': inRaft,
+  'raft/committed': inRaft,
+  'raft/conf-changed': inRaft,
 
-    'raftstore/peer-created': inReplica,
-    'raftstore/entries-taken': inReplica,
-    'raftstore/hard-state-written': inReplica,
-    'raftstore/persisted': inReplica,
-    'raftstore/applied': inReplica,
-    'raftstore/hibernated': inReplica,
-    'raftstore/woken': inReplica,
-    'raftstore/log-compacted': inReplica,
-    'raftstore/region-changed': inReplica,
-    'raftstore/split-asked': inReplica,
-    'raftstore/lease-changed': inReplica,
-    'raftstore/snapshot-receiving': inReplica,
-    'raftstore/snapshot-broken': inReplica,
-    'raftstore/snapshot-installing': inReplica,
-    'raftstore/store-started': inMerge,
-    'raftstore/peer-started': inMerge,
-    'raftstore/admin-proposed': inMerge,
-    'raftstore/merge-prepared': inMerge,
-    'raftstore/merge-rolled-back': (world, at, id, event) => {
-      noteMerge(world, at, event);
-      inMerge(world, at, id, event);
-    },
-    'raftstore/region-merged': (world, at, id, event) => {
-      noteMerge(world, at, event);
-      inMerge(world, at, id, event);
-      foldMergedVersions(world, id.node, event);
-    },
-    'raftstore/region-split': (world, at, { node }, event) => {
-      noteSplit(world, at, event);
-      foldRaftstore(world, at, node, event);
-      foldSplitVersions(world, node, event);
-    },
-    'raftstore/peer-destroyed': (world, at, { node }, event) => {
-      foldMerge(world, at, node, event);
-      if (event.reason === 'outdated') foldOutdated(world, node, event.region);
-      if (!isTakenOver(world, node, event.region)) foldRemoved(world, node, event.region);
-      foldRaftstore(world, at, node, event);
-    },
-    'raftstore/snapshot-generated': (world, _at, { node }, event) =>
-      foldGenerated(world, node, event),
-    'raftstore/snapshot-installed': (world, at, { node }, event) => {
-      foldRaftstore(world, at, node, event);
-      foldRemoved(world, node, event.region, event.index);
-      foldInstalled(world, node, event.to);
-    },
-    'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
-    'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
-    'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
-    'raftstore/leader-forced': (world, _at, { node }, event) => {
-      foldLoss(world, node, event);
-      foldForced(world, node, event.region);
-    },
-    'raftstore/region-recreated': inRecovery,
-    'raftstore/region-salvaged': inRecovery,
-    'raftstore/members-edited': inRecovery,
+  'raftstore/peer-created': inReplica,
+  'raftstore/entries-taken': inReplica,
+  'raftstore/hard-state-written': inReplica,
+  'raftstore/persisted': inReplica,
+  'raftstore/applied': inReplica,
+  'raftstore/hibernated': inReplica,
+  'raftstore/woken': inReplica,
+  'raftstore/log-compacted': inReplica,
+  'raftstore/region-changed': inReplica,
+  'raftstore/split-asked': inReplica,
+  'raftstore/lease-changed': inReplica,
+  'raftstore/snapshot-receiving': inReplica,
+  'raftstore/snapshot-broken': inReplica,
+  'raftstore/snapshot-installing': inReplica,
+  'raftstore/store-started': inMerge,
+  'raftstore/peer-started': inMerge,
+  'raftstore/admin-proposed': inMerge,
+  'raftstore/merge-prepared': inMerge,
+  'raftstore/merge-rolled-back': (world, at, id, event) => {
+    noteMerge(world, at, event);
+    inMerge(world, at, id, event);
+  },
+  'raftstore/region-merged': (world, at, id, event) => {
+    noteMerge(world, at, event);
+    inMerge(world, at, id, event);
+    foldMergedVersions(world, id.node, event);
+  },
+  'raftstore/region-split': (world, at, { node }, event) => {
+    noteSplit(world, at, event);
+    foldRaftstore(world, at, node, event);
+    foldSplitVersions(world, node, event);
+  },
+  'raftstore/peer-destroyed': (world, at, { node }, event) => {
+    foldMerge(world, at, node, event);
+    if (event.reason === 'outdated') foldOutdated(world, node, event.region);
+    if (!isTakenOver(world, node, event.region)) foldRemoved(world, node, event.region);
+    foldRaftstore(world, at, node, event);
+  },
+  'raftstore/snapshot-generated': (world, _at, { node }, event) =>
+    foldGenerated(world, node, event),
+  'raftstore/snapshot-installed': (world, at, { node }, event) => {
+    foldRaftstore(world, at, node, event);
+    foldRemoved(world, node, event.region, event.index);
+    foldInstalled(world, node, event.to);
+  },
+  'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
+  'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
+  'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
+  'raftstore/leader-forced': (world, _at, { node }, event) => {
+    foldLoss(world, node, event);
+    foldForced(world, node, event.region);
+  },
+  'raftstore/region-recreated': inRecovery,
+  'raftstore/region-salvaged': inRecovery,
+  'raftstore/members-edited': inRecovery,
 
-    'client/outside-sent': inProgram,
-    'client/outside-answered': inProgram,
-    'client/outside-unanswered': inProgram,
-    'client/region-cached': inClient,
-    'client/region-invalidated': inClient,
-    'client/load-started': inClient,
-    'client/load-ended': inClient,
-    'client/trap-set': inClient,
-    'client/op-started': inClient,
-    'client/routed': inClient,
-    'client/backed-off': inClient,
-    'client/op-ended': (world, at, { node }, event) => {
-      foldClient(world, at, node, event);
-      foldTransactions(world, at, node, event);
-      noteClient(world, at, node, event);
-    },
-    'client/trap-met': (world, at, { node }, event) => {
-      foldTransactions(world, at, node, event);
-      noteClient(world, at, node, event);
-      foldTrapMet(world, node);
-      markFault(world, at, { type: 'kill', node });
-    },
-    'client/txn-begun': inTransaction,
-    'client/txn-buffered': inTransaction,
-    'client/txn-locking': inTransaction,
-    'client/txn-prewriting': inTransaction,
-    'client/txn-fell-back': inTransaction,
-    'client/txn-committing': inTransaction,
-    'client/txn-ended': inTransaction,
-    'client/lock-met': inTransaction,
-    'client/lock-settled': inTransaction,
+  'client/outside-sent': inProgram,
+  'client/outside-answered': inProgram,
+  'client/outside-unanswered': inProgram,
+  'client/region-cached': inClient,
+  'client/region-invalidated': inClient,
+  'client/load-started': inClient,
+  'client/load-ended': inClient,
+  'client/trap-set': inClient,
+  'client/op-started': (world, at, { node }, event) => {
+    foldClient(world, at, node, event);
+    foldTwins(world, event.request);
+  },
+  'client/routed': inClient,
+  'client/backed-off': inClient,
+  'client/op-ended': (world, at, { node }, event) => {
+    foldClient(world, at, node, event);
+    foldTransactions(world, at, node, event);
+    if (!isSetupOp(world, event.op)) noteClient(world, at, node, event);
+    else if (event.outcome.status === 'ok') foldConverted(world, node);
+  },
+  'client/trap-met': (world, at, { node }, event) => {
+    foldTransactions(world, at, node, event);
+    noteClient(world, at, node, event);
+    foldTrapMet(world, node);
+    markFault(world, at, { type: 'kill', node });
+  },
+  'client/txn-begun': inTransaction,
+  'client/txn-buffered': inTransaction,
+  'client/txn-locking': inTransaction,
+  'client/txn-prewriting': inTransaction,
+  'client/txn-fell-back': inTransaction,
+  'client/txn-committing': inTransaction,
+  'client/txn-ended': inTransaction,
+  'client/lock-met': inTransaction,
+  'client/lock-settled': inTransaction,
 
-    'mvcc/lock-written': inKeys,
-    'mvcc/lock-removed': inKeys,
-    'mvcc/write-written': inKeys,
-    'mvcc/write-removed': inKeys,
-    'mvcc/value-written': inKeys,
-    'mvcc/value-removed': inKeys,
-    'mvcc/range-deleted': inKeys,
-    'raftstore/range-destroyed': (world, at, { node }, event) =>
-      foldRangeDestroyed(world, at, node, event),
-    'mvcc/key-read': inKeys,
-    'txn/status-checked': inKeys,
-    'txn/secondaries-checked': inKeys,
-    'txn/lock-wait-started': inKeys,
-    'txn/lock-wait-ended': inKeys,
-    'txn/deadlock-found': inKeys,
-    'txn/prewrite-rejected': inKeys,
-    'txn/lock-rejected': inKeys,
+  'mvcc/lock-written': inKeys,
+  'mvcc/lock-removed': inKeys,
+  'mvcc/write-written': inKeys,
+  'mvcc/write-removed': inKeys,
+  'mvcc/value-written': inKeys,
+  'mvcc/value-removed': inKeys,
+  'mvcc/range-deleted': inKeys,
+  'raftstore/range-destroyed': (world, at, { node }, event) =>
+    foldRangeDestroyed(world, at, node, event),
+  'mvcc/key-read': inKeys,
+  'txn/status-checked': inKeys,
+  'txn/secondaries-checked': inKeys,
+  'txn/lock-wait-started': inKeys,
+  'txn/lock-wait-ended': inKeys,
+  'txn/deadlock-found': inKeys,
+  'txn/prewrite-rejected': inKeys,
+  'txn/lock-rejected': inKeys,
 
-    'pd/bootstrapped': inPd,
-    'pd/store-changed': inPd,
-    'pd/store-measured': inPd,
-    'pd/region-learned': inPd,
-    'pd/region-measured': inPd,
-    'pd/recovery-stage': inPd,
-    'pd/regions-forgotten': inPd,
-    'pd/regions-replaced': inPd,
-    'pd/schedulers-changed': inPd,
-    'pd/config-changed': inPd,
-    'pd/command-refused': inPd,
-    'pd/tso-bound-saved': inPd,
-    'pd/tso-given': inPd,
-    'pd/safe-point-moved': inPd,
-    'pd/operator-created': inPd,
-    'pd/operator-started': inPd,
-    'pd/operator-step-finished': inPd,
-    'pd/operator-ended': inPd,
-    'pd/member-changed': inPd,
-    'pd/lease-awaited': inPd,
-    'pd/became-leader': inPd,
-    'pd/stepped-down': inPd,
-    'pd/state-loaded': inPd,
-    'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
-  };
+  'pd/bootstrapped': inPd,
+  'pd/store-changed': inPd,
+  'pd/store-measured': inPd,
+  'pd/region-learned': inPd,
+  'pd/region-measured': inPd,
+  'pd/recovery-stage': inPd,
+  'pd/regions-forgotten': inPd,
+  'pd/regions-replaced': inPd,
+  'pd/schedulers-changed': inPd,
+  'pd/config-changed': inPd,
+  'pd/command-refused': inPd,
+  'pd/tso-bound-saved': inPd,
+  'pd/tso-given': inPd,
+  'pd/safe-point-moved': inPd,
+  'pd/operator-created': inPd,
+  'pd/operator-started': inPd,
+  'pd/operator-step-finished': inPd,
+  'pd/operator-ended': inPd,
+  'pd/member-changed': inPd,
+  'pd/lease-awaited': inPd,
+  'pd/became-leader': inPd,
+  'pd/stepped-down': inPd,
+  'pd/state-loaded': inPd,
+  'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
+};
 
 /** An entry fits its own event, which the compiler cannot see in a lookup. */
 const BY_TYPE = new Map(Object.entries(FOLDS)) as ReadonlyMap<string, Fold<LoomEvent>>;

@@ -1,5 +1,6 @@
 // The activity that the guide lists: each event once and at its own time, with repeats merged into one item.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -16,6 +17,8 @@ export type Topic =
   | 'join'
   | 'retire'
   | 'command'
+  | 'setup'
+  | 'convert'
   | 'write'
   | 'commit'
   | 'gc'
@@ -42,6 +45,13 @@ export type Single =
       readonly hitsLeader: boolean;
     }
   | { readonly type: 'operation'; readonly operation: EndedOperation }
+  /** Loom prepared the cluster for the visitor. */
+  | {
+      readonly type: 'setup';
+      readonly converted: readonly Bytes[];
+      readonly written: readonly Bytes[];
+      readonly started: readonly NodeId[];
+    }
   | { readonly type: 'client-died'; readonly client: NodeId; readonly step: CommitStep }
   | { readonly type: 'merge-rolled-back'; readonly region: RegionId }
   | { readonly type: 'pd-leader'; readonly member: NodeId }

@@ -15,6 +15,7 @@ import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
 import { newRecoveryState, type RecoveryState } from './recovery.ts';
 import type { ProgramState } from './program.ts';
 import type { Replica } from './raft.ts';
+import type { Samples } from './samples.ts';
 import type { SnapshotRows, Stored } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -54,6 +55,7 @@ export interface World {
   readonly holds: readonly Hold[];
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
+  readonly samples: Samples;
   readonly recovery: RecoveryState;
   /** Absent until an outside program has sent a request. */
   readonly program?: ProgramState;
@@ -98,6 +100,7 @@ export function newWorld(): World {
     losses: [],
     holds: [],
     transactions: newTransactions(),
+    samples: { raw: [], converted: [], setupOps: [] },
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [], merges: [] },

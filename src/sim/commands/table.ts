@@ -2,13 +2,14 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Hosts } from '../host.ts';
+import type { Marked } from '../mark.ts';
 import type { Missable } from '../node-lifecycle.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation, AnyCommand } from '../simulation.ts';
 import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 
-export interface GiveOptions {
+export interface GiveOptions extends Marked {
   /** For a power cut: the hosts that run the nodes from now on. */
   readonly swap?: () => Promise<Hosts>;
 }

@@ -40,10 +40,10 @@ export function actingInPast(session: Session, source: WorldSource): Session {
   return {
     ...session,
     link: (past) => session.link(past ?? cutOf(source)),
-    async give(command) {
+    async give(command, mark) {
       actedAt = performance.now();
-      const answer = isPresent() ? null : await inPast({ command });
-      if (answer === null) return session.give(command);
+      const answer = isPresent() ? null : await inPast({ command, mark });
+      if (answer === null) return session.give(command, mark);
       if (!answer.ok) return withoutPlace(answer);
       return { ok: true, op: answer.kind === 'command' ? answer.op : null };
     },

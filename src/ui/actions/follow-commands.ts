@@ -11,7 +11,9 @@ import { commandSentence } from '../../projections/events/activity-words.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Line } from '../../projections/wording/line.ts';
 import type { Command } from '../../sim/command.ts';
+import { isSetup } from '../../sim/mark.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import { askedIn } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { IconName } from '../components/icon.tsx';
 import { routeNow } from '../navigation/navigate.ts';
@@ -20,9 +22,8 @@ import { closeNotice, passingNotice, showNotice, type Notice } from '../platform
 import type { Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { voiceAt } from '../state/lesson/scene-voice.ts';
-import { joinAction } from './one-action.ts';
 import { openWhatIf } from './open-what-if.ts';
-import { canUndo, undoCommands } from './undo.ts';
+import { canUndo, undoAction } from './undo.ts';
 import { hasJustActed } from './act-in-past.ts';
 import { isFollowing } from './playground.ts';
 
@@ -99,7 +100,7 @@ function noticeOf(live: Live, commands: readonly GivenAt[], first: GivenAt): Not
     ...(kind === 'fault' && { tone: 'fault' }),
     about: 'command',
     ...(canUndo(live, commands) && {
-      undo: { label: t('Undo'), run: () => void undoCommands(session, commands) },
+      undo: { label: t('Undo'), run: () => void undoAction(session, first) },
     }),
     buttons: [{ label: t('What if…'), icon: 'branch', keepsNotice: true, run: whatIf }],
   };
@@ -113,7 +114,8 @@ export function followCommands(live: Live): () => void {
   let request: { readonly client: string; readonly text: string } | null = null;
   /** A new history sends some of the records that it shares with the old one again, and those are old news. */
   let shared = 0;
-  const take = ({ n, at, id, event }: JournalRecord): void => {
+  let action: GivenAt[] = [];
+  const take = ({ n, at, id, event, mark }: JournalRecord): void => {
     if (n < shared) return;
     if (event.type === 'client/op-started' && id.node === request?.client && !isLoadOp(event.op)) {
       const notice = passingNotice();
@@ -121,10 +123,13 @@ export function followCommands(live: Live): () => void {
       request = null;
     }
     if (event.type !== 'command/given' || NOT_THE_VISITORS.includes(event.command.type)) return;
+    if (mark?.continues !== true) action = [];
+    if (isSetup({ mark }) || mark?.isOpening) return;
     if (voiceAt(useScene.getState(), at).actor !== 'you') return;
     if (isFollowing(session.state()) && !hasJustActed()) return;
     const { command } = event;
-    const commands = joinAction({ at, command });
+    action = [...action, { at, command }];
+    const commands = askedIn(action);
     const notice = noticeOf(live, commands, commands[0] ?? { at, command });
     const isRequest = command.type === 'request' && commands.length === 1;
     request = isRequest ? { client: command.client, text: notice.text } : null;

@@ -12,13 +12,11 @@ import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 
 type How = 'begun' | 'opened' | 'undone';
 
-function undoneWords({ left, dropped }: Switched, count: number): string {
+function undoneWords({ left, dropped }: Switched): string {
   // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
   if (isCaseOpen(useScene.getState())) return t('Undone. It never happened.');
   return paragraph([
-    count === 1
-      ? t('Undone: {line}. It never happened.', { line: left.undone ?? '' })
-      : t('Undone: {count} commands. They never happened.', { count }),
+    t('Undone: {line}. It never happened.', { line: left.undone ?? '' }),
     dropped[0] === undefined
       ? null
       : t(
@@ -31,9 +29,9 @@ function undoneWords({ left, dropped }: Switched, count: number): string {
   ]);
 }
 
-function switchWords(how: How, switched: Switched, count: number): string {
+function switchWords(how: How, switched: Switched): string {
   const history = historyName(switched.history);
-  if (how === 'undone') return undoneWords(switched, count);
+  if (how === 'undone') return undoneWords(switched);
   if (how === 'opened') return t('You are in {history}.', { history });
   return t('{history} begins at {time}\u00a0s. {left} is kept.', {
     history,
@@ -42,14 +40,13 @@ function switchWords(how: How, switched: Switched, count: number): string {
   });
 }
 
-/** `count` is the number of commands that were undone. */
-export function noteSwitch(session: Session, how: How, switched: Switched, count = 1): void {
+export function noteSwitch(session: Session, how: How, switched: Switched): void {
   const { history, left } = switched;
   const label =
     how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
   const goBack = async () => noteDone(session, 'opened', await session.histories.open(left.number));
   showNotice({
-    text: switchWords(how, switched, count),
+    text: switchWords(how, switched),
     icon: how === 'undone' ? 'undo' : 'branch',
     about: 'history',
     buttons: history === left ? [] : [{ label, run: () => void goBack() }],

@@ -1,6 +1,7 @@
 // The verbs behind buttons, keys and touches: each gives commands to the session. The status line says a command once it
 // is in the journal (follow-commands.ts), so only refusals and other answers are said here.
 
+import type { Mark } from '../../sim/mark.ts';
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
@@ -14,7 +15,6 @@ import { secondWords } from '../state/selection/speed.ts';
 import { showSnapshot } from '../state/selection/versions-store.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
 import { logGiven, logLine } from './command-log.ts';
-import { asOneAction } from './one-action.ts';
 import {
   select,
   setViewer,
@@ -36,8 +36,8 @@ const lineOf = (command: Command): string =>
   givesAway(command, ownVoice()) ? command.type : printCommand(command);
 
 /** Gives a command, and lists it among the visitor's last commands. */
-export async function giveLogged(session: Session, command: Command): Promise<Given> {
-  const given = await session.give(command);
+export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
+  const given = await session.give(command, mark);
   logGiven(session, lineOf(command), given);
   return given;
 }
@@ -46,14 +46,13 @@ export const act = (session: Session, command: Command): Promise<void> =>
   actAll(session, [command]);
 
 /** Gives the commands in order, as one action. The first one that is refused ends it. */
-export const actAll = (session: Session, commands: readonly Command[]): Promise<void> =>
-  asOneAction(async () => {
-    for (const command of commands) {
-      const given = await giveLogged(session, command);
-      if (!given.ok) return showStatus(lineOf(command), given.reason, true);
-    }
-    return undefined;
-  });
+export async function actAll(session: Session, commands: readonly Command[]): Promise<void> {
+  for (const [place, command] of commands.entries()) {
+    const given = await giveLogged(session, command, place > 0 ? { continues: true } : undefined);
+    if (!given.ok) return showStatus(lineOf(command), given.reason, true);
+  }
+  return undefined;
+}
 
 /** Runs a console line as it was typed, and says what came of it. */
 export async function runLine(

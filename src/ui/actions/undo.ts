@@ -1,11 +1,11 @@
 // Undo takes commands out of the history, as if they had never been given.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
+import type { GivenAt } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import { closeNotice, passingNotice } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { noteDone, noteSwitch } from './history-note.ts';
+import { noteDone } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import { undoStartOver } from './say-done.ts';
 import { runLine } from './tools.ts';
@@ -20,20 +20,10 @@ export function canUndo({ session, source }: Live, commands: readonly GivenAt[])
   return commands.length === 1 && newestUndo(source.live)?.command === commands[0]?.command;
 }
 
-/** Undoes the commands of one action. Redo leads back to the history that has them all. */
-export async function undoCommands(session: Session, commands: readonly GivenAt[]): Promise<void> {
+/** Undoes the action that includes this command. */
+export async function undoAction(session: Session, given: GivenAt): Promise<void> {
   if (isFollowing(session.state())) return repair(session);
-  const switches: Switched[] = [];
-  for (const given of commands.toReversed()) {
-    const done = await session.histories.undo(given);
-    if (!done.ok) return noteDone(session, 'undone', done);
-    switches.push(done);
-  }
-  const [first] = switches;
-  if (first === undefined) return undefined;
-  const { history } = switches.at(-1) ?? first;
-  const dropped = switches.flatMap((each) => each.dropped);
-  return noteSwitch(session, 'undone', { history, left: first.left, dropped }, commands.length);
+  return noteDone(session, 'undone', await session.histories.undo(given));
 }
 
 /** Undoes what the status line offers, else the newest command, else the start over. */

@@ -7,7 +7,6 @@ import { t } from '../../../language/translate.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { isInTransaction } from '../../actions/key-requests.ts';
-import { asOneAction } from '../../actions/one-action.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
@@ -89,9 +88,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       useFormWanted.setState({ pair: undefined });
       select(null);
     }
-    const sendAll = (): Promise<void> => send(live, client, filled, line);
-    // An Undo of the commit alone would leave the write's transaction open.
-    return void (verb === 'txn-put' ? asOneAction(sendAll) : sendAll());
+    return void send(live, client, filled, line);
   };
   const all = operations();
   return (

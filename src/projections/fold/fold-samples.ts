@@ -1,0 +1,45 @@
+// Follows the page's sample keys through the commands that write and convert them.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { isSetup, type Mark } from '../../sim/mark.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { own } from '../state/copy-on-write.ts';
+import { SETUP_OPS_KEPT } from '../state/samples.ts';
+import type { World } from '../state/world.ts';
+
+const withKeys = (keys: readonly Bytes[], more: readonly Bytes[]): Bytes[] =>
+  [...new Set([...keys, ...more])].toSorted();
+
+export function foldMarked(world: World, op: number, request: ClientRequest, mark: Mark): void {
+  const samples = own(world, world, 'samples');
+  if (mark.isOpening || isSetup({ mark }))
+    samples.setupOps = [...samples.setupOps, op].slice(-SETUP_OPS_KEPT);
+  if (mark.role === 'sample' && request.type === 'put')
+    samples.raw = withKeys(samples.raw, [request.key]);
+  if (mark.role === 'convert' && request.type === 'txn-put')
+    samples.converted = withKeys(samples.converted, [request.key]);
+}
+
+/** A sample stays raw until it is deleted, so that the next action can finish a conversion that a reload has cut short. */
+export function foldConverted(world: World, client: NodeId): void {
+  const request = world.clients[client]?.ended.at(-1)?.request;
+  if (request?.type !== 'batch-delete') return;
+  const { keys } = request;
+  const samples = own(world, world, 'samples');
+  samples.raw = samples.raw.filter((key) => !keys.includes(key));
+  samples.converted = withKeys(samples.converted, keys);
+}
+
+/** A raw write to a converted key makes a twin, which the picture must not hide. */
+export function foldTwins(world: World, request: ClientRequest): void {
+  const { converted } = world.samples;
+  if (converted.length === 0) return;
+  const left = converted.filter((key) => !writesRaw(request, key));
+  if (left.length < converted.length) own(world, world, 'samples').converted = left;
+}
+
+const writesRaw = (request: ClientRequest, key: Bytes): boolean =>
+  request.type === 'batch-put'
+    ? request.pairs.some(([each]) => each === key)
+    : (request.type === 'put' || request.type === 'cas') && request.key === key;

@@ -1,0 +1,36 @@
+// What a recording may note about a command: which action it belongs to, and whether Loom gave it. A mark never reaches a
+// node, and the journal's hash leaves it out.
+
+/**
+ * A `sample` writes one of the page's own raw keys, and `convert` makes those keys transactional. `setup` is anything else
+ * that Loom does unseen to prepare an action.
+ */
+export const ROLES = ['sample', 'convert', 'setup'] as const;
+
+export interface Mark {
+  /** The command belongs to the action of the one before it. */
+  readonly continues?: true;
+  readonly role?: (typeof ROLES)[number];
+  /** The command filled a new cluster before the visitor saw it. */
+  readonly isOpening?: true;
+}
+
+export interface Marked {
+  readonly mark?: Mark | undefined;
+}
+
+/** The command prepared an action, and is not what the visitor asked for. */
+export const isSetup = ({ mark }: Marked): boolean =>
+  mark?.role === 'convert' || mark?.role === 'setup';
+
+/** The action that includes the command at `index` runs from `from` to just before `to`. */
+export function actionAround(
+  commands: readonly Marked[],
+  index: number,
+): { readonly from: number; readonly to: number } {
+  let from = index;
+  let to = index + 1;
+  while (from > 0 && commands[from]?.mark?.continues) from -= 1;
+  while (commands[to]?.mark?.continues) to += 1;
+  return { from, to };
+}
