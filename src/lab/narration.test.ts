@@ -2,7 +2,7 @@
 // projections/testdata, and ui/panels/now/now.test.ts checks them in free play.
 
 import { expect, test } from 'vitest';
-import { narrate } from '../projections/events/narrate.ts';
+import { narrate } from '../projections/narrator/narrate.ts';
 import { costOfLosing, shortfallsOf } from '../projections/status/availability.ts';
 import { leaderOf } from '../projections/cluster/questions.ts';
 import { costWords } from '../projections/status/cost-words.ts';

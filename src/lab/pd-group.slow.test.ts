@@ -1,7 +1,7 @@
 // PD as a group, as people meet it: on the console, with faults, and under the judges. Ids name upstream behaviors.
 
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../projections/events/narrate.ts';
+import { narrate } from '../projections/narrator/narrate.ts';
 import { wrongSentences } from '../testing/harness/guide-oracle.ts';
 import { JournalFacts } from '../testing/harness/journal-facts.ts';
 import { pdLeader } from '../projections/cluster/pd-group.ts';

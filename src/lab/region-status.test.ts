@@ -1,7 +1,7 @@
 // What the readers of a Region's status say about a real cluster whose leader is in trouble.
 
 import { expect, test } from 'vitest';
-import { narrate } from '../projections/events/narrate.ts';
+import { narrate } from '../projections/narrator/narrate.ts';
 import { alarmsOf } from '../projections/status/alarms.ts';
 import { clusterSentence } from '../projections/status/alarm-words.ts';
 import { momentOf } from '../projections/status/moment.ts';

@@ -18,7 +18,7 @@ import { listRecord, newEventList } from './events/event-list.ts';
 import { clock } from './state/format.ts';
 import { lineText } from './wording/line.ts';
 import { momentOf } from './status/moment.ts';
-import { narrate } from './events/narrate.ts';
+import { narrate } from './narrator/narrate.ts';
 import { newWorld } from './state/world.ts';
 
 const FOLDER = new URL('./testdata/', import.meta.url);

@@ -12,7 +12,7 @@ import { clock, commas, duration, listed, percent, shown } from './state/format.
 import { lineKey, lineText } from './wording/line.ts';
 import { activityLines } from './events/activity-words.ts';
 import { momentOf } from './status/moment.ts';
-import { narrate } from './events/narrate.ts';
+import { narrate } from './narrator/narrate.ts';
 import { ruleWords } from './rules/rule-words.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
 

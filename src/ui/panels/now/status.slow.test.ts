@@ -3,8 +3,8 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
-import { LONGEST_HEADLINE } from '../../../projections/events/headline.ts';
-import { narrate } from '../../../projections/events/narrate.ts';
+import { LONGEST_HEADLINE } from '../../../projections/narrator/headline.ts';
+import { narrate } from '../../../projections/narrator/narrate.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';

@@ -18,7 +18,8 @@ import {
 } from '../../../projections/status/outage-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { killLeaderLabel, sameDataHeadline, type NextLabel } from './opening-words.ts';
+import { sameDataHeadline } from '../../../projections/narrator/same-data.ts';
+import { killLeaderLabel, type NextLabel } from './opening-words.ts';
 
 interface Suggestion extends NextLabel {
   /** Null opens the first lesson. */

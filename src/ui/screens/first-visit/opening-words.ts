@@ -1,7 +1,6 @@
 // What the first screen says about a healthy cluster. These need no world, so the build can write them into the HTML.
 
 import { t } from '../../../language/translate.ts';
-import { capital, counted } from '../../../projections/state/format.ts';
 import type { IconName } from '../../components/icon.tsx';
 
 export interface NextLabel {
@@ -9,12 +8,6 @@ export interface NextLabel {
   readonly words: string;
   readonly under: string;
 }
-
-export const sameDataHeadline = (count: number): string =>
-  t(
-    '{count, plural, one {One computer keeps all the data.} other {{number} computers keep the same data.}}',
-    { count, number: capital(counted(count)) },
-  );
 
 export const killLeaderLabel = (): NextLabel => ({
   icon: 'kill',

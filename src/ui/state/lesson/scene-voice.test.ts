@@ -8,7 +8,7 @@ import { commandLine } from '../../../projections/commands/all.ts';
 import { givenAlone } from '../../../projections/commands/given.ts';
 import { listRecord, newEventList } from '../../../projections/events/event-list.ts';
 import { activityLines } from '../../../projections/events/activity-words.ts';
-import { narrate } from '../../../projections/events/narrate.ts';
+import { narrate } from '../../../projections/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { stepInVoice } from '../../../projections/why/acts.ts';
 import { lineText, withoutStop } from '../../../projections/wording/line.ts';

@@ -1,14 +1,14 @@
 // What Now says at the moment on the screen, in the voice of the scene that is playing. A view that has a
 // headline of its own goes before the news of the cluster.
 
-import { narrate, type Narration } from '../../../projections/events/narrate.ts';
+import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { voiceAt } from '../lesson/scene-voice.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 import { useViewWords } from '../selection/view-words.ts';
 
-export function useNarration(): Narration {
+export function useNarration(): Pick<Narration, 'what' | 'then' | 'aside'> {
   const broken = useBrokenInvariants();
   const scene = useScene();
   const what = useViewWords((words) => words.what);

@@ -7,7 +7,8 @@ import { noScriptAdvice, type Advice } from '../../../../grading/no-scripts.ts';
 import { languageOf, type Catalog } from '../../../../language/catalog.ts';
 import { ENGLISH, setLanguage, t } from '../../../../language/translate.ts';
 import { Brand, NextButton, VisitColumn } from '../opening-parts.tsx';
-import { killLeaderLabel, sameDataHeadline } from '../opening-words.ts';
+import { sameDataHeadline } from '../../../../projections/narrator/same-data.ts';
+import { killLeaderLabel } from '../opening-words.ts';
 
 /** The live page chooses its layout by script. Here each has a copy, and a media query shows one (early.css). */
 const LAYOUTS = ['wide', 'tight', 'phone'] as const;

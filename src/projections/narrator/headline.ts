@@ -7,7 +7,7 @@ import { journalWords } from '../journal/journal-sentences.ts';
 import type { ActivityItem, EndedOperation, Single } from '../state/activity.ts';
 import { asSentence, withoutStop } from '../wording/line.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
-import { itemText } from './activity-words.ts';
+import { itemText } from '../events/activity-words.ts';
 
 export interface Told {
   readonly what: string;

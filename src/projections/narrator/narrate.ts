@@ -17,7 +17,7 @@ import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../rules/broken-words.ts';
 import { electionWords, type Vacancy } from '../status/election-words.ts';
-import { explanationOf, type BrokenInvariant } from './activity-words.ts';
+import { explanationOf, type BrokenInvariant } from '../events/activity-words.ts';
 import { headed, itemHeadline, type Told } from './headline.ts';
 import { planWords, reasonWords } from '../pd/operator-words.ts';
 import {
@@ -45,6 +45,10 @@ interface News extends Told {
 export interface Narration extends Told {
   /** What goes on meanwhile, while a lasting problem has the headline. */
   readonly aside: string | null;
+  /** The tour rests at `calm`, `taken-over`, `written`, `split`, `locked` and `finished`. */
+  readonly kind: string;
+  readonly pace: 'watch' | 'wait' | 'rest';
+  readonly claims: readonly never[];
 }
 
 type Source = (world: World, at: Micros, voiceAt: VoiceAt) => News | null;
@@ -56,7 +60,8 @@ export function narrate(
   broken: readonly BrokenInvariant[] = [],
   voiceAt: VoiceAt = () => OWN_VOICE,
 ): Narration {
-  if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
+  if (mapRegions(world).length === 0)
+    return { ...starting(world), aside: null, kind: 'starting', pace: 'wait', claims: [] };
   const invariant = broken.findLast((each) => each.at <= at);
   const sources = [
     stopped,
@@ -85,7 +90,9 @@ export function narrate(
   // The activity is right below, so its newest item is not repeated.
   const isRepeated = second?.item !== undefined && second.item === world.history.at(-1);
   const aside = second === undefined || isRepeated ? null : (second.brief ?? second.what);
-  return { what, then, aside };
+  const pace =
+    ownRequests(world).length > 0 ? 'watch' : troublesOf(world).vacant.length > 0 ? 'wait' : 'rest';
+  return { what, then, aside, kind: 'news', pace, claims: [] };
 }
 
 const quiet = (): News => ({ what: t('Every Region has a leader.'), then: null });
