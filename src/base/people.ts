@@ -1,0 +1,11 @@
+// The names that Loom gives to the keys that it makes up. A name cannot be mistaken for a word of a sentence or a log entry.
+
+/** They are in key order. Recordings of `load names` replay with this list, so it must never change. */
+export const PEOPLE: readonly string[] = `
+  abe ada ali amy ana ann ari ava bao bea ben bob cal cam cho cleo dan dee dex dora
+  eli ema eric eva eve fay finn flo gia gil gus hal han hugo ian ida ira ivy jan jay
+  jim joe jon jun kai kay ken kim lea leo lin liz lou mae max meg mei mia nat ned
+  nia noa olga omar otto pam pat paz pia quin raj ray rex rob ron roy sal sam sid sue
+  tao ted tess tim tom uma uri val vera vic wei wes xia xin yan yara yuki zac zia zoe`
+  .trim()
+  .split(/\s+/);
