@@ -64,18 +64,14 @@ test('the first split shows the size and the cut, and who knows of it', async ()
   const after = await pictures(firstSplit, cluster);
   expect(after('fills').rows).toMatchObject([{ size: { count: 20, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
-  expect(['fills', 'too-large', 'first-cut'].map(cuts)).toMatchObject([
-    [],
-    [{ key: 'log000016' }],
-    [],
-  ]);
+  expect(['fills', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dan' }], []]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
   expect(after('all-cut').clients[0]?.steps).toMatchObject([
     { words: 'Region 1: all keys', state: 'running' },
   ]);
   expect(after('learned').clients[0]?.steps.map(({ words }) => words)).toEqual([
-    'Region 1001: before log000016',
-    'Region 1: from log000016 on',
+    'Region 1001: before dan',
+    'Region 1: from dan on',
   ]);
   expect(
     ['one', 'too-large', 'first-cut', 'all-cut', 'both-led'].map((id) => after(id).verdict),

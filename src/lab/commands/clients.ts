@@ -1,11 +1,12 @@
 // Commands for clients: reads, writes, transactions and workloads.
 
 import * as v from 'valibot';
+import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
-import { RATE_MAX } from '../../tikv/client/load.ts';
+import { LOAD_KINDS, RATE_MAX, ROUND_MAX } from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX, KEYS_MAX, TXN_NAME } from '../syntax/argument-limits.ts';
@@ -139,11 +140,34 @@ const request = describe<ClientRequest>(
 /** What a client is asked, without the client: `get a`. */
 export const printRequest = (asked: ClientRequest): string => request.line(asked, null);
 
-const load = v.strictObject({
-  kind: oneOf(['uniform', 'hot', 'append']),
-  rate: whole(1, RATE_MAX),
-  duration: v.nullable(time),
-});
+/** The names that a load writes have this form. */
+export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
+
+const load = v.pipe(
+  v.strictObject({
+    kind: oneOf(LOAD_KINDS),
+    rate: whole(1, RATE_MAX),
+    duration: v.nullable(time),
+    space: v.exactOptional(v.literal('txn')),
+    round: v.exactOptional(whole(1, ROUND_MAX)),
+    except: v.exactOptional(
+      v.pipe(
+        listOf(
+          v.pipe(
+            bytes,
+            v.regex(PERSON, () => t('must be a name')),
+          ),
+          PEOPLE.length,
+        ),
+        v.minLength(1, () => t('must name a key')),
+      ),
+    ),
+  }),
+  v.check(
+    ({ kind, space, round, except }) => kind === 'names' || !(space ?? round ?? except),
+    () => t('has an option that only a load of names takes'),
+  ),
+);
 
 /** Before a line that another client than the first is asked. */
 export const by = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
@@ -154,9 +178,14 @@ export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>>
     (command) => `${by(command.client)}${printRequest(command.request)}`,
   ),
   load: entry({ client: node, load }, (command) => {
-    const { kind, rate, duration } = command.load;
-    const time = duration === null ? '' : ` for ${printDuration(duration)}`;
-    return `${by(command.client)}load ${kind} ${rate}/s${time}`;
+    const { kind, rate, duration, space, round, except } = command.load;
+    const words = [
+      ...(duration === null ? [] : ['for', printDuration(duration)]),
+      ...(space ? ['--txn'] : []),
+      ...(round ? ['--round', round] : []),
+      ...(except ? ['--except', except.join(',')] : []),
+    ];
+    return [`${by(command.client)}load ${kind} ${rate}/s`, ...words].join(' ');
   }),
   'load-stop': entry({ client: node }, (command) => `${by(command.client)}load stop`),
 };

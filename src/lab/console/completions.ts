@@ -3,6 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import { settingDescription } from '../../projections/cluster/setting-words.ts';
+import { versionsNow } from '../../projections/transactions/key-home.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
@@ -278,8 +279,7 @@ function keyOptions(world: World): Completion[] {
   const raw = Object.values(world.regions).flatMap(({ data }) =>
     data.map(([key, value]) => ({ text: wordOf(key), means: `= ${shown(value)}` })),
   );
-  const stored = Object.values(world.transactions.versions)[0] ?? [];
-  const versions = stored.map(({ key, lock, writes }) => ({
+  const versions = versionsNow(world).map(({ key, lock, writes }) => ({
     text: wordOf(key),
     means:
       lock === null

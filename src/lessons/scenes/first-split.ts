@@ -26,7 +26,7 @@ export const firstSplit = defineScene({
     },
     {
       id: 'fills',
-      do: ['load append 20/s for 2s'],
+      do: ['load names 20/s for 2s'],
       until: "region('r1').keys >= 20",
       within: '10s',
       bind: { $keys: "region('r1').keys" },
@@ -75,11 +75,7 @@ export const firstSplit = defineScene({
       },
       until: "count('raftstore/region-split') == 3",
       within: '5s',
-      expect: [
-        'regions().length == 2',
-        "key('log000000').region == $new",
-        "!seen('raft/snapshot-sent')",
-      ],
+      expect: ['regions().length == 2', "key('abe').region == $new", "!seen('raft/snapshot-sent')"],
       highlight: ['region:r{{$new}}', 'region:r1'],
       title: 'None. Each store only draws a border.',
       say: 'Each store splits its own replica when it applies that entry. The first part is the new [Region {{$new}}](region:r{{$new}}), and the last part is still [Region 1](region:r1).',

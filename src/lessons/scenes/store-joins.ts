@@ -13,7 +13,7 @@ export const storeJoins = defineScene({
   script: [
     {
       id: 'three',
-      do: ['load append 20/s for 4s'],
+      do: ['load names 20/s for 4s'],
       until: 'regions().length == 4 && ops().every(o => o.ended)',
       within: '30s',
       bind: { $count: 'regions().length' },
@@ -61,7 +61,7 @@ export const storeJoins = defineScene({
         answer: "last('raft/snapshot-restored', e => e.node == 's4') == null ? 'pd' : 'leader'",
         rule: 'PD plans, and the leaders of the Regions carry it out.',
       },
-      do: ['put log000000 z'],
+      do: ['put abe 75'],
       until: "seen('raft/snapshot-restored', e => e.node == 's4')",
       within: '20s',
       bind: { $sender: 'leader($moved)' },
@@ -72,7 +72,7 @@ export const storeJoins = defineScene({
     },
     {
       id: 'changed',
-      do: ['get log000000'],
+      do: ['get abe'],
       until: "region($moved).stores.length == 3 && region($moved).stores.includes('s4')",
       within: '30s',
       highlight: ['region:r{{$moved}}'],

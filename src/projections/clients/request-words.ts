@@ -127,12 +127,14 @@ const LOADS: Readonly<Record<Load['kind'], () => string>> = {
   uniform: () => t('reads and writes of random keys'),
   hot: () => t('writes, mostly to a few keys'),
   append: () => t('writes to increasing keys'),
+  names: () => t('writes of people’s names'),
 };
 
 const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
   uniform: () => t('uniform (context: a kind of load)'),
   hot: () => t('hot (context: a kind of load)'),
   append: () => t('append (context: a kind of load)'),
+  names: () => t('names (context: a kind of load)'),
 };
 
 export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();

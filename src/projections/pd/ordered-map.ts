@@ -5,6 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { perLanguage, t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { valueIn } from '../clients/unseen.ts';
 import type { Operation } from '../state/clients.ts';
 import { shown } from '../state/format.ts';
 import { KEYS_KEPT, newestValue } from '../state/mvcc.ts';
@@ -60,12 +61,9 @@ export function orderedMap(world: World): OrderedMap {
 function readMap(world: World): OrderedMap {
   const regions = mapRegions(world);
   const entries = new Map(regions.map(({ id }) => [id, rawEntries(world, id)]));
-  for (const versions of versionsNow(world)) {
-    const { key, lock } = versions;
-    const value = newestValue(versions);
-    const home = regionAt(regions, boundOf('txn', key));
-    if (value !== null && home !== null)
-      entries.get(home)?.push({ space: 'txn', key, value, locked: lock !== null });
+  for (const entry of txnEntries(world)) {
+    const home = regionAt(regions, boundOf('txn', entry.key));
+    if (home !== null) entries.get(home)?.push(entry);
   }
   const used = new Set([
     ...regions.map(({ region }) => keyOfBound(region.startKey)?.space),
@@ -96,13 +94,21 @@ function readMap(world: World): OrderedMap {
   };
 }
 
-const rawEntries = (world: World, id: RegionId): MapEntry[] =>
-  (world.regions[id]?.data ?? []).map(([key, value]) => ({
-    space: 'raw',
-    key,
-    value,
-    locked: false,
-  }));
+const rawEntries = ({ regions, samples }: World, id: RegionId): MapEntry[] =>
+  (regions[id]?.data ?? [])
+    .filter(([key]) => !samples.converted.includes(key))
+    .map(([key, value]) => ({ space: 'raw', key, value, locked: false }));
+
+/** A sample that is being converted has its raw value until its first version is committed. */
+function txnEntries(world: World): MapEntry[] {
+  const entries = new Map<Bytes, MapEntry>();
+  const add = (key: Bytes, value: Bytes | null, locked: boolean): void => {
+    if (value !== null) entries.set(key, { space: 'txn', key, value, locked });
+  };
+  for (const key of world.samples.converted) add(key, valueIn(world, 'raw', key), false);
+  for (const row of versionsNow(world)) add(row.key, newestValue(row), row.lock !== null);
+  return [...entries.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
+}
 
 /** Says so once a store has more transactional keys than the page keeps track of. */
 export const versionsGap = (world: World): string | null =>

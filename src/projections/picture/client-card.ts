@@ -3,6 +3,7 @@
 import { clippedToLetters } from '../../language/text-width.ts';
 import { t } from '../../language/translate.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { LOAD_TXN } from '../../tikv/client/load.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { moveOf } from '../bank/transfer.ts';
@@ -18,6 +19,7 @@ import type { Exchange } from '../state/program.ts';
 import type { ClientState, Operation } from '../state/clients.ts';
 import { listed, nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
+import { isSetupOp, SETUP_TXN } from '../state/samples.ts';
 import type { World } from '../state/world.ts';
 import { txnState } from '../transactions/transaction.ts';
 import { lockWaits, silentNode } from './client-waits.ts';
@@ -49,14 +51,18 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
 }
 
 function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {
-  const asked = open.filter(({ op }) => !isLoadOp(op));
+  // The writes that filled a new cluster do show, because they tell where its keys came from.
+  const isAsked = ({ op, request }: Operation): boolean =>
+    !isLoadOp(op) && (request.type === 'put' || !isSetupOp(world, op));
+  const asked = open.filter(isAsked);
   // The statements of a transaction run in order, but raw requests run side by side.
   const operation =
-    asked.find(({ request }) => !isRaw(request)) ??
-    asked.at(-1) ??
-    ended.findLast(({ op }) => !isLoadOp(op));
-  const txn = world.transactions.list.findLast(({ client }) => client === node);
+    asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isAsked);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
+  const txn = world.transactions.list.findLast(
+    ({ client, name, begunAt }) =>
+      client === node && name !== LOAD_TXN && (name !== SETUP_TXN || begunAt <= endedAt),
+  );
   if (world.program?.client === node && world.program.newest.sentAt > endedAt)
     return programWork(world, world.program.newest);
   const isOld = endedAt <= Math.max(now - STAYS, load?.since ?? 0) && txn?.endedAt !== null;
@@ -95,7 +101,7 @@ function loadStep([oldest]: readonly Operation[], now: Micros): Step {
 
 /** Lessons and the bank open their accounts under this name. Its steps would give away how a transfer works. */
 function withoutSetup(work: Work, txn: Transaction): Work {
-  if (txn.name !== 'setup' || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
+  if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
   const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
   return { ...work, doing, steps: [stepOf(t('done'), 'done')] };
 }

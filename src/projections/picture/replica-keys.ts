@@ -11,9 +11,11 @@ import type { Own } from '../state/copy-on-write.ts';
 import { isVersion, type KeyVersions } from '../state/mvcc.ts';
 import type { Replica } from '../state/raft.ts';
 import { writesIn } from '../state/recovery.ts';
+import { SETUP_TXN } from '../state/samples.ts';
 import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../state/stored.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
+import { txnOf } from '../transactions/transaction.ts';
 import type { HeldKey, KeyName, ListedKey } from './parts.ts';
 import {
   FRESH_FOR,
@@ -105,10 +107,12 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
     const inputs = ([] as unknown[]).concat(...columns.flatMap((each) => Object.values(each)));
     return appliedKeys(`${space} ${range.startKey}`, inputs, () => mergeColumns(columns));
   });
-  const listed = raw.concat(txn);
+  const { converted } = world.samples;
+  const listed = raw.filter(({ key }) => !converted.includes(key)).concat(txn);
   for (const holder of holders) {
     const add = (more: Listed, isNew: boolean): void => {
       const { bound } = more;
+      if (more.space === 'raw' && converted.includes(more.key)) return;
       if (!regionHolds(range, bound) || !regionHolds(holder.described, bound)) return;
       const place = countWhile(listed, (each) => each.bound < bound);
       const known = listed[place];
@@ -120,6 +124,10 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
         };
       else if (isNew) listed.splice(place, 0, more);
     };
+    for (const key of converted) {
+      const row = rowOn(world, holder.store, { space: 'raw', key });
+      if (row !== undefined) add({ ...newListed('txn', key), changedAt: row.changedAt }, true);
+    }
     for (const space of ['raw', 'txn'] as const) {
       for (const [key, { value }] of pendingOn(world, holder)[space])
         add({ ...newListed(space, key), isChanging: true }, value !== null);
@@ -168,8 +176,23 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
       world.stored[holder.store]!.gaps.some((gap) => regionsOverlap(gap, range)),
   );
 
-/** A key whose value is not kept still has its `lock` and `next`, if those are known. */
+/** A converted sample is one key. A replica shows the raw key's value until it has a version, and the conversion is not news. */
 export function heldKey(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+  const held = heldInSpace(world, replica, name, now);
+  const { space, key } = name;
+  if (space === 'raw' || !world.samples.converted.includes(key)) return held;
+  const isSetup = (startTs: number | 'max'): boolean => txnOf(world, startTs)?.name === SETUP_TXN;
+  const version = rowAt(versionsOf(world, replica.store), key)?.writes.find(isVersion);
+  if (version !== undefined)
+    return held.state === 'committed' && isSetup(version.startTs)
+      ? { ...held, state: 'applied' }
+      : held;
+  const { value } = heldInSpace(world, replica, { space: 'raw', key }, now);
+  return value === null ? held : { state: 'applied', value };
+}
+
+/** A key whose value is not kept still has its `lock` and `next`, if those are known. */
+function heldInSpace(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
   const { space, key } = name;
   const { store } = replica;
   const bound = boundOf(space, key);
@@ -289,7 +312,7 @@ export const lockedRegions = untilChange(
     ),
 );
 
-/** Whether any keys of each kind exist. */
+/** Whether any keys of each kind exist. A converted sample counts as transactional, even on a store that lags. */
 export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
   raw: Object.entries(world.stored).some(
     ([store, { raw }]) =>
@@ -298,8 +321,10 @@ export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } =
         ({ described }) =>
           described &&
           described.startKey < TXN_KEYS.startKey &&
-          rawRowsIn(raw, described).length > 0,
+          rawRowsIn(raw, described).some(({ key }) => !world.samples.converted.includes(key)),
       ),
   ),
-  txn: Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)),
+  txn:
+    world.samples.converted.length > 0 ||
+    Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)),
 }));

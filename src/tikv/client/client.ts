@@ -25,7 +25,7 @@ import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
-import type { ClientOutcome, ClientRequest, RawClientRequest, ReadPath } from './request.ts';
+import { isRaw, type ClientOutcome, type ClientRequest, type ReadPath } from './request.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import type { OpenTxn } from './transaction.ts';
@@ -126,8 +126,13 @@ export class Client {
     return null;
   }
 
-  /** An operation of a load: on raw keys, and outside any transaction that is open. */
-  work(op: number, request: RawClientRequest): void {
+  get isFree(): boolean {
+    return this.#session.isFree;
+  }
+
+  /** An operation of a load. A raw one stays outside any transaction that is open. */
+  work(op: number, request: ClientRequest): void {
+    if (!isRaw(request)) return this.request(op, request);
     this.#options.sink.emit({ type: 'client/op-started', op, request });
     if (this.#running.size >= OPERATIONS_MAX)
       return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });

@@ -7,13 +7,14 @@ import type { ClientEvent } from './event.ts';
 import {
   beginLoad,
   endOf,
+  nextNames,
   nextRequest,
   turnAt,
   UNANSWERED_MAX,
   type Load,
   type RunningLoad,
 } from './load.ts';
-import type { RawClientRequest } from './request.ts';
+import type { ClientRequest } from './request.ts';
 
 export const LOAD_TIMER = 'load';
 
@@ -30,9 +31,11 @@ export interface LoadRunnerParts {
   readonly sink: Sink<never, ClientEvent>;
   readonly rng: Rng;
   readonly firstOp: number;
-  readonly begin: (op: number, request: RawClientRequest) => void;
+  readonly begin: (op: number, request: ClientRequest) => void;
   /** Operations of loads that are not answered yet. */
   readonly unanswered: () => number;
+  /** The client has no transaction open, and none is waiting to begin. */
+  readonly isFree: () => boolean;
 }
 
 interface Saved {
@@ -85,11 +88,21 @@ export class LoadRunner {
     if (end !== null && sink.now >= end) return this.stop('time');
     this.#turn += 1;
     this.#wait(running);
+    if (running.load.space === 'txn') return this.#transact(running);
     // Random numbers are drawn even for a skipped turn, so that a slow cluster does not change later keys.
     const request = nextRequest(running, rng);
     if (unanswered() >= UNANSWERED_MAX) return;
     this.#running = { ...running, done: running.done + 1 };
     begin(this.#nextOp++, request);
+  }
+
+  /** A client has one transaction at a time, so the load skips a second in which it is busy. */
+  #transact(running: RunningLoad): void {
+    const { begin, isFree } = this.#parts;
+    const { rate } = running.load;
+    if ((this.#turn - 1) % rate !== 0 || !isFree()) return;
+    this.#running = { ...running, done: running.done + rate };
+    for (const request of nextNames(running, rate)) begin(this.#nextOp++, request);
   }
 
   #wait(running: RunningLoad): void {

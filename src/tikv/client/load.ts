@@ -2,19 +2,38 @@
 // its own random stream. These are ordinary operations, numbered apart from those that commands start. (go-ycsb:
 // pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
+import { PEOPLE } from '../../base/people.ts';
 import { below, luck, pick, type Rng } from '../../base/rng.ts';
 import type { Micros } from '../ids.ts';
-import type { RawClientRequest } from './request.ts';
+import type { RawClientRequest, TxnClientRequest } from './request.ts';
 
-export interface Load {
-  /** uniform: puts and gets on all keys alike; hot: most of them on a few; append: puts, each behind the last. */
-  readonly kind: 'uniform' | 'hot' | 'append';
+export const LOAD_KINDS = ['uniform', 'hot', 'append', 'names'] as const;
+
+export interface Load extends NameOptions {
+  /**
+   * uniform: puts and gets on all keys alike; hot: most of them on a few; append: puts, each behind the last; names: puts
+   * of people's names, in key order.
+   */
+  readonly kind: (typeof LOAD_KINDS)[number];
   /** Operations a second, 1 to `RATE_MAX`. */
   readonly rate: number;
   /** Null: until it is stopped. */
   readonly duration: Micros | null;
 }
 
+/** Only a load of names has these. */
+export interface NameOptions {
+  /** It writes each second's keys in one transaction. */
+  readonly space?: 'txn';
+  /** Each pass through the names is a round. From the second on, a name ends in the round's number. */
+  readonly round?: number;
+  /** It skips these names in the round that it starts with. */
+  readonly except?: readonly string[];
+}
+
+/** A load's transactions have this name. */
+export const LOAD_TXN = 'load';
+export const ROUND_MAX = 9999;
 export const RATE_MAX = 200;
 /** Keys that `uniform` and `hot` know. */
 const KEYS = 1000;
@@ -51,6 +70,29 @@ export const endOf = ({ load, startedAt }: RunningLoad): Micros | null =>
 
 const digits = (value: number, count: number): string => String(value).padStart(count, '0');
 
+export const namesOfRound = (round: number): readonly string[] =>
+  round === 1 ? PEOPLE : PEOPLE.map((name) => `${name}${round}`);
+
+/** Each person gets a round amount, so that any two can take part in a transfer. */
+function personAt({ round = 1, except = [] }: Load, place: number): { key: string; value: string } {
+  const first = namesOfRound(round).filter((name) => !except.includes(name));
+  const later = place - first.length;
+  const key =
+    first[place] ??
+    namesOfRound(round + 1 + Math.floor(later / PEOPLE.length))[later % PEOPLE.length]!;
+  return { key, value: `${30 + 10 * ((place * 3) % 7)}` };
+}
+
+/** One transaction that writes the next `count` names. */
+export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClientRequest[] => [
+  { type: 'begin', name: LOAD_TXN },
+  ...Array.from({ length: count }, (_, i) => ({
+    type: 'txn-put' as const,
+    ...personAt(load, done + i),
+  })),
+  { type: 'commit', name: LOAD_TXN },
+];
+
 /** The next operation. Draws the same count whatever comes out. */
 export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
   const { load, done, hotFrom } = running;
@@ -69,5 +111,7 @@ export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
       return { type: 'put', key: `key${digits(isHot ? hot : any, 4)}`, value };
     case 'append':
       return { type: 'put', key: `log${digits(done, 6)}`, value };
+    case 'names':
+      return { type: 'put', ...personAt(load, done) };
   }
 }

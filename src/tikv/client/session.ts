@@ -115,6 +115,10 @@ export class Session {
     if (this.#txn?.startTs === startTs) this.#txn = { ...this.#txn, ...change };
   }
 
+  get isFree(): boolean {
+    return this.#txn === null && this.#running === null;
+  }
+
   get txn(): OpenTxn | null {
     return this.#txn;
   }

@@ -63,6 +63,7 @@ export class ClientNode implements Node {
         firstOp,
         begin: (op, request) => this.#client.work(op, request),
         unanswered: () => this.#client.underWay(firstOp),
+        isFree: () => this.#client.isFree,
       },
       state?.load,
     );

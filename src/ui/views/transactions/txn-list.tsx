@@ -3,6 +3,7 @@
 
 import { Fragment, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { SETUP_TXN } from '../../../projections/state/samples.ts';
 import {
   transactionsInSight,
   heldLocks,
@@ -15,6 +16,7 @@ import { txnNextWords } from '../../../projections/transactions/txn-next-words.t
 import { tsWord, txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
 import { lifeLeft } from '../../../projections/clients/versions-text.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { LOAD_TXN } from '../../../tikv/client/load.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
@@ -24,11 +26,15 @@ import { toneOf } from './txn-tone.ts';
 const LOCKS_SHOWN = 8;
 const TRANSACTIONS_SHOWN = 4;
 
+const isAsked = ({ name }: Transaction): boolean => name !== SETUP_TXN && name !== LOAD_TXN;
+
 function modelOf(world: World, now: Micros, withEnded: boolean, most: number) {
   const under = transactionsInSight(world, now).filter(
-    (txn) => txn.endedAt === null || lockedKeys(txn).length > 0,
+    (txn) => isAsked(txn) && (txn.endedAt === null || lockedKeys(txn).length > 0),
   );
-  const newest = withEnded ? world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed() : [];
+  const newest = withEnded
+    ? world.transactions.list.filter(isAsked).slice(-TRANSACTIONS_SHOWN).toReversed()
+    : [];
   const listed = under.length > 0 ? under.slice(0, most) : newest;
   return {
     title:

@@ -4,6 +4,7 @@
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Card } from '../../../../projections/picture/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
 import { mix, type Box } from '../../../drawing/geometry.ts';
 import { type Layout } from './cards-layout.ts';
@@ -50,8 +51,14 @@ export function glideBetween(from: Layout, to: Layout): Glide {
     const end = boxIn(ends, id);
     const start = starts.get(id) ?? counterpart(card, to, from);
     starts.set(id, start);
-    for (const tile of tileIds(card))
-      if (!starts.has(tile)) starts.set(tile, carried(boxIn(ends, tile), end, start));
+    for (const { space, key, bound } of card.parts.flatMap(({ tiles }) => tiles)) {
+      const tile = idOf.tile(card.store, bound);
+      if (starts.has(tile)) continue;
+      // A key that has changed its kind keeps its tile.
+      const other = idOf.tile(card.store, boundOf(space === 'raw' ? 'txn' : 'raw', key));
+      const before = ends.has(other) ? undefined : starts.get(other);
+      starts.set(tile, before ?? carried(boxIn(ends, tile), end, start));
+    }
   }
   // A card that has split lives on in its halves.
   const leaving = from.cards.filter(

@@ -81,7 +81,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       </div>
       {tiles.map((tile, i) => (
         <KeyTile
-          key={tile.bound}
+          // A key that changes its kind keeps its element. Only a card with several parts can have twins.
+          key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}
           isSmall={room.perCut > 0}
