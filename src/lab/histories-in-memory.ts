@@ -6,6 +6,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { planOf } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
+import { LabCore } from './lab-core.ts';
 import type { Lab } from './lab.ts';
 import { runTo } from './histories/destination.ts';
 import { Histories, type Draft } from './histories/histories.ts';
@@ -18,7 +19,10 @@ interface Readers {
   readonly onReset?: () => void;
 }
 
-export function historiesInMemory(lab: Lab, { onRecords, onReset }: Readers): Histories {
+export function historiesInMemory(
+  lab: Lab,
+  { onRecords, onReset }: Readers,
+): Histories & NonNullable<Lab['histories']> {
   let live = 1;
   const enter =
     (conductor: Conductor): Draft['enter'] =>
@@ -32,7 +36,7 @@ export function historiesInMemory(lab: Lab, { onRecords, onReset }: Readers): Hi
         lab.attach(await replay(conductor.recording(), { hosts: memoryHosts(), onRecords }));
         return stored;
       });
-  return new Histories({
+  const histories = new Histories({
     shelf: memoryShelf(),
     conductor: () => lab.conductor,
     generations: () => ({ live, next: live + 1 }),
@@ -44,4 +48,15 @@ export function historiesInMemory(lab: Lab, { onRecords, onReset }: Readers): Hi
       return { ok: true, draft: { conductor, dropped, enter: enter(conductor) } };
     },
   });
+  return Object.assign(histories, { copyOfLab: () => copyOf(lab) });
+}
+
+async function copyOf(lab: Lab): Promise<LabCore> {
+  const recording = lab.conductor.recording();
+  const { base } = recording;
+  const copy = new LabCore({ ...lab.version, edition: lab.edition });
+  if (base !== undefined) copy.begin(base);
+  const hosts = memoryHosts({ images: base ?? [] });
+  copy.attach(await replay(recording, { hosts, onRecords: (records) => copy.take(records) }));
+  return copy;
 }

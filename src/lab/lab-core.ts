@@ -88,7 +88,12 @@ export class LabCore {
   readonly world: World = newWorld();
   readonly journal = new JournalTail();
   /** Carries out the console lines about histories. Null if the cluster has only one. */
-  histories: { run(request: HistoryRequest): Promise<Read<{ text: string }>> } | null = null;
+  histories: {
+    run(request: HistoryRequest): Promise<Read<{ text: string }>>;
+    copyOfLab(): Promise<LabCore | null>;
+  } | null = null;
+  /** The page is to get the records of the current call in one piece. */
+  isUnseen = false;
   upstream: Upstream | null = null;
   /** The edition whose console reads the lines. */
   readonly edition: number;
@@ -188,6 +193,13 @@ export class LabCore {
     } finally {
       this.#waiting -= 1;
     }
+  }
+
+  serveUnseen<T>(work: () => Promise<T>): Promise<T> {
+    return this.serve(() => {
+      this.isUnseen = true;
+      return work().finally(() => (this.isUnseen = false));
+    });
   }
 
   /** Ends every condition that waits now, unmet. */

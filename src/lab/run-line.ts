@@ -11,6 +11,7 @@ import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/histories.ts';
+import { runWish } from './run-wish.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
 import type { Read } from './recording/recording-format.ts';
@@ -88,6 +89,8 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
             t('Nothing can happen, because no node is running. Start one with: restart s1'),
           );
     }
+    case 'try':
+      return runWish(lab, action.wish);
     case 'undo':
       return undo(lab);
     case 'histories': {

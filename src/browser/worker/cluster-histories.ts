@@ -121,7 +121,10 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   const { readLine, runLine } = await import('./later-code.ts');
   const read = readLine(act.line, lab.names());
   if (read.ok && MOVES_TIME.has(read.action.type)) return null;
-  return runLine(lab, act.line);
+  // The draft is a copy already, and a call to the histories would wait for this one forever.
+  const { histories } = lab;
+  lab.histories = null;
+  return runLine(lab, act.line).finally(() => (lab.histories = histories));
 }
 
 /** Takes the cluster from one history to another. */

@@ -116,6 +116,7 @@ class ConductorService {
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
+      copyOfLab: () => this.#onHistories(async (of) => (await of.draftOfNow())?.lab ?? null, null),
     };
     this.#cluster.onInterrupted = (interruption) => {
       // Every turn begins with the recovery, and a failure is shown as the page's phase.

@@ -67,11 +67,12 @@ export class Outbox {
     return new Promise((goOn) => void this.#held.push(goOn));
   }
 
-  take(records: readonly JournalRecord[]): void {
+  /** With `waitsForEnd`, they leave only when the call ends, unless they are too many. */
+  take(records: readonly JournalRecord[], waitsForEnd = false): void {
     const now = this.#wallMs();
     if (this.#batch.length === 0) this.#begunMs = now;
     for (const record of records) this.#batch.push(record);
-    const late = now - this.#begunMs >= EVERY_MS;
+    const late = !waitsForEnd && now - this.#begunMs >= EVERY_MS;
     const last = this.#batch.at(-1);
     if (last === undefined || (!late && this.#batch.length < LONGEST)) return;
     this.#send(last.at, true);

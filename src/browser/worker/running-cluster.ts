@@ -294,7 +294,7 @@ export class RunningCluster {
       savepoints,
       onRecords: (records) => {
         const violates = readers.take(records);
-        this.outbox.take(records);
+        this.outbox.take(records, readers.lab.isUnseen);
         if (violates) this.#judged(readers);
       },
       room: () => this.outbox.room(),

@@ -21,6 +21,7 @@ import { CALLS, OUTSIDE } from '../verbs/program.ts';
 import { OPERATION_HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
 import { LOOK_VERBS } from '../verbs/transactions.ts';
+import { TRY } from '../verbs/try.ts';
 import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
@@ -35,7 +36,7 @@ const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]]
   [() => t('Messages in flight'), MESSAGE_VERBS],
   [() => t('Time'), TIME_VERBS],
   [() => t('Histories'), [...HISTORY_VERBS, WHAT_IF]],
-  [() => t('Help'), [HELP, ...WHY_VERBS, FIGURE]],
+  [() => t('Help'), [HELP, TRY, ...WHY_VERBS, FIGURE]],
 ];
 
 /** A verb with its word, which its usage begins with. */

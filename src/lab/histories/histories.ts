@@ -150,6 +150,14 @@ export class Histories<D extends Draft = Draft> {
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
 
+  /** Runs aside to the present, for a caller that wants to try something out. */
+  async draftOfNow(): Promise<D | null> {
+    const made = await this.#host.draft({ recording: this.#host.conductor().recording() });
+    if (!made.ok) return null;
+    made.draft.conductor.goLive();
+    return made.draft;
+  }
+
   /** Goes on in a draft, as a new history. */
   branch(
     draft: D,

@@ -5,6 +5,7 @@ import { t } from '../../language/translate.ts';
 /** These follow “Missing”. */
 export const ARGUMENT_NAMES = {
   amount: () => t('amount'),
+  action: () => t('action'),
   'another-key': () => t('another key'),
   'at-and-time': () => t('`at` and a time, as in what-if 1 at 5s'),
   changes: () => t('changes'),
@@ -83,6 +84,7 @@ export type Argument = keyof typeof ARGUMENT_NAMES;
 
 /** These follow “is not”. Only counts and choices among fixed words need an entry. */
 export const EXPECTED = {
+  action: () => t('an action'),
   amount: () => t('an amount'),
   'at-and-time': () => t('`at` and a time, as in what-if 1 at 5s'),
   check: () => t('a check'),

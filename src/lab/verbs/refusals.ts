@@ -34,6 +34,7 @@ export type RefusalKind =
   | 'nothing-to-undo'
   | 'cannot-undo'
   | 'cannot-compare'
+  | 'cannot-try'
   | 'no-such-history'
   | 'no-such-moment'
   | 'history-is-live'

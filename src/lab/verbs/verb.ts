@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
+import type { Wish } from '../../projections/actions/offer.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
@@ -61,6 +62,7 @@ export type Action =
       readonly command: Command;
       readonly note?: string | ((world: World) => string);
     }
+  | { readonly type: 'try'; readonly wish: Wish }
   | { readonly type: 'wait'; readonly for: Micros }
   /** `from` is where the expression begins in the line. */
   | {

@@ -111,12 +111,12 @@ export function openOperations(world: World): Operation[] {
 }
 
 /** `C` after `B`, `A2` after `Z`: the name for a transaction that is begun without one. */
-export function nextTransaction(world: World): string {
+export function nextTransaction(world: World, skipped = 0): string {
   const begun = world.transactions.list.map(({ name }) => name);
   const asked = openOperations(world).map(({ request }) => {
     return 'name' in request ? (request.name ?? '') : '';
   });
-  const next = Math.max(-1, ...[...begun, ...asked].map(letterNumber)) + 1;
+  const next = Math.max(-1, ...[...begun, ...asked].map(letterNumber)) + 1 + skipped;
   const round = Math.floor(next / 26) + 1;
   return `${String.fromCharCode(65 + (next % 26))}${round === 1 ? '' : round}`;
 }

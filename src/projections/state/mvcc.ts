@@ -59,6 +59,9 @@ export function newestValue(versions: KeyVersions): Bytes | null {
   return newest?.writeType === 'Put' ? valueOf(versions, newest) : null;
 }
 
+/** A transfer takes whole numbers that are short enough for every sum to be exact. */
+export const isBalance = (value: Bytes | null): boolean => /^-?\d{1,15}$/.test(value ?? '');
+
 /** In the order of their last change. */
 export type StoreVersions = KeyVersions[];
 

@@ -1,23 +1,14 @@
 // Which client acts on a key, and what stands in its way.
 
 import { t } from '../../language/translate.ts';
+import { isInTransaction } from '../../projections/actions/obstacles.ts';
 import { isAlive } from '../../projections/cluster/questions.ts';
 import { shown } from '../../projections/state/format.ts';
-import { newestValue, type KeyVersions } from '../../projections/state/mvcc.ts';
+import { isBalance, type KeyVersions, newestValue } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import { versionsOfKey } from '../../projections/transactions/key-home.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { KeyThing } from '../state/selection/viewer-store.ts';
-
-/** Whether the client's next request would become part of a transaction. */
-export function isInTransaction(world: World, client: NodeId): boolean {
-  const last = world.clients[client]?.open.findLast(({ request }) =>
-    ['begin', 'commit', 'rollback', 'move'].includes(request.type),
-  );
-  if (last !== undefined) return last.request.type === 'begin';
-  const txn = world.transactions.list.findLast((each) => each.client === client);
-  return txn?.phase === 'open' && txn.endedAt === null;
-}
 
 /** A running client, and if possible one that is not in a transaction. */
 export function clientToAsk(world: World): NodeId | undefined {
@@ -37,7 +28,7 @@ export function ifNoFreeClient(world: World): string | undefined {
 }
 
 export const holdsMoney = (versions: KeyVersions | null): boolean =>
-  versions !== null && /^-?\d{1,15}$/.test(newestValue(versions) ?? '');
+  versions !== null && isBalance(newestValue(versions));
 
 /** Why a key cannot take part in a transfer. */
 export function ifNoAccount(world: World, { key, space }: KeyThing): string | undefined {

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { by } from '../../lab/commands/clients.ts';
+import { AMOUNT } from '../../projections/actions/money-offers.ts';
 import { bankOf, type Bank } from '../../projections/bank/bank.ts';
 import type { World } from '../../projections/state/world.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
@@ -10,9 +11,6 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
 import { pinsNow } from '../state/view/use-view.ts';
-
-/** A client's button moves this much. */
-export const AMOUNT = 30;
 
 interface Way {
   readonly from: Bytes;

@@ -1,6 +1,7 @@
 // What only a client can do, and the actions on the transactions that clients make.
 
 import { t } from '../../../language/translate.ts';
+import { AMOUNT } from '../../../projections/actions/money-offers.ts';
 import { isAlive, nextTransaction } from '../../../projections/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -8,7 +9,7 @@ import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showSnapshot } from '../../state/selection/versions-store.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { AMOUNT, tellersOf } from '../move-money.ts';
+import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';

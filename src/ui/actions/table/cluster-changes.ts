@@ -2,16 +2,12 @@
 
 import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
 import { mendAll } from '../../../projections/network/broken.ts';
 import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
-import { nodeName } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
-import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts';
-import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
-import { storeNode, type NodeId } from '../../../tikv/ids.ts';
+import { type NodeId } from '../../../tikv/ids.ts';
 import { statusOf } from '../../state/cluster/readings.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
@@ -19,6 +15,7 @@ import { give } from '../touch.ts';
 import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
+import { tryEntry } from './try-actions.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
@@ -42,7 +39,11 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
     run: goToBank,
   });
   return [
-    change('add-store', { label: t('Add a store'), icon: 'add', ...add(world) }),
+    change('add-store', {
+      label: t('Add a store'),
+      icon: 'add',
+      ...tryEntry(world, { type: 'store' }),
+    }),
     loading === undefined
       ? change('load', { label: t('Write many keys'), icon: 'send', ...write(world) })
       : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
@@ -75,28 +76,6 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
 
 const clientOf = (world: StableWorld): NodeId | undefined =>
   Object.keys(world.clients).find((client) => statusOf(world, client) === 'up');
-
-function add(world: StableWorld): Offer {
-  const stores = storesOf(world);
-  if (stores.filter((store) => statusOf(world, store) !== 'destroyed').length >= STORES_AT_ONCE)
-    return {
-      unavailable: t(
-        'A cluster has at most {count} stores. To make room, retire one and then destroy it.',
-        { count: STORES_AT_ONCE },
-      ),
-    };
-  if (stores.includes(storeNode(STORE_NUMBER_MAX)))
-    return {
-      unavailable: t('Store numbers end at {last}, and none is used twice.', {
-        last: STORE_NUMBER_MAX,
-      }),
-    };
-  const node = nextStore(stores);
-  return {
-    hint: t('Starts {store} with an empty disk.', { store: nodeName(node) }),
-    commands: [{ type: 'join', node, labels: [] }],
-  };
-}
 
 const APPEND: Load = { kind: 'append', rate: 10, duration: 16_000_000 };
 /** Appending again would only overwrite the same keys. Half of these requests are reads. */

@@ -1,6 +1,7 @@
 // The actions on a key. Each treats it as the kind that it is, so none makes a raw twin of a transactional key, or the reverse.
 
 import { paragraph, t } from '../../../language/translate.ts';
+import { isInTransaction } from '../../../projections/actions/obstacles.ts';
 import { valueIn } from '../../../projections/clients/unseen.ts';
 import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
 import { isListComplete, keysIn } from '../../../projections/picture/replica-keys.ts';
@@ -11,14 +12,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { setVersions } from '../../state/selection/versions-store.ts';
 import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
-import {
-  clientToAsk,
-  holdsMoney,
-  ifNoAccount,
-  ifNoFreeClient,
-  isInTransaction,
-  noClient,
-} from '../key-requests.ts';
+import { clientToAsk, holdsMoney, ifNoAccount, ifNoFreeClient, noClient } from '../key-requests.ts';
 import { openForm } from '../touch.ts';
 import type { Action } from './action.ts';
 import {

@@ -4,6 +4,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { t } from '../../../language/translate.ts';
+import { isInTransaction } from '../../../projections/actions/obstacles.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
@@ -17,7 +18,6 @@ import { pinsNow } from '../../state/view/use-view.ts';
 import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { startTransfer } from '../../actions/move-money.ts';
-import { isInTransaction } from '../../actions/key-requests.ts';
 
 /** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
 export function accountsFor(

@@ -1,0 +1,19 @@
+// A wish as its console line.
+// Untranslated file: it writes console lines.
+
+import type { Wish } from '../../projections/actions/offer.ts';
+import { by } from './clients.ts';
+import { wordOf } from '../../projections/wording/line-word.ts';
+
+export function printWish(wish: Wish): string {
+  if (wish.type === 'write' && wish.restartsStores) return 'try write --restart';
+  if (wish.type === 'split' && wish.key !== undefined) {
+    const word = wordOf(wish.key);
+    // Without quotes, a key such as r1 would name a Region.
+    return `try split ${/^r\S*\d$/i.test(word) ? `"${word}"` : word}`;
+  }
+  if (wish.type === 'split' && wish.region !== undefined) return `try split r${wish.region}`;
+  if (wish.type !== 'move' || wish.payment === undefined) return `try ${wish.type}`;
+  const { amount, from, to } = wish.payment;
+  return `${by(wish.client ?? 'c1')}try move ${amount} ${wordOf(from)} ${wordOf(to)}`;
+}

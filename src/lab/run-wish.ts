@@ -1,0 +1,185 @@
+// Carries out `try`. A setup takes virtual time and can fail in many ways, so it runs on a copy of the cluster first. The run
+// is deterministic, so what worked there works in the cluster too, and what failed there has changed nothing.
+
+import { must } from '../base/assert.ts';
+import type { Bytes } from '../base/bytes.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { BALANCE, type ActionPlan, type Setup, type Wish } from '../projections/actions/offer.ts';
+import { offerOf } from '../projections/actions/offers.ts';
+import { endedSentence } from '../projections/clients/outcome-words.ts';
+import { openOperations, operation } from '../projections/cluster/questions.ts';
+import { duration } from '../projections/state/format.ts';
+import { SETUP_TXN } from '../projections/state/samples.ts';
+import { heldLocks } from '../projections/transactions/transaction.ts';
+import type { Command } from '../sim/command.ts';
+import type { Mark } from '../sim/mark.ts';
+import type { ClientRequest, ClientResult } from '../tikv/client/request.ts';
+import type { Micros, NodeId } from '../tikv/ids.ts';
+import { LabCore } from './lab-core.ts';
+import type { RunAnswer } from './verbs/answers.ts';
+import type { LineRefused } from './verbs/refusals.ts';
+
+const SETUP_WITHIN: Micros = 20_000_000;
+const LOOK_EVERY: Micros = 10_000;
+/** Followers apply an entry one message after their leader. */
+const SETTLED: Micros = 100_000;
+
+export async function runWish(lab: LabCore, wish: Wish): Promise<RunAnswer> {
+  const offer = await lab.serve(() => offerOf(lab.world, wish));
+  if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
+  // A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time.
+  if (lab.upstream !== null) return new ActionRun(lab).run(offer);
+  const copy = offer.setup === null ? null : await lab.histories?.copyOfLab();
+  const tried = copy && (await new ActionRun(copy).run(offer));
+  if (tried?.ok === false)
+    return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
+  return lab.serveUnseen(() => new ActionRun(lab).run(offer));
+}
+
+class ActionRefused extends Error {
+  readonly answer: LineRefused;
+
+  constructor(answer: LineRefused) {
+    super(answer.reason);
+    this.answer = answer;
+  }
+}
+
+class ActionRun {
+  readonly #lab: LabCore;
+  readonly #limit: Micros;
+  #hasBegun = false;
+
+  constructor(lab: LabCore) {
+    this.#lab = lab;
+    this.#limit = lab.conductor.now + SETUP_WITHIN;
+  }
+
+  /** The answer is that of the action's last command. */
+  async run({ hint, clients, setup, commands, isSample }: ActionPlan): Promise<RunAnswer> {
+    try {
+      await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
+      let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
+      for (const command of commands)
+        answer = await this.#give(
+          command,
+          isSample && command.type === 'request' ? 'sample' : undefined,
+        );
+      return answer;
+    } catch (error) {
+      if (error instanceof ActionRefused) return error.answer;
+      throw error;
+    }
+  }
+
+  async #prepare(
+    { client, convert, create, space, locate }: Setup,
+    clients: readonly NodeId[],
+  ): Promise<void> {
+    const { world } = this.#lab;
+    await this.#start([client]);
+    const pairs = await this.#samples(client, convert);
+    await this.#start(clients);
+    const type = space === 'raw' ? 'put' : 'txn-put';
+    const writes: Step[] = [
+      ...pairs.map(([key, value]): Step => [{ type: 'txn-put', key, value }, 'convert']),
+      ...create.map((key): Step => [{ type, key, value: BALANCE }, 'setup']),
+    ];
+    await this.#ask(
+      client,
+      space === 'txn' && writes.length > 0 ? [BEGIN, ...writes, COMMIT] : writes,
+    );
+    if (convert.length > 0)
+      await this.#ask(client, [[{ type: 'batch-delete', keys: convert }, 'convert']]);
+    if (locate.length > 0)
+      await this.#ask(client, [[{ type: 'read', keys: locate, at: null }, 'setup']]);
+    const written = new Set([...pairs.map(([key]) => key), ...create]);
+    await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
+    await this.#pass(SETTLED);
+  }
+
+  /** The values to carry over. A transactional key that has a sample's name already keeps its own value. */
+  async #samples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
+    if (keys.length === 0) return [];
+    const { world } = this.#lab;
+    // A write that is under way could bring a raw key back after its conversion.
+    await this.#waitFor(
+      () =>
+        !openOperations(world).some(
+          ({ request }) => 'key' in request && keys.includes(request.key),
+        ),
+    );
+    const results = await this.#ask(client, [
+      [{ type: 'batch-get', keys }, 'convert'],
+      [{ type: 'read', keys, at: null }, 'convert'],
+    ]);
+    const [raw = [], txn = []] = results.map((result) => ('pairs' in result ? result.pairs : []));
+    return raw.filter(([key]) => !txn.some(([other]) => other === key));
+  }
+
+  async #start(clients: readonly NodeId[]): Promise<void> {
+    for (const node of clients) {
+      const status = this.#lab.world.nodes[node]?.status;
+      if (status === undefined) await this.#give({ type: 'join', node, labels: [] }, 'setup');
+      if (status === 'down') await this.#give({ type: 'restart', node }, 'setup');
+    }
+  }
+
+  /** Queues the requests at the client, and waits until all have succeeded. */
+  async #ask(client: NodeId, steps: readonly Step[]): Promise<ClientResult[]> {
+    const { world } = this.#lab;
+    const ops: number[] = [];
+    for (const [request, role] of steps) {
+      const given = await this.#give({ type: 'request', client, request }, role);
+      ops.push(must(given.kind === 'command' ? given.op : null, 'the operation of a request'));
+    }
+    await this.#waitFor(() => ops.every((op) => operation(world, op)?.outcome));
+    return ops.map((op) => {
+      const ended = must(operation(world, op), 'an operation that has just ended');
+      const outcome = must(ended.outcome, 'its outcome');
+      if (outcome.status === 'ok') return outcome.result;
+      throw this.#failure(endedSentence(client, { ...ended, outcome }));
+    });
+  }
+
+  async #give(command: Command, role: Mark['role']): Promise<RunAnswer & { ok: true }> {
+    const lab = this.#lab;
+    const mark: Mark = { ...(this.#hasBegun && { continues: true }), ...(role && { role }) };
+    const options = Object.keys(mark).length > 0 ? { mark } : {};
+    const answer = await (lab.upstream === null
+      ? lab.giveInTurn(command, options)
+      : lab.give(command));
+    if (!answer.ok) throw new ActionRefused(answer);
+    this.#hasBegun = true;
+    return answer;
+  }
+
+  async #waitFor(isDone: () => boolean): Promise<void> {
+    while (!isDone()) {
+      const before = this.#lab.conductor.now;
+      await this.#pass(LOOK_EVERY);
+      const { now } = this.#lab.conductor;
+      if (now === before) throw this.#failure(t('You stopped waiting.'));
+      if (now > this.#limit)
+        throw this.#failure(
+          t('The cluster did not answer within {time}.', { time: duration(SETUP_WITHIN) }),
+        );
+    }
+  }
+
+  async #pass(time: Micros): Promise<void> {
+    const { upstream, conductor } = this.#lab;
+    await (upstream === null ? conductor.advance(conductor.now + time) : this.#lab.pass(time));
+  }
+
+  #failure(reason: string): ActionRefused {
+    return new ActionRefused(
+      this.#lab.refuse('cannot-try', paragraph([t('Loom could not prepare the keys.'), reason])),
+    );
+  }
+}
+
+type Step = readonly [request: ClientRequest, role: Mark['role']];
+
+const BEGIN: Step = [{ type: 'begin', name: SETUP_TXN }, 'setup'];
+const COMMIT: Step = [{ type: 'commit', name: null }, 'setup'];

@@ -1,0 +1,47 @@
+// What a visitor can wish for with one click, and what Loom offers to do about it.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Command } from '../../sim/command.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+
+export interface Payment {
+  readonly amount: number;
+  readonly from: Bytes;
+  readonly to: Bytes;
+}
+
+/** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
+export type Wish =
+  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' }
+  | { readonly type: 'write'; readonly restartsStores?: boolean }
+  | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
+  | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };
+
+/** A client does this unseen, before the action's own commands. */
+export interface Setup {
+  readonly client: NodeId;
+  readonly convert: readonly Bytes[];
+  /** These keys are new, and get `BALANCE`. */
+  readonly create: readonly Bytes[];
+  readonly space: KeySpace;
+  /** It reads these keys, so that the action does not begin with a search for their leaders. */
+  readonly locate: readonly Bytes[];
+}
+
+export const BALANCE = '100';
+
+export interface ActionPlan {
+  readonly ok: true;
+  readonly hint: string;
+  /** The action starts those of them that are not running. */
+  readonly clients: readonly NodeId[];
+  readonly setup: Setup | null;
+  readonly commands: readonly Command[];
+  /** Its raw write makes one more sample key. */
+  readonly isSample?: boolean;
+}
+
+export type Offer = ActionPlan | { readonly ok: false; readonly reason: string };
+
+export const cannot = (reason: string): Offer => ({ ok: false, reason });
