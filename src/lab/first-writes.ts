@@ -11,7 +11,10 @@ const ANSWERED_WITHIN: Micros = 10_000_000;
 const SETTLED: Micros = 600_000;
 
 /** Writes them in memory, and returns the recording of that. */
-export async function firstWrites({ seed, cluster }: Plan): Promise<Recording> {
+export async function firstWrites({
+  seed,
+  cluster,
+}: Pick<Plan, 'seed' | 'cluster'>): Promise<Recording> {
   let ended = 0;
   const conductor = await Conductor.start({
     seed,

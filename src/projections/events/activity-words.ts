@@ -113,7 +113,13 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
         : t('Loom made {keys} transactional.', { keys: keysWord(converted) }),
       written.length === 0 ? null : t('Loom wrote {keys}.', { keys: keysWord(written) }),
     ]),
-  operation: ({ operation }) => endedSentence(operation.client, operation),
+  operation: ({ operation, conflict }) =>
+    paragraph([
+      endedSentence(operation.client, operation),
+      conflict === undefined
+        ? null
+        : t('It had to start over after a conflict on {keys}.', { keys: keysWord([conflict]) }),
+    ]),
   'client-died': ({ client, step }) =>
     t('{client} died {moment}.', { client, moment: commitMoment(step) }),
   'merge-rolled-back': ({ region }) =>
@@ -203,6 +209,8 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
   convert: () => t('They were raw keys, which transactions cannot see. Their values are the same.'),
   write: () => t('A write is confirmed once a majority of the replicas have it on disk.'),
   commit: () => t('All of a transaction’s writes take effect at one timestamp.'),
+  conflict: () =>
+    t('If two transactions change a key at the same time, only one of them can commit.'),
   gc: () =>
     t(
       'Garbage collection keeps each key’s newest value at the safe point, and everything after it.',

@@ -24,6 +24,7 @@ import {
 } from '../state/activity.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
+import { attemptsOf } from '../transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 
 type Item<Type> = ActivityItem & { readonly type: Type };
@@ -223,8 +224,10 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   if (operation?.op !== op) return;
   const { request, unseen, isUnlocked = false, fallback, setback = null } = operation;
   const ended = { client, request, outcome, unseen, isUnlocked, setback };
-  putSingle(world, at, topicOf(operation), {
+  const conflict = attemptsOf(world, operation).at(-2)?.conflict?.key;
+  putSingle(world, at, conflict === undefined ? topicOf(operation) : 'conflict', {
     type: 'operation',
+    ...(conflict !== undefined && { conflict }),
     operation: fallback === undefined ? ended : { ...ended, fallback },
   });
 }

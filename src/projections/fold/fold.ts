@@ -8,6 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
+import { foldDeed, foldProposed, foldSaved } from './fold-deeds.ts';
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
   foldDestroyed,
@@ -77,6 +78,7 @@ function foldCommand(
   else noteCommand(world, at, command);
   foldUndo(world, command);
   markFault(world, at, command);
+  foldDeed(world, { at, command, op }, mark);
   foldRules(world, command);
   foldHolds(world, command);
   if (mark !== undefined && command.type === 'request' && op !== null)
@@ -260,6 +262,7 @@ const FOLDS: {
     foldRemoved(world, node, event.region, event.index);
     foldInstalled(world, node, event.to);
   },
+  'raftstore/proposed': (world, _at, _id, event) => foldProposed(world, event),
   'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
   'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
   'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
@@ -288,6 +291,7 @@ const FOLDS: {
   'client/op-ended': (world, at, { node }, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
+    foldSaved(world, event.op);
     if (!isSetupOp(world, event.op)) noteClient(world, at, node, event);
     else if (event.outcome.status === 'ok') foldConverted(world, node);
   },

@@ -33,7 +33,6 @@ export type IgnoredEvent =
   | 'raftstore/leader-missing'
   | 'raftstore/merge-catching-up'
   | 'raftstore/merge-doubted'
-  | 'raftstore/proposed'
   | 'raftstore/request-refused'
   | 'raftstore/slow-leader-resigning'
   | 'raftstore/snapshot-generating'

@@ -21,6 +21,7 @@ export type Topic =
   | 'convert'
   | 'write'
   | 'commit'
+  | 'conflict'
   | 'gc'
   | 'unknown'
   | 'answer'
@@ -44,7 +45,8 @@ export type Single =
       /** The command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
     }
-  | { readonly type: 'operation'; readonly operation: EndedOperation }
+  /** A transfer started over because of the key `conflict`. */
+  | { readonly type: 'operation'; readonly operation: EndedOperation; readonly conflict?: Bytes }
   /** Loom prepared the cluster for the visitor. */
   | {
       readonly type: 'setup';

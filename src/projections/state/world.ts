@@ -15,6 +15,7 @@ import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
 import { newRecoveryState, type RecoveryState } from './recovery.ts';
 import type { ProgramState } from './program.ts';
 import type { Replica } from './raft.ts';
+import type { Deeds } from './deeds.ts';
 import type { Samples } from './samples.ts';
 import type { SnapshotRows, Stored } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
@@ -56,6 +57,7 @@ export interface World {
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
   readonly samples: Samples;
+  readonly deeds: Deeds;
   readonly recovery: RecoveryState;
   /** Absent until an outside program has sent a request. */
   readonly program?: ProgramState;
@@ -101,6 +103,7 @@ export function newWorld(): World {
     holds: [],
     transactions: newTransactions(),
     samples: { raw: [], converted: [], setupOps: [] },
+    deeds: { actions: 0, list: [] },
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [], merges: [] },

@@ -4,6 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { versionsNow } from './key-home.ts';
+import type { Operation } from '../state/clients.ts';
 import type { LockRow, Transaction, TxnKey } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 
@@ -68,6 +69,20 @@ export const isTorn = (txn: Transaction): boolean =>
 export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
   world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;
 
+/** The transactions that a transfer has begun, oldest first. Each attempt after the first has a number after its name. */
+export function attemptsOf(
+  world: World,
+  { client, request, startedAt, endedAt }: Operation,
+): Transaction[] {
+  if (request.type !== 'move') return [];
+  return world.transactions.list
+    .filter(
+      (txn) =>
+        txn.client === client && txn.begunAt >= startedAt && txn.begunAt <= (endedAt ?? Infinity),
+    )
+    .filter(({ name }) => name === request.name || name.startsWith(`${request.name}-`));
+}
+
 export interface HeldKey {
   readonly key: Bytes;
   readonly region: RegionId;
@@ -101,7 +116,7 @@ export const expiryOf = ({ startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Mi
 const STAYS: Micros = 500_000;
 
 /** When nothing was left of it; null: its client is at it, or a lock of it is still there. */
-function overAt(txn: Transaction): Micros | null {
+export function overAt(txn: Transaction): Micros | null {
   if (txn.endedAt === null || lockedKeys(txn).length > 0) return null;
   return Math.max(txn.endedAt, ...txn.keys.map(({ endedAt }) => endedAt ?? 0));
 }

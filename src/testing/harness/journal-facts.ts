@@ -25,6 +25,8 @@ export class JournalFacts {
   readonly plans = new Map<number, OperatorPlan>();
   readonly open = new Map<number, Seen<EventOf<'client/op-started'>>>();
   readonly requests = new Map<number, EventOf<'client/op-started'>['request']>();
+  /** These stores can save no entry. */
+  readonly badDisks = new Set<string>();
   readonly loads = new Set<string>();
   readonly storeStates = new Map<string, string>();
   /** Each split once, with the number of Regions before and after it. */
@@ -49,10 +51,14 @@ export class JournalFacts {
   }
 
   take({ at, id: { node }, event }: JournalRecord): void {
-    if (/^(network\/(sent|delivered|lost)|disk\/)/.test(event.type)) return;
+    if (/^(network\/(sent|delivered|lost)|disk\/(write|durable))/.test(event.type)) return;
     if (this.#endsChapter(event)) this.#chapter += 1;
     const seen = { at, node, event, chapter: this.#chapter };
-    if (/^(command|pd|client|node)\/|became-leader|mvcc\/(lock|write)-written/.test(event.type)) {
+    if (
+      /^(command|pd|client|node)\/|became-|raftstore\/(region|merge|leader|members)-|mvcc\/(lock|write)-written/.test(
+        event.type,
+      )
+    ) {
       if (!this.#seen.has(event.type)) this.#seen.set(event.type, []);
       this.#seen.get(event.type)?.push(seen);
     }
@@ -81,7 +87,15 @@ export class JournalFacts {
     if (event.type === 'node/booted' || event.type === 'node/resumed')
       this.status.set(event.node, 'up');
     if (event.type === 'node/paused') this.status.set(event.node, 'paused');
-    if (event.type !== 'node/killed' && event.type !== 'node/destroyed') return;
+    if (event.type === 'disk/fault-set') this.badDisks.delete(event.node);
+    if (event.type === 'disk/fault-set' && ['stuck', 'full'].includes(event.fault.type))
+      this.badDisks.add(event.node);
+    if (
+      event.type !== 'node/killed' &&
+      event.type !== 'node/destroyed' &&
+      event.type !== 'node/panicked'
+    )
+      return;
     this.status.set(event.node, 'down');
     this.loads.delete(event.node);
     for (const key of this.roles.keys())
@@ -124,6 +138,7 @@ export class JournalFacts {
 
   #learn(region: Region): void {
     const age = ({ epoch }: Region) => epoch.version + epoch.confVer;
+    if (this.merges.some(({ source }) => source === region.id)) return;
     const known = this.regions.get(region.id);
     if (known === undefined || age(region) > age(known)) this.regions.set(region.id, region);
   }
@@ -166,7 +181,9 @@ export class JournalFacts {
 
   /** The voters that this store reaches. */
   reached = (region: number, store: string, lost = ''): string[] =>
-    this.holders(region, 'Learner').filter((voter) => voter !== lost && this.talk(store, voter));
+    this.holders(region, 'Learner').filter(
+      (voter) => voter !== lost && !this.badDisks.has(voter) && this.talk(store, voter),
+    );
 
   couldLead(region: number, store: string, lost = ''): boolean {
     const reached = this.reached(region, store, lost);

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
-import { LONGEST_HEADLINE } from '../../../projections/narrator/headline.ts';
+import { LONGEST_HEADLINE } from '../../../projections/narrator/news.ts';
 import { narrate } from '../../../projections/narrator/narrate.ts';
 import { pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { withPds } from '../../../sim/cluster-config.ts';

@@ -3,7 +3,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
-import { LONGEST_HEADLINE } from '../../../projections/narrator/headline.ts';
+import { LONGEST_HEADLINE } from '../../../projections/narrator/news.ts';
 import { narrate } from '../../../projections/narrator/narrate.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';

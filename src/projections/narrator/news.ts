@@ -1,4 +1,4 @@
-// Keeps Now's headline short. What does not fit in it moves into the explanation.
+// Tells what has no story of its own: an item of What happened, PD's work, and loads.
 
 import { byType, type ByType } from '../../base/by-type.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -7,13 +7,14 @@ import { journalWords } from '../journal/journal-sentences.ts';
 import type { ActivityItem, EndedOperation, Single } from '../state/activity.ts';
 import { asSentence, withoutStop } from '../wording/line.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
-import { itemText } from '../events/activity-words.ts';
-
-export interface Told {
-  readonly what: string;
-  /** Why it is so, or what follows. Null if there is nothing to add. */
-  readonly then: string | null;
-}
+import { explanationOf, itemText } from '../events/activity-words.ts';
+import { loadWords } from '../clients/request-words.ts';
+import { pdLeader } from '../cluster/pd-group.ts';
+import { planWords, reasonWords } from '../pd/operator-words.ts';
+import { commas } from '../state/format.ts';
+import type { OperatorState } from '../state/pd.ts';
+import type { World } from '../state/world.ts';
+import { telling, type Claim, type Told, type Words } from './told.ts';
 
 /** So many characters fill three lines of the side panel. */
 export const LONGEST_HEADLINE = 56;
@@ -21,10 +22,63 @@ export const LONGEST_HEADLINE = 56;
 const fits = (sentence: string): boolean => sentence.length <= LONGEST_HEADLINE;
 
 /** The sentence is the headline if it fits. Otherwise `summary` is, and the sentence leads the explanation. */
-export const headed = (sentence: string, summary: string, then: string | null): Told =>
+export const headed = (sentence: string, summary: string, then: string | null): Words =>
   fits(sentence) ? { what: sentence, then } : { what: summary, then: paragraph([sentence, then]) };
 
-export function itemHeadline(item: ActivityItem, voice: Voice, then: string | null): Told {
+export const operatorsOf = (world: World): OperatorState[] =>
+  pdLeader(world) === null ? [] : Object.values(world.pd.operators);
+
+export function moves(operators: readonly OperatorState[]): Told | null {
+  const [first] = operators;
+  if (first === undefined) return null;
+  const { regionId, steps, reason } = first.plan;
+  const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
+  const claims = operators.map(({ plan }): Claim => ({ type: 'operator', id: plan.id }));
+  return telling(
+    'moving',
+    'wait',
+    claims,
+  )(
+    changed > 1
+      ? t('PD is changing {number} Regions.', { number: commas(changed) })
+      : t('PD is changing Region {region}.', { region: regionId }),
+    t('It wants to {plan}, because {reason}.', {
+      plan: planWords(regionId, steps),
+      reason: reasonWords(reason),
+    }),
+  );
+}
+
+export function load(world: World): Told | null {
+  const loaded = Object.values(world.clients).find((client) => client.load !== null);
+  if (!loaded?.load) return null;
+  const client = loaded.node;
+  return telling('load', 'rest', [{ type: 'load', client }])(
+    t('{client} is running a load.', { client }),
+    t('It sends {load}.', { load: loadWords(loaded.load.load) }),
+  );
+}
+
+export function itemNews(world: World, item: ActivityItem, voice: Voice): Told {
+  const event = item.type === 'single' ? item.single.type : item.type;
+  const { what, then } = itemHeadline(
+    item,
+    voice,
+    explanationOf(world, item) ?? readWords(world, item),
+  );
+  return telling('news', 'rest', [{ type: 'event', event, at: item.at }])(what, then);
+}
+
+/** Only an ordinary read is sure to be answered by the leader, and only while every rule is followed. */
+function readWords({ broken }: World, item: ActivityItem): string | null {
+  if (item.type !== 'single' || item.single.type !== 'operation' || broken.length > 0) return null;
+  const { request, outcome } = item.single.operation;
+  return request.type === 'get' && request.read === undefined && outcome.status === 'ok'
+    ? t('A read goes to the leader, which has every confirmed write.')
+    : null;
+}
+
+function itemHeadline(item: ActivityItem, voice: Voice, then: string | null): Words {
   const parts = item.type === 'single' ? apart(item.single) : null;
   if (parts !== null && fits(parts.what))
     return { what: parts.what, then: paragraph([parts.then, then]) };
@@ -32,7 +86,7 @@ export function itemHeadline(item: ActivityItem, voice: Voice, then: string | nu
 }
 
 /** An event that comes with a reason or a note, which is never part of the headline. */
-function apart(single: Single): Told | null {
+function apart(single: Single): Words | null {
   if (single.type === 'pd-refused')
     return { what: t('PD refused.'), then: asSentence(withoutStop(journalWords(single.reason))) };
   if (single.type !== 'operation') return null;

@@ -1,0 +1,44 @@
+// Keeps the visitor's last commands, and follows a write among them to the disks.
+
+import { isSetup, type Mark } from '../../sim/mark.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { votingReplicas } from '../cluster/questions.ts';
+import type { Own } from '../state/copy-on-write.ts';
+import { DEEDS_KEPT, type Deed } from '../state/deeds.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { World } from '../state/world.ts';
+
+export function foldDeed(world: Own<World>, deed: Omit<Deed, 'action'>, mark?: Mark): void {
+  const { actions, list } = world.deeds;
+  const action = mark?.continues ? actions : actions + 1;
+  const isUnseen = mark?.isOpening || isSetup({ mark }) || deed.command.type === 'upgrade';
+  world.deeds = {
+    actions: action,
+    list: isUnseen ? list : [...list, { ...deed, action }].slice(-DEEDS_KEPT),
+  };
+}
+
+function amend(world: Own<World>, deed: Deed, news: Partial<Deed>): void {
+  const { actions, list } = world.deeds;
+  world.deeds = { actions, list: list.with(list.indexOf(deed), { ...deed, ...news }) };
+}
+
+export function foldProposed(
+  world: Own<World>,
+  { client, request, region, index, term }: Extract<RaftstoreEvent, { type: 'raftstore/proposed' }>,
+): void {
+  const asked = world.clients[client]?.open.find(({ calls }) => calls.includes(request));
+  const deed = world.deeds.list.find(({ op }) => op === asked?.op);
+  if (deed !== undefined) amend(world, deed, { entry: { region, index, term } });
+}
+
+export function foldSaved(world: Own<World>, op: number): void {
+  const deed = world.deeds.list.find((each) => each.op === op);
+  if (deed?.entry === undefined) return;
+  const { region, index, term } = deed.entry;
+  const savedBy = votingReplicas(world, region)
+    .filter(({ persistedIndex }) => persistedIndex >= index)
+    .filter(({ log }) => (entryAt(log, index)?.term ?? term) === term)
+    .map(({ store }) => store);
+  amend(world, deed, { savedBy });
+}

@@ -1,0 +1,170 @@
+// The story of a client's request, up to its answer. A request within a transaction is told as that transaction.
+
+import { paragraph, t } from '../../language/translate.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { callErrorWords } from '../clients/failure-words.ts';
+import { endedSentence } from '../clients/outcome-words.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { leaderOf, operation } from '../cluster/questions.ts';
+import { mapRegions, regionAt } from '../cluster/region-map.ts';
+import type { Operation } from '../state/clients.ts';
+import type { Deed } from '../state/deeds.ts';
+import { nodeName, nodeNames, shown } from '../state/format.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { attemptsOf, transactionsInSight, txnState } from '../transactions/transaction.ts';
+import { transactionsSentence } from '../transactions/txn-sentence.ts';
+import { OWN_VOICE } from '../wording/voice.ts';
+import { conflictStory } from './conflicts.ts';
+import { clientDied, isLeft } from './dead-clients.ts';
+import { headed, itemNews } from './news.ts';
+import { clientBlocked, despite, leaderAwaited } from './obstacles.ts';
+import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
+import { beginning, txnStory } from './transactions.ts';
+import { isSound, isVacant, pdOut } from './troubles.ts';
+
+export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
+  const asked = operation(world, deed.op ?? -1);
+  if (asked === null) return null;
+  const { op, outcome, abandoned } = asked;
+  const story =
+    conflictStory(world, asked, (each) => inTransaction(world, at, each)) ??
+    inTransaction(world, at, asked) ??
+    plainStory(world, at, asked, deed);
+  const claim: Claim = {
+    type: 'op',
+    op,
+    is: outcome?.status ?? (abandoned ? 'abandoned' : 'open'),
+  };
+  return story && { ...story, told: claiming(story.told, [claim]) };
+}
+
+function txnOfRequest(world: World, asked: Operation): Transaction | undefined {
+  const { request, client, startedAt, endedAt } = asked;
+  if (request.type === 'move') return attemptsOf(world, asked).at(-1);
+  if (isRaw(request) || request.type === 'read' || request.type === 'gc') return undefined;
+  const txn = world.transactions.list.findLast(
+    (each) => each.client === client && each.begunAt <= (endedAt ?? Infinity),
+  );
+  const endsIt = endedAt !== null && (request.type === 'commit' || request.type === 'rollback');
+  return (txn?.endedAt ?? Infinity) > startedAt || (endsIt && txn?.endedAt === endedAt)
+    ? txn
+    : undefined;
+}
+
+/** Null leaves the request to its own answer, which says more about a read or a refusal. */
+function inTransaction(world: World, at: Micros, asked: Operation): Story | null {
+  const { op, request, outcome, endedAt } = asked;
+  const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
+  const settled = world.transactions.list.findLast(({ met }) =>
+    met.some(
+      (each) => each.op === op && (each.status === 'committed' || each.status === 'rolled-back'),
+    ),
+  );
+  if (isRead && settled !== undefined && isLeft(world, settled)) {
+    const { told } = txnStory(world, at, settled);
+    return {
+      told: { ...told, pace: endedAt === null ? 'watch' : 'rest' },
+      until: endedAt ?? Infinity,
+    };
+  }
+  const txn = txnOfRequest(world, asked);
+  if (txn === undefined)
+    return endedAt === null && ['move', 'begin', 'commit'].includes(request.type)
+      ? going(beginning(world, asked))
+      : null;
+  if (isRead && txn.waits === null) return null;
+  const isConflict =
+    (txn.conflict !== null && request.type === 'commit') || txnState(txn) === 'deadlocked';
+  if (asked.isUnlocked || asked.setback || (outcome?.status === 'failed' && !isConflict))
+    return null;
+  return txnStory(world, at, txn);
+}
+
+function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Story | null {
+  const { client, endedAt, outcome, request } = asked;
+  if (endedAt === null) return going(underWay(world, at, asked, deed));
+  if (outcome === null) {
+    const told = telling('abandoned', 'rest', [{ type: 'died', node: client, since: deed.at }])(
+      t('{death} before it got an answer.', { death: clientDied(world, client, deed.at) }),
+      request.type === 'move'
+        ? t('No store has locked anything, so there is nothing to undo.')
+        : t('A request that has reached the leader may still take effect.'),
+    );
+    return { told, until: endedAt + 1 };
+  }
+  const { entry, savedBy = [] } = deed;
+  if (
+    request.type === 'put' &&
+    outcome.status === 'ok' &&
+    entry &&
+    savedBy.length > 1 &&
+    isSound(world)
+  ) {
+    const told = telling('written', 'rest', [{ type: 'entry', ...entry, savedBy }])(
+      t('A write counts once most disks have it.'),
+      paragraph([
+        endedSentence(client, { ...asked, outcome }),
+        t('{stores} had saved it when the answer came.', { stores: nodeNames(savedBy) }),
+      ]),
+    );
+    return { told, until: endedAt };
+  }
+  const item = world.history.findLast(
+    (each) =>
+      each.at === endedAt &&
+      each.type === 'single' &&
+      each.single.type === 'operation' &&
+      each.single.operation.client === client,
+  );
+  return item
+    ? { told: { ...itemNews(world, item, OWN_VOICE), kind: 'answered' }, until: endedAt }
+    : null;
+}
+
+function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): Told {
+  const { client, request, waiting, startedAt, pdCall } = asked;
+  const pace = waiting === null ? 'watch' : 'wait';
+  const outage = pdCall === undefined ? null : pdOut(world);
+  if (outage !== null) return { ...outage, pace: 'wait' };
+  if (request.type !== 'put') {
+    const { what, then } = headed(
+      t('{client} is waiting to {operation}.', { client, operation: requestWords(request) }),
+      t('{client} is waiting for an answer.', { client }),
+      transactionsSentence(
+        world,
+        transactionsInSight(world, at).filter((txn) => txn.met.some(({ op }) => op === asked.op)),
+      ) ??
+        (waiting &&
+          t('It will try again soon, because {reason}.', {
+            reason: callErrorWords(waiting.error),
+          })),
+    );
+    return telling('asking', pace)(what, then);
+  }
+  const region = regionAt(mapRegions(world), boundOf('raw', request.key)) ?? 0;
+  if (isVacant(world, region))
+    return leaderAwaited(world, region, t('The write waits for a leader.'));
+  const leader = leaderOf(world, region);
+  const key = shown(request.key);
+  const told =
+    entry?.region === region && entry.term === leader?.term
+      ? telling('copying', pace, [
+          { type: 'entry', ...entry, savedBy: [] },
+          { type: 'leads', store: leader.store, region },
+        ])(
+          t('{store} copies {key} to the others.', { store: nodeName(leader.store), key }),
+          t(
+            'The leader has added the write to its log, the list of all changes. Each store saves that log on its own disk.',
+          ),
+        )
+      : telling('sending', pace)(
+          t('{key} is on its way to the leader.', { key }),
+          t('{client} is a client. It sends every write to the leader, which puts them in order.', {
+            client,
+          }),
+        );
+  return clientBlocked(world, client, [region]) ?? despite(world, startedAt, told);
+}

@@ -1,0 +1,24 @@
+// The commands that the visitor gave last, which the narrator follows. What Loom does unseen is left out.
+
+import type { Command } from '../../sim/command.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+
+export interface Deed {
+  readonly at: Micros;
+  /** The commands of one action share this number. */
+  readonly action: number;
+  readonly command: Command;
+  readonly op: number | null;
+  /** A leader proposed this entry for the request's newest call. */
+  readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
+  /** These voters had the entry on disk when the client got its answer. */
+  readonly savedBy?: readonly NodeId[];
+}
+
+export interface Deeds {
+  readonly actions: number;
+  /** The newest comes last. */
+  readonly list: readonly Deed[];
+}
+
+export const DEEDS_KEPT = 24;
