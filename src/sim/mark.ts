@@ -34,3 +34,9 @@ export function actionAround(
   while (commands[to]?.mark?.continues) to += 1;
   return { from, to };
 }
+
+/** The indexes of that action's commands, without its setup. */
+export function ownPartOf(commands: readonly Marked[], index: number): number[] {
+  const { from, to } = actionAround(commands, index);
+  return commands.slice(from, to).flatMap((each, i) => (isSetup(each) ? [] : from + i));
+}

@@ -8,14 +8,14 @@ import type { Command } from './command.ts';
 import type { Refusal } from './commands/refusal.ts';
 import { Conductor } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
-import { actionAround } from './mark.ts';
+import { ownPartOf, actionAround } from './mark.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import { planOf, type Recording, type TimedCommand } from './recording.ts';
 import { runBefore, type ReplayOptions } from './replay.ts';
 
 /**
- * One change. `index` counts from 0. A command that is moved or added comes after the others of its instant, and one that is
- * removed takes the rest of its action along.
+ * One change. `index` counts from 0. A command that is moved or added comes after the others of its instant. One that is
+ * removed takes its whole action along, and one that is moved leaves only the action's setup behind.
  */
 export type Edit =
   | { readonly type: 'remove'; readonly index: number }
@@ -107,19 +107,32 @@ export function arriveAt(conductor: Conductor, { at, after }: Place): boolean {
 function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[] {
   const commands = original.map((timed, index): Numbered => ({ ...timed, index }));
   if (edit === null) return commands;
-  if (edit.type === 'add') return inserted(commands, { ...edit, after: null, index: null });
-  const { command, index } = must(commands[edit.index], `command ${edit.index + 1}`);
+  if (edit.type === 'add')
+    return inserted(commands, edit.at, [{ ...edit, after: null, index: null }]);
+  must(commands[edit.index], `command ${edit.index + 1}`);
   if (edit.type === 'remove') {
     const { from, to } = actionAround(commands, edit.index);
     return commands.toSpliced(from, to - from);
   }
-  const others = commands.filter((each) => each.index !== index);
-  return inserted(others, { at: edit.at, after: null, command: withoutKeys(command), index });
+  const part = ownPartOf(commands, edit.index);
+  const moved = commands
+    .filter((_, index) => part.includes(index))
+    .map(({ command, index, mark }, i): Numbered => {
+      const { continues: _, ...first } = mark ?? {};
+      const timed = { at: edit.at, after: null, command: withoutKeys(command), index };
+      return mark === undefined ? timed : { ...timed, mark: i === 0 ? first : mark };
+    });
+  const others = commands.filter((_, index) => !part.includes(index));
+  return inserted(others, edit.at, moved);
 }
 
-function inserted(commands: readonly Numbered[], added: Numbered): Numbered[] {
-  const before = commands.filter(({ at }) => at <= added.at);
-  return [...before, added, ...commands.slice(before.length)];
+function inserted(
+  commands: readonly Numbered[],
+  time: Micros,
+  added: readonly Numbered[],
+): Numbered[] {
+  const before = commands.filter(({ at }) => at <= time);
+  return [...before, ...added, ...commands.slice(before.length)];
 }
 
 /** What a disk kept of the last window before a crash only makes sense at the instant of that window. */

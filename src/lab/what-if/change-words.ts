@@ -5,12 +5,11 @@ import { capital, counted, duration, nodeName } from '../../projections/state/fo
 import { brokenName } from '../../projections/rules/mutation-words.ts';
 import { requestWords } from '../../projections/clients/request-words.ts';
 import { actorName, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
-import type { Command } from '../../sim/command.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { printCommand } from '../commands/print-command.ts';
 import type { Change } from '../verbs/verb.ts';
-import { changedCommand, stepOf } from './change.ts';
+import { actionLine, type RecordedAction, changedCommand, stepOf } from './change.ts';
 
 export interface ChangeWords {
   /** `What if you had not killed S1?` */
@@ -26,7 +25,7 @@ export interface ChangeWords {
 export function changeWords(recording: Recording, change: Change, voice = OWN_VOICE): ChangeWords {
   const timed = changedCommand(recording, change);
   const { command } = timed;
-  const { noun, firstDifference, without, moved } = deedOf(command, voice);
+  const { noun, firstDifference, without, moved } = deedOf(timed, voice);
   if (change.type === 'remove') {
     const breaksRule = command.type === 'mutate' && command.on;
     const name = breaksRule ? t('With the rule') : t('Without {command}', { command: noun });
@@ -75,8 +74,10 @@ interface Who {
   readonly isYou: boolean;
 }
 
-function deedOf(command: Command, voice: Voice): Deed {
+function deedOf(action: RecordedAction, voice: Voice): Deed {
+  const { command, asked } = action;
   const who = { actor: actorName(voice.actor), isYou: voice.actor === 'you' };
+  if (asked.length > 1) return lineDeed(who, actionLine(action));
   switch (command.type) {
     case 'kill':
     case 'restart':

@@ -1,25 +1,67 @@
-// One change to one command of a recording: which changes are possible, and what each does to the recording.
+// One change to one action of a recording: which changes are possible, and what each does to the recording.
 
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Edit } from '../../sim/rebase.ts';
-import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import { rebase, type Rebased } from '../../sim/rebase.ts';
+import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import type { Change } from '../verbs/verb.ts';
+import { actionAround, isSetup, ownPartOf } from '../../sim/mark.ts';
 
-export const changedCommand = ({ commands }: Recording, { index }: Change): TimedCommand =>
-  must(commands[index], `command ${index + 1}`);
+export interface RecordedAction extends TimedCommand {
+  /** The action goes by the first command that the visitor asked for. */
+  readonly index: number;
+  readonly asked: readonly Command[];
+}
+
+function actionAt({ commands }: Recording, index: number): RecordedAction | null {
+  const own = ownPartOf(commands, index).map((i) => ({
+    ...must(commands[i], 'a command'),
+    index: i,
+  }));
+  const asked = askedIn(own);
+  return asked[0] ? { ...asked[0], asked: asked.map(({ command }) => command) } : null;
+}
+
+export const actionsIn = (recording: Recording): RecordedAction[] =>
+  recording.commands.flatMap(({ mark }, i) =>
+    i > 0 && mark?.continues ? [] : (actionAt(recording, i) ?? []),
+  );
+
+export const actionLine = ({ asked }: RecordedAction): string =>
+  asked.map((command) => printCommand(command)).join('; ');
+
+export const changedCommand = (
+  recording: Recording,
+  { index }: Pick<Change, 'index'>,
+): RecordedAction => must(actionAt(recording, index), `command ${index + 1}`);
+
+/** The stretch around `at` into which the action cannot move. Nothing interrupts a setup, and no action comes before its own. */
+export function closedAround(
+  { commands }: Recording,
+  index: number,
+  at: Micros,
+): { readonly from: Micros; readonly to: Micros } | null {
+  const timeOf = (i: number): Micros => commands[i]?.at ?? 0;
+  const own = actionAround(commands, index);
+  if (commands.slice(own.from, own.to).some(isSetup) && at < timeOf(own.to - 1))
+    return { from: 0, to: timeOf(own.to - 1) };
+  const next = commands.findIndex((timed) => timed.at > at);
+  const { from, to } = actionAround(commands, next);
+  return from < next && from !== own.from ? { from: timeOf(from), to: timeOf(to - 1) } : null;
+}
 
 /** The step at which a command kills a client; null for any other command. */
 export const stepOf = (command: Command): CommitStep | null =>
   command.type === 'kill-at' ? command.step : null;
 
 /** Why the change cannot be made; null if it can. */
-export function changeProblem({ commands, end }: Recording, change: Change): string | null {
+export function changeProblem(recording: Recording, change: Change): string | null {
+  const { commands, end } = recording;
   const number = change.index + 1;
   const timed = commands[change.index];
   if (timed === undefined)
@@ -29,6 +71,15 @@ export function changeProblem({ commands, end }: Recording, change: Change): str
           'There is no command {number}. This run has {count, plural, one {# command} other {# commands}}, counted from 1.',
           { number, count: commands.length },
         );
+  if (isSetup(timed))
+    return t('Loom gave command {number} to prepare an action, so it cannot be changed.', {
+      number,
+    });
+  const closed = change.type === 'move' && closedAround(recording, change.index, change.at);
+  if (closed)
+    return t('Loom is preparing an action until {time} s. Choose that time or a later one.', {
+      time: clock(Math.ceil(closed.to / 1000) * 1000),
+    });
   if (change.type === 'step' && stepOf(timed.command) === null)
     return t(
       'Command {number} ({line}) does not kill a client at a step of its commit. Give a time, such as 5s.',
@@ -42,15 +93,34 @@ export function changeProblem({ commands, end }: Recording, change: Change): str
   return null;
 }
 
-/** The arguments for `rebase` that make the change. */
-export function edited(recording: Recording, change: Change): [Recording, Edit | null] {
-  if (change.type !== 'step') return [recording, change];
-  const commands = recording.commands.map((timed, index) =>
-    index === change.index && timed.command.type === 'kill-at'
+/**
+ * Runs the recording with the change, and without the commands at `leftOut`. A removed action keeps its setup, because later
+ * actions rely on it.
+ */
+export async function runChanged(
+  recording: Recording,
+  change: Change,
+  leftOut: readonly number[],
+  options: Parameters<typeof rebase>[2],
+): Promise<Rebased> {
+  const gone = new Set([
+    ...leftOut,
+    ...(change.type === 'remove' ? ownPartOf(recording.commands, change.index) : []),
+  ]);
+  const kept = [...recording.commands.entries()].filter(([index]) => !gone.has(index));
+  const commands = kept.map(([index, timed]) =>
+    index === change.index && change.type === 'step' && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }
       : timed,
   );
-  return [{ ...recording, commands }, null];
+  const index = kept.findIndex(([each]) => each === change.index);
+  const edit = change.type === 'move' && index >= 0 ? { ...change, index } : null;
+  const rebased = await rebase({ ...recording, commands }, edit, options);
+  const dropped = rebased.dropped.map((each) => ({
+    ...each,
+    index: kept[each.index ?? -1]?.[0] ?? null,
+  }));
+  return { ...rebased, dropped };
 }
 
 /** The instant before which both histories are the same. */
@@ -59,9 +129,9 @@ export function forkOf(recording: Recording, change: Change): Micros {
   return change.type === 'move' ? Math.min(at, change.at) : at;
 }
 
-/** One line for each command, with the number that `what-if` and `--without` take. */
-export const numberedCommands = ({ commands }: Recording): string[] =>
-  commands.map(
-    ({ at, command }, index) =>
-      `${String(index + 1).padStart(4)}  ${clock(at).padStart(9)}  ${printCommand(command)}`,
+/** One line for each action, with the number that `what-if` and `--without` take. */
+export const numberedCommands = (recording: Recording): string[] =>
+  actionsIn(recording).map(
+    (action) =>
+      `${String(action.index + 1).padStart(4)}  ${clock(action.at).padStart(9)}  ${actionLine(action)}`,
   );

@@ -10,6 +10,7 @@ import type { Recording } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { isSetup } from '../../sim/mark.ts';
 
 /** An operation that a command asked for. */
 export interface Asked {
@@ -67,7 +68,8 @@ export class OutcomeReader {
     for (const { name } of this.#judges.observe([record])) this.#broken.add(name);
     const { at, event } = record;
     if (event.type === 'raft/became-leader' && at >= this.#fork) this.#elections += 1;
-    else if (event.type === 'command/given') this.#begin(at, event.command, event.op);
+    else if (event.type === 'command/given' && !isSetup(record))
+      this.#begin(at, event.command, event.op);
     else if (event.type === 'client/op-ended') this.#end(at, event.op, event.outcome);
     else if ('node' in event && DEATHS.includes(event.type))
       for (const [op, { client, outcome }] of this.#operations)

@@ -45,17 +45,19 @@ const NAMED = 3;
 /** Latency is random, so any change moves all later waits a little. Smaller differences than this are not news. */
 const NOTICEABLE: Micros = 50_000;
 
-/** `removed` is the id of the operation that the change leaves out, if any. */
+/** `removed` has the ids of the operations that the change leaves out. */
 export function verdictOf(
   yours: Outcome,
   other: Outcome,
-  removed: string | null,
+  removed: readonly string[],
   actor: Actor,
 ): Verdict {
   const others = new Map(other.operations.map((asked) => [asked.id, asked]));
   const twins = yours.operations
     .map((asked): Twins => [asked, others.get(asked.id) ?? null])
-    .filter(([{ id }, twin]) => twin !== null || removed === null || !id.startsWith(`${removed} `));
+    .filter(
+      ([{ id }, twin]) => twin !== null || !removed.some((each) => id.startsWith(`${each} `)),
+    );
   // Once an invariant is broken, replicas may disagree, and no single value of a raw key is the true one.
   const isSound = yours.broken.length + other.broken.length === 0;
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
@@ -111,19 +113,19 @@ function invariantClauses(
   const held = invariantsWords(yours.filter((name) => !other.includes(name)));
   const clauses: string[] = [];
   if (broken !== null) {
-    const { rules, harm } = broken;
+    const { checks, harm } = broken;
     clauses.push(
       harm === null
-        ? t('{rules} would have been broken', { rules })
-        : t('{rules} would have been broken: {harm}', { rules, harm }),
+        ? t('{checks} would have failed', { checks })
+        : t('{checks} would have failed: {harm}', { checks, harm }),
     );
   }
   if (held !== null) {
-    const { rules, harm } = held;
+    const { checks, harm } = held;
     clauses.push(
       harm === null
-        ? t('{rules} would have held', { rules })
-        : t('{rules} would have held. In {run}, {harm}', { rules, run: RUNS[actor](), harm }),
+        ? t('{checks} would have passed', { checks })
+        : t('{checks} would have passed. In {run}, {harm}', { checks, run: RUNS[actor](), harm }),
     );
   }
   return clauses.map(inOwnWords);
@@ -140,18 +142,18 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
 
 /** `harm` is what went wrong with the first invariant, if Loom has words for it. */
 function invariantsWords([name, ...others]: readonly string[]): {
-  rules: string;
+  checks: string;
   harm: string | null;
 } | null {
   if (name === undefined) return null;
-  const rules =
+  const checks =
     others.length === 0
-      ? t('the rule {name}', { name })
-      : t('the rule {name} and {count, plural, one {# other} other {# others}}', {
+      ? t('the safety check {name}', { name })
+      : t('the safety check {name} and {count, plural, one {# other} other {# others}}', {
           name,
           count: others.length,
         });
-  return { rules, harm: brokenClause(name) };
+  return { checks, harm: brokenClause(name) };
 }
 
 function dataClause(pairs: readonly KeyPair[]): string | null {

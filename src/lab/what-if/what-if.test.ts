@@ -104,7 +104,7 @@ test('a broken invariant comes first, and no claim is made about data that repli
   );
   const text = await ask(lab, 'what-if without 2');
   expect(text).toMatch(
-    /\nThe rule .* would have held\. In your run, a leader lacks a committed entry\./,
+    /\nThe safety check .* would have passed\. In your run, a leader lacks a committed entry\./,
   );
   expect(text).not.toContain('data would be the same');
 });

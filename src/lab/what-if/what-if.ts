@@ -6,18 +6,28 @@ import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { givesAway, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { printCommand } from '../commands/print-command.ts';
 import { droppedWords } from '../recording/divergence.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
 import type { Change } from '../verbs/verb.ts';
 import { changeWords, type ChangeWords } from './change-words.ts';
-import { changedCommand, changeProblem, numberedCommands, edited, forkOf } from './change.ts';
+import {
+  changedCommand,
+  changeProblem,
+  numberedCommands,
+  actionLine,
+  actionsIn,
+  runChanged,
+  type RecordedAction,
+  forkOf,
+} from './change.ts';
 import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
+import { isSetup, ownPartOf } from '../../sim/mark.ts';
+import { fitConversion } from './conversion.ts';
 
 export type Side = 'yours' | 'other';
 
@@ -48,17 +58,22 @@ export async function whatIf(
   { voice = OWN_VOICE, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
   const changed = changedCommand(recording, change);
-  const changedId = operationId(changed.at, changed.command);
+  const part = ownPartOf(recording.commands, change.index).flatMap(
+    (i) => recording.commands[i] ?? [],
+  );
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed.at;
   /** A request that was moved is still the same operation. */
-  const movedIds = (at: Micros, command: Command): string =>
-    change.type === 'move' && operationId(at, command) === operationId(change.at, changed.command)
-      ? changedId
-      : operationId(at, command);
-  const run = async (side: Side, source: Recording, edit: Edit | null) => {
-    const reader = new OutcomeReader(recording, fork, side === 'other' ? movedIds : operationId);
-    const rebased = await rebase(source, edit, {
+  const movedIds = (at: Micros, command: Command): string => {
+    const id = operationId(at, command);
+    const moved =
+      change.type === 'move' && part.find((each) => operationId(change.at, each.command) === id);
+    return moved ? operationId(moved.at, command) : id;
+  };
+  const fitted = await fitConversion(recording, change, () => onProgress?.(0));
+  const run = async (side: Side) => {
+    const reader = new OutcomeReader(recording, fork, side === 'yours' ? operationId : movedIds);
+    const options: Parameters<typeof rebase>[2] = {
       onRecords: (records) => {
         for (const record of records) {
           onRecord?.(side, record, reader.world);
@@ -66,12 +81,21 @@ export async function whatIf(
         }
       },
       onProgress: ({ at }) => onProgress?.((side === 'yours' ? 0 : 0.5) + at / (2 * end || 1)),
-    });
+    };
+    const rebased = await (side === 'yours'
+      ? rebase(recording, null, options)
+      : runChanged(fitted.recording, change, fitted.leftOut, options));
     return { ...reader.outcome(), rebased };
   };
-  const yours = await run('yours', recording, null);
-  const other = await run('other', ...edited(recording, change));
-  const dropped = other.rebased.dropped.filter(({ command }) => !givesAway(command, voice));
+  const yours = await run('yours');
+  const other = await run('other');
+  const dropped = other.rebased.dropped.filter(
+    ({ command, index }) =>
+      !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
+  );
+  const spoiled = actionsIn(recording).filter(({ index }) => fitted.leftOut.includes(index));
+  const removed =
+    change.type === 'remove' ? part.map(({ at, command }) => operationId(at, command)) : [];
   return {
     change,
     fork,
@@ -79,18 +103,24 @@ export async function whatIf(
     yours,
     other,
     ...changeWords(recording, change, voice),
-    ...verdictOf(yours, other, change.type === 'remove' ? changedId : null, voice.actor),
-    dropped: droppedWords(dropped, refusalWithoutAdvice),
+    ...verdictOf(yours, other, removed, voice.actor),
+    dropped: [...spoiled.map(spoiledWords), ...droppedWords(dropped, refusalWithoutAdvice)],
   };
 }
+
+const spoiledWords = (action: RecordedAction): string =>
+  t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
+    number: action.index + 1,
+    line: actionLine(action),
+  });
 
 /** The answer of the console and the command line. */
 export function whatIfLines(recording: Recording, compared: Compared): string[] {
   const { change, question, fork, firstDifference, dropped, sentence, more } = compared;
-  const { at, command } = changedCommand(recording, change);
+  const action = changedCommand(recording, change);
   const number = change.index + 1;
-  const time = clock(at);
-  const line = printCommand(command);
+  const time = clock(action.at);
+  const line = actionLine(action);
   const heading =
     change.type === 'remove'
       ? t('Without command {number} at {time} s ({line})', { number, time, line })

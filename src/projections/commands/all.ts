@@ -34,7 +34,9 @@ export const commandMark = (command: Command, world: WithPds = LONE_PD): Command
 /** A command's line in the event list, or null if an event tells it. */
 export function commandLine(given: GivenCommand, voice = OWN_VOICE): EventLine | null {
   const { command } = given;
-  const telling = { ...given, actor: actorSubject(voice.actor), isRuleSecret: voice.isRuleSecret };
+  // Untranslated: this is a name.
+  const actor = given.isSetup ? 'Loom' : actorSubject(voice.actor);
+  const telling = { ...given, actor, isRuleSecret: voice.isRuleSecret };
   const line = commandWords(command).line?.(command, telling);
   return line === undefined ? null : { ...line, act: { type: 'command', given } };
 }

@@ -21,6 +21,7 @@ import type { SilentEvent } from './silent.ts';
 import { snapshots } from './snapshots.ts';
 import type { Site } from './table.ts';
 import { transactions } from './transactions.ts';
+import { isSetup } from '../../sim/mark.ts';
 
 const EVENTS = new Map<string, unknown>(
   Object.entries({
@@ -38,8 +39,12 @@ const EVENTS = new Map<string, unknown>(
 );
 
 /** The line of a record; null where it has none. `world` is as it was before the record was folded. */
-export function explain(world: World, { event, id, at }: JournalRecord): EventLine | null {
-  if (event.type === 'command/given') return commandLine(givenIn(world, event.command));
+export function explain(world: World, { event, id, at, mark }: JournalRecord): EventLine | null {
+  if (event.type === 'command/given')
+    return commandLine({
+      ...givenIn(world, event.command),
+      ...(isSetup({ mark }) && { isSetup: true }),
+    });
   // An entry fits its own event, which the compiler cannot see in a look-up.
   const line = EVENTS.get(event.type) as
     | ((event: JournalRecord['event'], site: Site) => EventLine | null)

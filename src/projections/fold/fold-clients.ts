@@ -25,6 +25,7 @@ import { unseenBy } from '../clients/unseen.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
+import { isSetupOp } from '../state/samples.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -148,7 +149,7 @@ function start(
     unseen: [],
     abandoned: false,
   });
-  if (!isWrite(request)) return;
+  if (!isWrite(request) || isSetupOp(world, op)) return;
   markWrite(world, { op, client: client.node, startedAt: at, endedAt: null, outcome: null });
 }
 

@@ -8,6 +8,7 @@ import type { Replica } from '../state/raft.ts';
 import { mapped } from '../cluster/region-map.ts';
 import { addMark, type TermSpan, type Timeline, type WriteMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
+import { isSetup, type Mark } from '../../sim/mark.ts';
 
 type SplitEvent = Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>;
 type Marks = Exclude<keyof Timeline, 'terms'>;
@@ -83,8 +84,10 @@ export function endWrite(
   if (mark !== undefined) marksOf(world, 'writes')[place] = { ...mark, ...end };
 }
 
-export function markFault(world: World, at: Micros, command: Command): void {
-  if (command.type !== 'request') addMark(marksOf(world, 'faults'), { at, command });
+export function markFault(world: World, at: Micros, command: Command, mark?: Mark): void {
+  if (command.type === 'request' || isSetup({ mark })) return;
+  const continues = mark?.continues && world.timeline.faults.at(-1)?.at === at;
+  addMark(marksOf(world, 'faults'), { at, command, ...(continues && { continues }) });
 }
 
 /** A border for each two neighbours of the parts; the last part keeps the number. */

@@ -77,8 +77,8 @@ function foldCommand(
   if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
   else noteCommand(world, at, command);
   foldUndo(world, command);
-  markFault(world, at, command);
   foldDeed(world, { at, command, op }, mark);
+  markFault(world, at, command, mark);
   foldRules(world, command);
   foldHolds(world, command);
   if (mark !== undefined && command.type === 'request' && op !== null)

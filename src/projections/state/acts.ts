@@ -22,6 +22,8 @@ export interface Circumstances extends WithPds {
 
 export interface GivenCommand extends Circumstances {
   readonly command: Command;
+  /** Loom gave it to prepare an action, whoever asked for that action. */
+  readonly isSetup?: true;
 }
 
 export type Act =

@@ -83,6 +83,8 @@ export interface MergeMark {
 export interface FaultMark {
   readonly at: Micros;
   readonly command: Command;
+  /** The mark before it already shows its action. */
+  readonly continues?: true;
 }
 
 /** Why nothing leads back from a command. */

@@ -24,8 +24,7 @@ async function open(session: Session, subject: WhatIfSubject): Promise<void> {
   ]);
   if (!isCurrent(visit)) return;
   const read = readRecording(text);
-  const hasCommands = read.ok && read.recording.commands.length > 0;
-  const number = hasCommands ? indexOf(read.recording, subject) + 1 : 0;
+  const number = read.ok ? indexOf(read.recording, subject) + 1 : 0;
   useAskedWhatIf.setState({ asked: { visit, number, question: subject.question ?? null } });
   openLayer('whatIf', number);
 }

@@ -6,6 +6,7 @@ import { commandMark } from '../../projections/commands/all.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { isSetup } from '../../sim/mark.ts';
 
 /** What “What if” was opened from: a command and its time, or only a time. */
 export interface WhatIfSubject {
@@ -15,7 +16,7 @@ export interface WhatIfSubject {
   readonly question?: string;
 }
 
-/** The index of the command that was pointed at; without one, of the last fault up to that time. */
+/** The index of the command that was pointed at; without one, of the last fault up to that time. It is −1 if Loom gave them all. */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
   const wishes: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),
@@ -28,6 +29,8 @@ export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject)
       each.type !== 'power-cut' && (commandMark(each).kind === 'fault' || stepOf(each) !== null),
     () => true,
   ];
-  const found = wishes.map((wish) => commands.findLastIndex((each) => each.at <= at && wish(each)));
-  return found.find((index) => index >= 0) ?? 0;
+  const found = wishes.map((wish) =>
+    commands.findLastIndex((each) => each.at <= at && !isSetup(each) && wish(each)),
+  );
+  return found.find((index) => index >= 0) ?? commands.findIndex((each) => !isSetup(each));
 }

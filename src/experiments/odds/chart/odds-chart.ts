@@ -22,6 +22,7 @@ import { oddsHeading, oddsWords } from '../outcome-words.ts';
 import { beside, Labels, LINE_HEIGHT, type Line } from './labels.ts';
 import { layoutOf, type Layout } from './layout.ts';
 import { timelineMarks } from './timeline.ts';
+import { isSetup } from '../../../sim/mark.ts';
 
 const FILE_SIZE: Size = { width: 944, height: 620 };
 const PILL_HEIGHT = 30;
@@ -154,7 +155,9 @@ function stepMarks(odds: Odds, step: Step, layout: Layout, labels: Labels): Mark
 
 function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] {
   const { recording, first } = survey.question;
-  const commands = recording.commands.slice(first.commands).filter(({ at }) => at <= survey.end.at);
+  const commands = recording.commands
+    .slice(first.commands)
+    .filter((timed) => timed.at <= survey.end.at && !isSetup(timed));
   // Commands of one type at one instant share a label, because their lines would coincide.
   return groups(commands, ({ at, command }) => `${at} ${command.type}`)
     .slice(-COMMANDS_MAX)

@@ -65,7 +65,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
     splits: bordersOf(world, region).filter(inside).slice(-MOST_MARKS),
     commands: world.timeline.faults
       .map((mark, i) => ({ mark, i }))
-      .filter(({ mark }) => inside(mark))
+      .filter(({ mark }) => inside(mark) && !mark.continues)
       .slice(-MOST_MARKS)
       .map(({ mark, i }) => ({
         key: `${mark.at} ${i}`,

@@ -10,6 +10,8 @@ import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.
 import { setChanged, setText } from './set-changed.ts';
 import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
 
 interface RowProps {
   readonly model: WritesModel;
@@ -39,6 +41,7 @@ export function WritesRow(props: RowProps) {
   const { model, layout, rows, explained } = props;
   const { bars } = model;
   const live = useLive();
+  const scene = useScene();
   const id = useId();
   const [chosen, setChosen] = useState<number | null>(null);
   const current = bars.find(({ op }) => op === chosen) ?? bars.at(-1);
@@ -54,7 +57,10 @@ export function WritesRow(props: RowProps) {
     event.preventDefault();
     event.stopPropagation();
   };
-  const asked = bars.find(({ op }) => op === model.asked && op !== explained);
+  const asked = bars.find(
+    ({ op, startedAt }) =>
+      op === model.asked && op !== explained && voiceAt(scene, startedAt).actor === 'you',
+  );
   const place = asked && placeQuestion(asked, props);
   return (
     <>

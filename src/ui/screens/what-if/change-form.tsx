@@ -1,12 +1,17 @@
 // Chooses the command, and whether it is left out, earlier or later.
 
 import { memo, useMemo } from 'react';
-import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
-import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import {
+  actionLine,
+  actionsIn,
+  changeProblem,
+  changedCommand,
+  stepOf,
+} from '../../../lab/what-if/change.ts';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import type { Recording, TimedCommand } from '../../../sim/recording.ts';
+import type { Recording } from '../../../sim/recording.ts';
 import { Button } from '../../components/button.tsx';
 import { givesAway } from '../../../projections/wording/voice.ts';
 import { sentence } from '../../components/sentence.tsx';
@@ -23,18 +28,21 @@ interface Props {
 const NEIGHBORS = 150;
 
 export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
-  const { index } = change;
-  const { at: given, command } = changedCommand(recording, change);
+  const { index, at: given, command } = changedCommand(recording, change);
   const isRuleSecret = useScene(isCaseOpen);
   const options = useMemo(() => {
-    const hides = (timed: TimedCommand): boolean => givesAway(timed.command, { isRuleSecret });
-    const first = Math.max(0, index - NEIGHBORS);
-    return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
-      <option key={first + i} value={first + i} disabled={hides(timed)}>
-        {first + i + 1}. {hides(timed) ? t('hidden until you answer') : printCommand(timed.command)}{' '}
-        ({seconds(timed.at)})
-      </option>
-    ));
+    const near = actionsIn(recording).filter(
+      (action) => Math.abs(action.index - index) <= NEIGHBORS,
+    );
+    return near.map((action) => {
+      const isHidden = action.asked.some((each) => givesAway(each, { isRuleSecret }));
+      return (
+        <option key={action.index} value={action.index} disabled={isHidden}>
+          {action.index + 1}. {isHidden ? t('hidden until you answer') : actionLine(action)} (
+          {seconds(action.at)})
+        </option>
+      );
+    });
   }, [recording, index, isRuleSecret]);
   const nudge = (by: 1 | -1, word: string) => {
     const next = nudged(recording, change, by);
@@ -49,8 +57,10 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
   const last = recording.end?.at ?? 0;
   const moveTo = (field: HTMLInputElement): void => {
     const typed = Math.round(field.valueAsNumber * 1000);
-    if (typed !== millis && field.reportValidity())
-      onChange({ type: 'move', index, at: Math.min(last, typed * 1000) });
+    if (typed === millis || !field.reportValidity()) return;
+    const moved = { type: 'move', index, at: Math.min(last, typed * 1000) } as const;
+    field.setCustomValidity(changeProblem(recording, moved) ?? '');
+    if (field.reportValidity()) onChange(moved);
   };
   return (
     <div className="what-if-form" role="group" aria-label={t('The change')}>
@@ -82,6 +92,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
                 max={Math.floor(last / 1000) / 1000}
                 step={0.001}
                 defaultValue={millis / 1000}
+                onInput={({ currentTarget }) => currentTarget.setCustomValidity('')}
                 onKeyDown={({ key, currentTarget }) => key === 'Enter' && moveTo(currentTarget)}
                 onBlur={({ currentTarget }) =>
                   currentTarget.validity.valid && moveTo(currentTarget)

@@ -1,7 +1,7 @@
 // What "a moment earlier" means for a command.
 
 import type { Change } from '../../../lab/verbs/verb.ts';
-import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import { closedAround, changedCommand, stepOf } from '../../../lab/what-if/change.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -24,5 +24,8 @@ export function nudged(recording: Recording, change: Change, by: 1 | -1): Change
   const next = from + by * MOMENT;
   const wanted = next === given ? next + by * MOMENT : next;
   const at = Math.min(recording.end?.at ?? 0, Math.max(0, wanted));
-  return at === from ? null : { type: 'move', index, at };
+  const closed = closedAround(recording, index, at);
+  const free = closed === null ? at : by > 0 ? closed.to : closed.from - 1;
+  const hasRoom = free >= 0 && free !== from && closedAround(recording, index, free) === null;
+  return hasRoom ? { type: 'move', index, at: free } : null;
 }

@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
-import { forkOf } from '../../../lab/what-if/change.ts';
+import { actionsIn, changeProblem, forkOf } from '../../../lab/what-if/change.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
@@ -56,8 +56,11 @@ export function WhatIfView({ number }: { number: number }) {
     void session.exportRecording().then((text) => setRead(readRecording(text)));
     return () => void (playing && session.play());
   }, [session]);
-  const count = read?.ok === true ? read.recording.commands.length : null;
-  const isUnknown = count !== null && (number > count || (number === 0 && count > 0));
+  const isUnknown =
+    read?.ok === true &&
+    (number === 0
+      ? actionsIn(read.recording).length > 0
+      : changeProblem(read.recording, { type: 'remove', index: number - 1 }) !== null);
   useEffect(() => {
     if (isUnknown)
       refuseLayer(
