@@ -115,7 +115,7 @@ const option: Says<OptionSource> = {
   id: () => t('a name. `s2` also makes the store S2 in the picture clickable'),
   text: () => t('the answer, in a few words'),
   note: () => t('why it looks right'),
-  why: () => t('replaces `say` for those who chose it'),
+  why: () => t('replaces `say` for those who chose it, so it must explain the right answer too'),
   world: () => t('the same run, changed so that this answer is right'),
 };
 

@@ -56,7 +56,7 @@ export const disruptive = defineScene({
           {
             id: 'stays',
             text: 'It stays the leader',
-            why: '{{$leader}} is healthy, but a leader must give way to [a higher term](mark:terms). It cannot know why the term is higher.',
+            why: '{{$leader}} is healthy, but a leader must give way to [a higher term](mark:terms). It cannot know why the term is higher. S3’s answer to a heartbeat brought it that term.',
           },
         ],
         answer: "peer($leader).role == 'leader' ? 'stays' : 'steps-down'",

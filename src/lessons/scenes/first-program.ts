@@ -138,7 +138,7 @@ export const firstProgram = defineScene({
             id: 'forwards',
             text: 'It forwards it',
             note: 'To S2',
-            why: 'Then the client would keep asking the wrong store, [S1](store:s1), and pay for the detour every time.',
+            why: 'Then the client would keep asking the wrong store, [S1](store:s1), and pay for the detour every time. So S1 answers NotLeader and names S2, and the client library tries again there.',
           },
           { id: 'refuses', text: 'It refuses', note: 'And names S2' },
         ],

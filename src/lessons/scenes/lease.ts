@@ -64,7 +64,7 @@ export const lease = defineScene({
           {
             id: 'yes',
             text: 'It gets 1 again',
-            why: 'Another store may be the leader by now, and x may have changed. So {{$old}} must not answer alone.',
+            why: 'Another store may be the leader by now, and x may have changed. So {{$old}} must not answer alone. It asks a majority first, and hears nothing.',
           },
           { id: 'no', text: 'It gets no answer' },
         ],

@@ -77,7 +77,7 @@ export const newLeaderRead = defineScene({
             id: 'new',
             text: 'ann = 2',
             note: 'That is in its log',
-            why: 'S2 cannot tell whether [entry {{$write}}](entry:s2/{{$write}}) is committed. If it is not, a later leader could replace it, and c1 would have read a write that never happened.',
+            why: 'S2 cannot tell whether [entry {{$write}}](entry:s2/{{$write}}) is committed. If it is not, a later leader could replace it, and c1 would have read a write that never happened. So S2 rejects the read.',
           },
           { id: 'later', text: 'Try again later', note: 'It cannot be sure yet' },
         ],

@@ -38,7 +38,7 @@ export const txnClientDies = defineScene({
           {
             id: 'stuck',
             text: 'bob stays locked forever',
-            why: 'A lock has a lifetime. Once it has expired, a client that meets it may [ask the primary](mark:ask) and clean up.',
+            why: 'A lock has a lifetime. Once it has expired, a client that meets it may [ask the primary](mark:ask) and clean up. ann is not committed, so c2 removes both locks.',
           },
         ],
         answer:
@@ -72,7 +72,7 @@ export const txnClientDies = defineScene({
             id: 'undone',
             text: 'The transfer is undone',
             note: 'Its client is dead',
-            why: 'Too late for that: c2 [learns](mark:ask) that ann is committed, and another client may already have read her new balance.',
+            why: 'Too late for that: c2 [learns](mark:ask) that ann is committed, and another client may already have read her new balance. So c2 commits bob too.',
           },
           { id: 'finished', text: 'c2 finishes it', note: 'ann is committed' },
         ],

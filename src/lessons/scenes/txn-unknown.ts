@@ -42,7 +42,7 @@ export const txnUnknown = defineScene({
           {
             id: 'ok',
             text: 'It worked',
-            why: 'It did, but c1 [cannot know](mark:unknown) that: a lost commit and a lost answer look the same.',
+            why: 'It did, but c1 [cannot know](mark:unknown) that: a lost commit and a lost answer look the same. So c1 reports “unknown”.',
           },
           {
             id: 'failed',

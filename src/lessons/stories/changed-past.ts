@@ -85,7 +85,7 @@ export const changedPast: TrueStory = {
             {
               id: 'lock',
               text: 'c2 ignored a lock',
-              why: 'There was no lock at either read. Compare the transfer’s commit timestamp with c2’s snapshot: S2 chose one that is not after it.',
+              why: 'There was no lock at either read. Compare the transfer’s commit timestamp with c2’s snapshot: S2 chose one that is not after it. Only S1 knew about the first read.',
             },
             { id: 'dated', text: 'The commit was dated too early' },
             {

@@ -90,7 +90,7 @@ export const forgottenPromise: TrueStory = {
             {
               id: 'expired',
               text: 'S1 used an expired lease',
-              why: 'S1’s lease was still valid. It rested on S3, which should not have voted for anyone until the lease was over.',
+              why: 'S1’s lease was still valid. It rested on S3, which should not have voted for anyone until the lease was over. That promise was only in memory, so the restart erased it.',
             },
             { id: 'early', text: 'S3 voted too early' },
             {

@@ -69,7 +69,7 @@ export const oracle: TrueStory = {
             {
               id: 'replica',
               text: 'It read from a replica that lags',
-              why: 'The Region’s leader answered, and it has both versions. Compare c1’s start timestamp with c2’s commit timestamp.',
+              why: 'The Region’s leader answered, and it has both versions. Compare c1’s start timestamp with c2’s commit timestamp. PD1 gave c1 a timestamp left over from its last term.',
             },
             {
               id: 'leaders',

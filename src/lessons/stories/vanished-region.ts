@@ -84,13 +84,13 @@ export const vanishedRegion: TrueStory = {
             {
               id: 'late',
               text: 'S1’s lease had run out',
-              why: '[The lease](mark:lease) was still valid, and it kept its promise: Region 1001 got no other leader. But the key had moved to another Region.',
+              why: '[The lease](mark:lease) was still valid, and it kept its promise: Region 1001 got no other leader. But the key had moved to another Region. S1’s stalled disk kept it from applying the merge.',
             },
             { id: 'lease', text: 'S1 used the lease of a Region that was gone' },
             {
               id: 'lost',
               text: 'The merge lost the write',
-              why: 'The write came after the merge, and Region 1 has it. But c1 asked S1 about Region 1001, and S1 answered from [its lease](mark:lease).',
+              why: 'The write came after the merge, and Region 1 has it. But c1 asked S1 about Region 1001, and S1 answered from [its lease](mark:lease). Its stalled disk kept it from applying the merge.',
             },
           ],
           answer:
