@@ -10,6 +10,7 @@ import type { StableWorld, World } from '../state/world.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { lastLeadership, regionStatus, type StatusOfKind } from './region-status.ts';
+import { versionsNow } from '../transactions/key-home.ts';
 
 /** An alarm is a Region's status, if that is not well, or else a problem that a Region can have under a working leader. */
 export type Alarm = { readonly region: RegionId } & (
@@ -118,15 +119,14 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
 
 type OldLock = Extract<Alarm, { kind: 'old-lock' }>;
 
-/** For each Region, the lock that expired first. */
+/** For each Region, the lock that expired first. A replica that is down or behind may still have one that is long gone. */
 function oldLocks(world: World, now: Micros): Map<RegionId, OldLock> {
   const found = new Map<RegionId, OldLock>();
-  for (const versions of Object.values(world.transactions.versions))
-    for (const { key, region, lock } of versions) {
-      if (lock === null) continue;
-      const expiredFor = now - (physicalOf(tsOf(lock.startTs)) + Number(lock.ttl)) * 1000;
-      if (expiredFor > (found.get(region)?.expiredFor ?? 0))
-        found.set(region, { kind: 'old-lock', region, key, expiredFor });
-    }
+  for (const { key, region, lock } of versionsNow(world)) {
+    if (lock === null) continue;
+    const expiredFor = now - (physicalOf(tsOf(lock.startTs)) + Number(lock.ttl)) * 1000;
+    if (expiredFor > (found.get(region)?.expiredFor ?? 0))
+      found.set(region, { kind: 'old-lock', region, key, expiredFor });
+  }
   return found;
 }

@@ -27,7 +27,7 @@ export interface StoreCard {
   /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
   readonly standing: Standing | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
-  /** It is the leader, if that is out of this store's reach although others are not. */
+  /** The leader, if it is out of this store's reach. Without a leader, it is any running member that is. */
   readonly cannotReach: NodeId | null;
   readonly peer: PeerId | null;
   readonly copy: Copy | null;
@@ -105,6 +105,8 @@ export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: Card
   const described = world.regions[region]?.region;
   const members = described === undefined ? null : mapped(described).stores;
   const leader = leaderOf(world, region)?.store ?? null;
+  const running = (members ?? []).filter((store) => storeStatus(world, store).kind === 'running');
+  const needed = leader === null ? running : [leader];
   const isShown = (store: NodeId): boolean =>
     hasAll ||
     (members?.includes(store) ?? true) ||
@@ -117,13 +119,13 @@ export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: Card
       const standing =
         replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
       const isLed = leader !== null && leader !== store;
-      const isApart = isLed && kind === 'running' && !canTalk(world, leader, store);
+      const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
       const hasCopy = replica?.initialized === true && key !== null;
       return {
         store,
         standing: kind === 'destroyed' ? kind : standing,
         isCutOff: kind === 'cut-off',
-        cannotReach: isApart ? leader : null,
+        cannotReach: kind === 'running' ? (apart ?? null) : null,
         peer: replica?.peer ?? null,
         copy: hasCopy ? copyOf(run, replica, key, committed) : null,
         zone: zoneOf(world, store),

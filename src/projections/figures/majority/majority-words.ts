@@ -30,8 +30,8 @@ export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
     return { text: t('PD: {state}', { state: atPd }), hue: 'fault' };
   if (shows(facts, 'values') && copy?.state === 'open')
     return { text: t('not committed'), hue: 'lock' };
-  if (cannotReach !== null && facts.leaders.length === 1)
-    return { text: t('no link to {leader}', { leader: nodeName(cannotReach) }), hue: 'fault' };
+  if (cannotReach !== null && facts.leaders.length <= 1)
+    return { text: t('no link to {store}', { store: nodeName(cannotReach) }), hue: 'fault' };
   const hasMissed = shows(facts, 'values') && copy?.state === 'missed';
   return hasMissed ? { text: t('lacks the write'), hue: 'cloth' } : null;
 }
