@@ -100,6 +100,15 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect.poll(speed).toBe(OPENING_SPEED);
 });
 
+test('a transfer ends the pause that the bank made', async ({ page }) => {
+  await openBank(page);
+  await move(page).click();
+  await page.evaluate(() => window.lab.until('locks().length == 2'));
+  await expect(page.getByRole('button', { name: 'Go on' })).toBeVisible({ timeout: 90_000 });
+  await page.getByRole('button', { name: 'c2: Move 30' }).click();
+  await expect.poll(() => page.evaluate(() => window.lab.status().playing)).toBe(true);
+});
+
 test('a client dies at each of five steps, and the outcome is the one that was foretold', async ({
   page,
 }) => {

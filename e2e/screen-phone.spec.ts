@@ -44,6 +44,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await kill.tap();
   await expect(page.getByText(/^If you kill S\d/)).toBeVisible();
   await expect(down).toBeHidden();
+  await expect(kill).toHaveText('Tap again');
   expect.soft(await smallTargets(page), 'the bar').toEqual([]);
   await kill.tap();
   await expect(down).toBeVisible();
@@ -75,6 +76,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
     .getByRole('button', { name: /^Restart S\d/ })
     .tap();
   await expect(down).toBeHidden();
+  await expect(kill).toHaveText('Tap again');
 });
 
 test('the timeline is scrubbed by a finger', async ({ page }) => {

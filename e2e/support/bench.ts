@@ -73,8 +73,8 @@ export async function fromBar(thing: Locator, name: string): Promise<void> {
   const button = thingBar(thing.page()).getByRole('button', { name, exact: true });
   await button.click();
   // On a phone, the first tap on a harmful action only shows its cost.
-  if (isPhone(thing.page()) && (await thing.page().locator('[data-asks]').count()) > 0)
-    await button.click();
+  const armed = thing.page().locator('[data-asks]');
+  if (isPhone(thing.page()) && (await armed.count()) > 0) await armed.click();
 }
 
 /** Selects a thing, and chooses an entry under More. */

@@ -91,6 +91,6 @@ export async function moveTogether(live: Live): Promise<void> {
   const ready = readyTellers(live);
   const { playing } = session.state();
   session.stop();
-  for (const client of ready) await startTransfer(live, client);
+  await Promise.all(ready.map((client) => startTransfer(live, client)));
   if (playing) session.play();
 }

@@ -6,6 +6,8 @@ test.each([
   ['它仍在工作，但没有富余的副本。', '副本。'],
   ['新 Store 怎样得到数据？', '怎样'],
   ['你的规则丢了一次已确认的写入。', '一次'],
+  ['现在 S1 宕机。谁会是下一任 Leader？', '下一任'],
+  ['S3 带来了最高的任期。它会成为下一任 Leader 吗？', '下一任'],
 ])('%s may break, but not inside %s', (text, word) => {
   const phrases = phrasesOf(text);
   expect(phrases.join('')).toBe(text);

@@ -5,6 +5,9 @@ import { unbreakablePieces, WIDE } from '../../language/line-breaks.ts';
 /** A longer phrase would leave much of a narrow line empty. */
 const PHRASE_MAX = 5;
 
+/** The browser's dictionary takes these words apart: “next” or “previous” with a measure word, and some of Raft's terms. */
+const COMPOUNDS = /[上下]一(?:任期|[任个次条步轮])|[多少]数派|时间戳|客户端/gu;
+
 let segmenter: Intl.Segmenter | undefined;
 
 /** Where the words of two or more characters begin. A single character is most often an ending, so it begins nothing. */
@@ -18,13 +21,18 @@ function wordStarts(text: string): Set<number> {
 export function phrasesOf(text: string): string[] {
   if (!WIDE.test(text) || typeof Intl.Segmenter !== 'function') return [text];
   const starts = wordStarts(text);
+  const compounds = [...text.matchAll(COMPOUNDS)];
   const phrases: string[] = [];
   let at = 0;
   for (const piece of unbreakablePieces(text)) {
     const last = phrases.at(-1);
     const isInWord = starts.has(at - 1);
     const isFull = (last?.split(' ').at(-1)?.length ?? 0) >= PHRASE_MAX && !isInWord;
-    if (last === undefined || starts.has(at) || isFull || /\p{P}$/u.test(last)) phrases.push(piece);
+    const isInCompound = compounds.some(
+      ({ 0: word, index }) => at > index && at < index + word.length,
+    );
+    const mayBreak = !isInCompound && (starts.has(at) || isFull);
+    if (last === undefined || mayBreak || /\p{P}$/u.test(last)) phrases.push(piece);
     else phrases[phrases.length - 1] += piece;
     at += piece.length;
   }

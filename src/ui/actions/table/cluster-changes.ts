@@ -6,6 +6,7 @@ import { mendAll } from '../../../projections/network/broken.ts';
 import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
+import { nextClient } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { type NodeId } from '../../../tikv/ids.ts';
 import { statusOf } from '../../state/cluster/readings.ts';
@@ -16,6 +17,7 @@ import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 import { tryEntry } from './try-actions.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
@@ -44,6 +46,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       icon: 'add',
       ...tryEntry(world, { type: 'store' }),
     }),
+    change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
     loading === undefined
       ? change('load', { label: t('Write many keys'), icon: 'send', ...write(world) })
       : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
@@ -123,5 +126,19 @@ function collect(world: StableWorld): Offer {
       ? t('Removes old versions, except recent ones and those that an open transaction may read.')
       : t('Keeps only the newest version of each key.'),
     commands: [{ type: 'request', client, request: { type: 'gc', safePoint } }],
+  };
+}
+
+function addClient({ clients }: World): Offer & Partial<Pick<Action, 'run'>> {
+  const node = nextClient(Object.keys(clients));
+  if (node === null) return { unavailable: t('The cluster has all the clients it can have.') };
+  const commands = [{ type: 'join', node, labels: [] }] as const;
+  return {
+    commands,
+    run(live) {
+      // An open form would cover the new client's card.
+      select(null);
+      give(live, commands);
+    },
   };
 }

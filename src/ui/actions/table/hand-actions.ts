@@ -4,7 +4,6 @@ import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { nextClient } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
@@ -18,7 +17,7 @@ import { moveMoney, moveTogether } from '../move-money.ts';
 import { stopOrStart } from '../stop-start.ts';
 import { toolKind, TOOLS } from '../tool-work.ts';
 import { act } from '../tools.ts';
-import { cancel, choose, give, takeTool, openForm } from '../touch.ts';
+import { cancel, choose, takeTool, openForm } from '../touch.ts';
 import type { Action } from './action.ts';
 
 const OWN = { place: 'own', section: 'hand' } as const;
@@ -174,7 +173,6 @@ function requestActions({ source }: Live): Action[] {
   const thing = thingWithBar();
   const nearest =
     clients.find((each) => thing?.type === 'node' && thing.node === each) ?? clients[0];
-  const next = nextClient(clients);
   const ifNoBank = pinsNow().length < 2 ? t('Open the bank first.') : undefined;
   const withForm = isOnBench(routeNow()) ? clients : [];
   const forms = withForm.map((client): Action => ({
@@ -185,19 +183,9 @@ function requestActions({ source }: Live): Action[] {
     shortcut: client === nearest ? 'W' : undefined,
     run: () => openForm(client),
   }));
-  const join = next === null ? [] : ([{ type: 'join', node: next, labels: [] }] as const);
   return [
     ...forms,
     ...withForm.flatMap(transactionForms),
-    {
-      ...CLIENTS,
-      id: 'add-client',
-      label: t('Add a client'),
-      icon: 'add',
-      commands: join,
-      unavailable: next === null ? t('The cluster has all the clients it can have.') : undefined,
-      run: (live) => give(live, join),
-    },
     {
       ...OWN,
       id: 'move-money',

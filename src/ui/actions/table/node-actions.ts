@@ -53,18 +53,31 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
   const ifDown = state.status === 'down' ? t('{name} is down.', { name }) : ifGone;
   const thing = { type: 'node', node, region } as const;
   const subject: Subject = { world, thing, state, name, ifDown, ifGone };
-  const isClient = state.kind === 'client';
   const isUp = ifDown === undefined;
   const retire = state.kind === 'store' ? retireEntry(subject) : null;
   const first: Entries = isUp
     ? { ...stopEntries(subject), cut: cutEntry(subject) }
     : { restart: restartEntry(subject), retire };
+  const links = section(thing, inMore('links', t('Its links')), {
+    cut: isUp ? null : cutEntry(subject),
+    ...linkEntries(subject),
+  });
+  // A client stores nothing and gets its timestamps from PD, so faults of its disk or clock would show nothing.
+  if (state.kind === 'client')
+    return [
+      // A running client's bar is its form, which leaves no room for these.
+      ...(isUp ? [] : section(thing, ON_BAR, first)),
+      ...whyAndDetails(thing, name),
+      ...section(
+        thing,
+        inMore('stop'),
+        isUp ? { ...first, ...clientEntries(world, node) } : { 'what-if': whatIfEntry(subject) },
+      ),
+      ...links,
+    ];
   return [
-    // A client's bar is its form, which leaves no room for these.
-    ...(isClient && isUp ? [] : section(thing, ON_BAR, first)),
+    ...section(thing, ON_BAR, first),
     ...whyAndDetails(thing, name),
-    ...(isClient && isUp ? section(thing, inMore('stop'), first) : []),
-    ...(isClient ? section(thing, inMore('client'), clientEntries(world, node)) : []),
     ...section(thing, inMore('role'), {
       'what-if': isUp ? null : whatIfEntry(subject),
       campaign: state.kind === 'store' ? campaignEntry(subject) : null,
@@ -72,12 +85,9 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
       skew: skewEntry(subject),
       retire: isUp ? retire : null,
     }),
-    ...(isUp && !isClient ? section(thing, inMore('recovery'), recoveryEntries(world)) : []),
+    ...(isUp ? section(thing, inMore('recovery'), recoveryEntries(world)) : []),
     ...section(thing, inMore('disk', t('Its disk')), diskEntries(subject)),
-    ...section(thing, inMore('links', t('Its links')), {
-      cut: isUp ? null : cutEntry(subject),
-      ...linkEntries(subject),
-    }),
+    ...links,
     ...section(thing, inMore('replica', t('Its part in Region {region}', { region })), {
       ...(isUp && replicaEntries(world, region, node)),
       ...moveEntries(world, region, node),
@@ -264,7 +274,7 @@ function rareEntries({ world, thing: { node }, state, name, ifGone }: Subject): 
       icon: 'trash',
       commands: [{ type: 'destroy', node }],
       unavailable: ifGone,
-      cost: () => (state.kind === 'client' ? null : costWords(world, 'destroy', node)),
+      cost: () => costWords(world, 'destroy', node),
     },
   };
 }

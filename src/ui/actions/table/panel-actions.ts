@@ -87,7 +87,7 @@ export function panelActions(panels: Panels): Action[] {
       shortcut: 'G',
       run: () => toggleSide('legend'),
     }),
-    side('rules', t('The rules that Loom checks'), 'check', { place: 'own' }),
+    side('rules', t('Safety checks'), 'check', { place: 'own', keywords: ['invariants'] }),
     // A phone's side panel is a sheet, which its headline opens and closes.
     ...(isPhoneNow() ? [] : [hideSide]),
   ];

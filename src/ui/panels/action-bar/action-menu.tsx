@@ -12,6 +12,7 @@ import { withCommandKey } from '../../navigation/keys.ts';
 import { ActionNote } from './action-note.tsx';
 import { useActions } from './use-actions.ts';
 import { useAsking, type Asking } from './use-asking.ts';
+import { t } from '../../../language/translate.ts';
 
 interface Props {
   readonly menu: MenuName;
@@ -101,7 +102,9 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
         }}
       >
         <Icon name={isOn === undefined ? icon : 'check'} />
-        <span>{label}</span>
+        <span>
+          {isPointed && asking.isAsked ? t('Tap again: {action}', { action: label }) : label}
+        </span>
         {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
       </DropdownMenu.Item>
       {isPointed && <Popper.Anchor virtualRef={anchor} />}

@@ -53,9 +53,12 @@ export function OpenClient({ frame, thing }: Props) {
   const element = useRef<Element | null>(null);
   const [placed, setPlaced] = useState<Placed | null>(null);
   const others = useActions((live) =>
-    generalActions(live).filter(
-      ({ section, id }) => section === 'clients' && id !== `form-${node}`,
-    ),
+    generalActions(live)
+      .filter(
+        ({ section, id }) =>
+          id === 'add-client' || (section === 'clients' && id !== `form-${node}`),
+      )
+      .map((action) => ({ ...action, section: 'clients', heading: t('Clients') })),
   );
   useBarFocus(whole, element);
   useMeasuring(frame, () => {

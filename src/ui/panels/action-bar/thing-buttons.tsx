@@ -26,7 +26,7 @@ interface Props {
   readonly hasWhy?: boolean;
   /** The note would cover data beside the bar, so it goes below this element, over the status line. */
   readonly noteBelow?: Element | undefined;
-  /** General actions that end More. */
+  /** General actions that begin More. */
   readonly more?: readonly Action[];
 }
 
@@ -77,7 +77,7 @@ export function ThingButtons(props: Props) {
         ))}
         <BarMenu
           icon="more"
-          actions={[...actions.filter(({ place }) => place === 'more'), ...more]}
+          actions={[...more, ...actions.filter(({ place }) => place === 'more')]}
         >
           {t('More')}
           <Icon name="down" />
@@ -91,19 +91,21 @@ export function ThingButtons(props: Props) {
 function BarButton({ action, asking }: { readonly action: Action; readonly asking: Asking }) {
   const { label, icon, shortcut, unavailable, section } = action;
   const isPointed = asking.pointed === action;
+  const isAsked = isPointed && asking.isAsked;
   return (
     <Toolbar.Button
       className="thing-button"
       data-plain={section === 'ask' || undefined}
       data-harms={(isPointed && unavailable === undefined && Boolean(action.cost?.())) || undefined}
-      data-asks={(isPointed && asking.isAsked) || undefined}
+      data-asks={isAsked || undefined}
+      aria-label={isAsked ? t('Tap again: {action}', { action: label }) : undefined}
       aria-disabled={unavailable !== undefined || undefined}
       aria-keyshortcuts={shortcut}
       {...asking.pointing(action)}
       onClick={() => asking.press(action)}
     >
       <Icon name={icon} />
-      {label}
+      {isAsked ? t('Tap again') : label}
     </Toolbar.Button>
   );
 }

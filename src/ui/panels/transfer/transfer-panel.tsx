@@ -215,9 +215,12 @@ export function DyingPanel({ client }: { client: NodeId }) {
       .filter(({ behind }) => behind === step)
       .map(({ place, words, ends }) => {
         const here = killedAt === place;
-        const outcome = t('{ends, select, dropped {dropped} undone {undone} other {finished}}', {
-          ends,
-        });
+        const outcome = t(
+          '{ends, select, dropped {would vanish} undone {would roll back} other {would commit}}',
+          {
+            ends,
+          },
+        );
         const armed = trap === place;
         return (
           <li key={place}>
@@ -227,7 +230,7 @@ export function DyingPanel({ client }: { client: NodeId }) {
               data-ends={ends}
               data-here={here}
               data-armed={armed}
-              aria-label={t('Kill {client} {when}: the transaction is {outcome}', {
+              aria-label={t('Kill {client} {when}: the transaction {outcome}', {
                 client,
                 when: words,
                 outcome,

@@ -26,6 +26,7 @@ import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
 
 const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
 
@@ -35,7 +36,12 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const asked = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
     .toSorted((a, b) => a.op - b.op)
-    .flatMap(({ request }) => (request.type === 'put' ? [request] : []));
+    .flatMap(({ request, startedAt }) =>
+      request.type === 'put' ? [{ ...request, startedAt }] : [],
+    );
+  const own = asked.find(
+    ({ startedAt }) => voiceAt(useScene.getState(), startedAt).actor === 'you',
+  );
   const stored = recentWrites(world, region, NAMES.length);
   const last = asked.at(-1) ?? stored.at(-1);
   const known = new Set([...stored, ...asked].map(({ key }) => key));
@@ -45,7 +51,8 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
     const alone = clients.length === 1;
     const key = alone ? next : (last?.key ?? 'ann');
     const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
-    return { client, alone, write: { type: 'put', key, value }, read: last?.key ?? 'ann' };
+    const write = { type: 'put', key, value } as const;
+    return { client, alone, write, read: alone ? (own?.key ?? null) : key, last: last?.key };
   });
 }
 
@@ -54,7 +61,9 @@ interface Asks {
   /** It need not be named. */
   readonly alone: boolean;
   readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
-  readonly read: string;
+  /** A lone client reads back the learner's first write, so it is null until there is one. */
+  readonly read: string | null;
+  readonly last: string | undefined;
 }
 
 export function ChallengeTools({ challenge }: { challenge: Challenge }) {
@@ -107,7 +116,7 @@ const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
 function KeyTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
   const clients = useModel(asksOf);
-  const [name, setName] = useState(clients[0]?.read ?? 'ann');
+  const [name, setName] = useState(clients[0]?.last ?? 'ann');
   const [value, setValue] = useState('1');
   const key = bytesOf(name.trim());
   const requests = [
@@ -153,6 +162,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
   const clients = useModel(asksOf);
   return clients.map(({ client, alone, write, read }) => {
+    const key = read ?? write.key;
     const who = alone ? '' : `${client}: `;
     const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
     return (
@@ -166,9 +176,9 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
           </Button>
         )}
         {allow.includes('get') && (
-          <Button icon="eye" onClick={() => ask({ type: 'get', key: read })}>
+          <Button icon="eye" disabled={read === null} onClick={() => ask({ type: 'get', key })}>
             {who}
-            {t('Read {key}', { key: read })}
+            {t('Read {key}', { key })}
           </Button>
         )}
       </Fragment>
@@ -254,7 +264,7 @@ export function Budget({ most }: { most: number | null }) {
   );
 }
 
-/** What the watched rules say: they are the referee. */
+/** The safety checks are the referee. */
 export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;

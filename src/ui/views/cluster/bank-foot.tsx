@@ -14,11 +14,12 @@ import { nextBankStep } from '../../actions/next-bank-step.ts';
 import { useOpening } from '../../actions/open-bank.ts';
 import { Button } from '../../components/button.tsx';
 import { px } from '../../drawing/place.ts';
-import { useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { type Live, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useInScene, useIsAhead } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { Totals, useIsSecret } from './totals.tsx';
+import { openOperations } from '../../../projections/cluster/questions.ts';
 
 interface Props {
   readonly keys: readonly Bytes[];
@@ -71,6 +72,18 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 
 let hasStopped = false;
 
+/** The visitor did not ask for this pause, so a new request ends it. */
+function stopUntilAsked({ session, source }: Live): void {
+  session.stop();
+  const check = (): void => {
+    const { playing } = session.state();
+    if (!playing && openOperations(source.live).length === 0) return;
+    for (const stop of stops) stop();
+    if (!playing) session.play();
+  };
+  const stops = [source.subscribe(check), session.subscribe(check)];
+}
+
 function NextStep({ keys }: Pick<Props, 'keys'>): ReactNode {
   const live = useLive();
   const { session, source } = live;
@@ -82,8 +95,8 @@ function NextStep({ keys }: Pick<Props, 'keys'>): ReactNode {
   useEffect(() => {
     if (!isHalf || hasStopped || !session.state().playing) return;
     hasStopped = true;
-    session.stop();
-  }, [isHalf, session]);
+    stopUntilAsked(live);
+  }, [isHalf, live, session]);
   if (isOpening) return <p>{t('Each account gets a Region of its own …')}</p>;
   if (isHalf && !playing)
     return (

@@ -57,6 +57,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
   const look = {
     hasNumbers,
+    hasLogMarks: options.hasLogMarks !== false,
     namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
     selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,
     aimedKey: aimed && boundOfKey(aimed),

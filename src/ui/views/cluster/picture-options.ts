@@ -34,6 +34,8 @@ export interface PictureOptions {
   readonly isMeant?: (flight: Flight) => boolean;
   /** If it is false, a value that was just written is not green. */
   readonly marksNews?: boolean;
+  /** If it is false, a log without room for its entries' names is left out. */
+  readonly hasLogMarks?: boolean;
   readonly hidesDoom?: boolean;
   readonly tags?: Tags;
   /** It takes the place of `tags` where they depend on the cards that are drawn. */

@@ -9,6 +9,7 @@ import { refusedVote } from '../../../projections/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import { named } from '../../../projections/views/names.ts';
+import type { Step } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { answer } from '../../actions/lesson/scene-player.ts';
 import { isQuestionShown, markedOf } from '../../actions/lesson/sayings.ts';
@@ -53,6 +54,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
     return {
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
+      hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),
       hidesDoom: hasQuestionAhead(state),
       tags,
       arrows,
@@ -68,6 +70,9 @@ export function useLessonOptions(): Partial<PictureOptions> {
     };
   }, [live, state, isTalk, chosen, hasTools, hasMany]);
 }
+
+const pointsAtLog = ({ highlight }: Step): boolean =>
+  highlight.some((ref) => /^(log|entry):/.test(ref));
 
 /** If a step points at other things, the replies and the routine that happen to be under way at its end would only distract. */
 function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {

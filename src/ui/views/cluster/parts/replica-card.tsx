@@ -20,6 +20,7 @@ import { Timer } from './timer.tsx';
 export interface CardStyle {
   readonly namesOwners: boolean;
   readonly hasNumbers: boolean;
+  readonly hasLogMarks: boolean;
   /** The encoded keys that are selected, and that Split here is aimed at. */
   readonly selectedKey: Bytes | null;
   readonly aimedKey: Bytes | null;
@@ -52,7 +53,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const head = fitting([...wordings, ...alone, role], size - 1, inner - timer);
   const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
   const free = inner - textWidth(head, size, true);
-  const hasMarks = 44 + 11 * log.length <= free;
+  const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
   const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (

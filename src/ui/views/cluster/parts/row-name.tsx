@@ -5,13 +5,16 @@ import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
 import { rowNames } from '../../../../projections/picture/rows.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
 import { showRegion } from '../../../actions/table/one-region-actions.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
-import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { setViewer, useViewer } from '../../../state/selection/viewer-store.ts';
 import { fitting, styleOf } from './place.ts';
 import { Meter, RemarkWords } from './remark.tsx';
 import { useDetached } from '../../../state/selection/detached.ts';
+import { useRoute } from '../../../navigation/navigate.ts';
+import { isOnBench } from '../../../navigation/route.ts';
 
 interface Props {
   readonly row: OpenRow;
@@ -40,6 +43,19 @@ function Size({
       {!isLow && <Meter share={count / scale} usual={limit / scale} tone={tone} />}
       {!isLow && <span className="row-limit">{t('limit {limit}', { limit })}</span>}
     </span>
+  );
+}
+
+/** It opens the Region, whose cards have more room. Inside a Region it opens Keys, if there are tabs to come back by. */
+function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
+  const hasTabs = useRoute(isOnBench);
+  if (useDetached() !== null || (region === null && !hasTabs))
+    return <span className="row-more ellipsis">{words}</span>;
+  const open = (): void => (region === null ? setViewer({ view: 'map' }) : showRegion(region));
+  return (
+    <button type="button" className="row-more ellipsis" tabIndex={-1} onClick={open}>
+      {words}
+    </button>
   );
 }
 
@@ -99,7 +115,7 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
         />
       )}
       {more !== null && (size ? box.height >= 170 : isInline || box.height >= 92 || !remark) && (
-        <span className="row-more ellipsis">{more}</span>
+        <MoreKeys words={more} region={isNamed ? region : null} />
       )}
     </div>
   );
