@@ -15,9 +15,9 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
     await window.lab.until("leader('r1')");
   });
   const chip = page.locator('.invariants-chip');
-  await expect(chip).toHaveText(/^All \d+ rules hold$/);
+  await expect(chip).toHaveText(/^All \d+ safety checks pass$/);
 
-  const rules = sidePanel(page).getByRole('region', { name: 'Rules', exact: true });
+  const rules = sidePanel(page).getByRole('region', { name: 'Safety checks', exact: true });
   await chip.click();
   await rules.getByRole('button', { name: 'Break a rule' }).click();
   await menuEntry(page, /^M10/).click();
@@ -34,8 +34,8 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(found?.judge).toBe('inv:R8');
   expect(playing).toBe(false);
   expect(await page.evaluate(() => window.lab.now())).toBe((found?.at ?? 0) / 1000);
-  await expect(chip).toHaveText('1 rule broken');
-  const promise = page.getByRole('region', { name: 'A rule was broken' });
+  await expect(chip).toHaveText('1 safety check failed');
+  const promise = page.getByRole('region', { name: 'A safety check failed' });
   await expect(promise).toContainText('Quorum durability (inv:R8) broke at');
   expect(await axeFindings(page)).toEqual([]);
   await promise.locator('.witness').first().click();
@@ -82,7 +82,7 @@ test('storms find a short reproduction for a broken rule, and it opens at its ha
   await expect(dialog.getByRole('listitem').last()).toContainText('has not seen what');
   expect(await axeFindings(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Open' }).click();
-  await expect(chip).toHaveText('1 rule broken');
+  await expect(chip).toHaveText('1 safety check failed');
   await expect(chip).toBeFocused();
   await expect(page.getByRole('region', { name: 'Switched off' })).toContainText(
     'A prewrite does not check',

@@ -226,7 +226,7 @@ test('a true story offers why and what if, and ends with its guard and report', 
   );
   expect(await axeFindings(page, page.locator('.lesson'))).toEqual([]);
   await button(page, 'See the same run with the guard').click();
-  await expect(page.getByRole('dialog')).toContainText('would have held');
+  await expect(page.getByRole('dialog')).toContainText('would have passed');
   await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
 });
 

@@ -37,7 +37,8 @@ const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   [/\bno sight of\b/i, 'Nothing notable happened'],
   [/\bin hand\b|\bput down\b/i, 'click a store, cancel'],
   [/\btaken? back\b/i, 'undo'],
-  [/\bjudges read\b/i, 'Loom checks these rules'],
+  [/\bjudges read\b/i, 'Loom runs these safety checks'],
+  [/\brules hold\b|\ba rule (broke|breaks)\b/i, 'safety checks pass, a safety check fails'],
 ];
 
 /** What the code can show, in quotes, in templates or as JSX text. Names without a space are left out. */

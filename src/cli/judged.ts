@@ -9,7 +9,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import { clock, plural } from '../projections/state/format.ts';
 
 const OWN_FAULT =
-  'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program breaks a rule” in the manual’s page on the playground.';
+  'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program fails a safety check” in the manual’s page on the playground.';
 
 /** Looks at one journal, records as they come. */
 export class Judged {

@@ -119,7 +119,7 @@ test('shrink keeps a condition or a violation, and says when there is nothing to
   expect(await again('run', short, ...kept)).toBe(0);
   expect(out).toContain(`hash ${hash}`);
   expect(await again('shrink', short)).toBe(1);
-  expect(err).toContain('No rule is broken in this run');
+  expect(err).toContain('No safety check fails in this run');
   expect(await again('shrink', short, '--expect', "key('ann').value == '44'")).toBe(1);
   expect(err).toContain('is false at the end of this run');
   expect(await again('shrink', short, '--expect', 'nonsense(')).toBe(2);

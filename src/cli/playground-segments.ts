@@ -91,7 +91,9 @@ export class PlaygroundSegments {
     const ended = { number: this.#number++, ...stateOf(lab) };
     const { verdict, isFine } = await finishInTurns(summaryInSteps(lab, judged));
     const at = `Segment ${ended.number} ended at ${clock(lab.conductor.now)} s`;
-    say(`${at}, and the cluster goes on from its disks.${isFine ? ' Every rule held.' : ''}`);
+    say(
+      `${at}, and the cluster goes on from its disks.${isFine ? ' Every safety check passed.' : ''}`,
+    );
     if (!isFine) {
       this.#brokenIn.push(ended.number);
       say(verdict.join('\n'));
@@ -118,7 +120,7 @@ export class PlaygroundSegments {
     await this.#background;
     const isSaved = this.#file === undefined || (await this.save(lab, this.#file));
     const { regions, verdict, isFine } = summaryOf(lab, this.#judged);
-    const earlier = this.#brokenIn.map((number) => `A rule was broken in segment ${number}.`);
+    const earlier = this.#brokenIn.map((number) => `A safety check failed in segment ${number}.`);
     const scope = this.#number === 1 ? [] : [`In segment ${this.#number}, the last one:`];
     say(['', ...regions, ...earlier, ...scope, ...verdict].join('\n'));
     return isSaved && isFine && earlier.length === 0 ? 0 : 1;

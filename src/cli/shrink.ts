@@ -66,7 +66,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   if (reproduction === null)
     throw new ExitError(
       1,
-      `No rule is broken in this run, so there is nothing to keep. Say what must stay true, as in --expect "term('r1') >= 3".`,
+      `No safety check fails in this run, so there is nothing to keep. Say what must stay true, as in --expect "term('r1') >= 3".`,
     );
   const progress = new Progress();
   const shrunk = await shrink(reproduction, {

@@ -34,7 +34,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
                  readers: transactions stay open through long outages, while garbage is collected
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
-  --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
+  --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a safety check fails;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
   --save-all     also writes the recordings of storms that pass
@@ -74,7 +74,7 @@ function save(
 }
 
 const NOT_SHRUNK =
-  '  not shrunk: only the storm itself can check this, not the judges of a recording';
+  '  not shrunk: only the storm itself can check this, not the safety checks of a recording';
 
 const lengthOf = ({ recording }: Reproduction): string =>
   plural(recording.commands.length, 'command');

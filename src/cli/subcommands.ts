@@ -139,7 +139,7 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] 
   },
   {
     name: 'storm',
-    summary: 'Runs clusters under random faults, and checks every invariant.',
+    summary: 'Runs clusters under random faults, with every safety check.',
     usage: STORM_USAGE,
     main: runStorms,
   },

@@ -43,10 +43,10 @@ export function outcomeWords(outcome: Outcome): OutcomeWords {
     case 'broken-rule': {
       const { name } = outcome;
       return {
-        noun: name === null ? t('a broken rule') : t('breaking {name}', { name }),
-        event: t('A rule breaks'),
-        detail: name ?? t('any rule'),
-        watchWithout: t('Watch a run where the rule holds'),
+        noun: name === null ? t('a failed safety check') : t('failing {name}', { name }),
+        event: t('A safety check fails'),
+        detail: name ?? t('any check'),
+        watchWithout: t('Watch a run where the check passes'),
       };
     }
     case 'condition':

@@ -35,6 +35,11 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     is: t('A store that asks the others to vote for it.'),
     why: t('It has not heard from a leader for a while, and without a leader nobody can write.'),
   }),
+  'safety check': () => ({
+    forms: t('safety check|safety checks'),
+    is: t('A test that Loom runs after every event, such as “one leader per term”.'),
+    why: t('It shows what a rule is for: switch the rule off, and a check can fail.'),
+  }),
   learner: () => ({
     forms: t('learner|learners'),
     is: t('A replica that gets all data but has no vote yet.'),

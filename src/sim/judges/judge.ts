@@ -12,7 +12,7 @@ import type { RaftPast } from './raft-past.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
-  /** Its id in the manual, such as `inv:R1`. (invariants.md#invariants) */
+  /** Its id in the manual, such as `inv:R1`. (invariants.md#safety-checks) */
   readonly id: `inv:${string}`;
   /** Under this name, `projections/rules/invariant-words.ts` says what must hold. */
   readonly name: string;

@@ -97,7 +97,7 @@ function readUnbrokenRule(name: string | null): Read<Candidate> {
     return { ok: true, outcome: { kind: 'broken-rule', name }, at: null };
   return refuse(
     paragraph([
-      t('There is no invariant `{name}`.', { name }),
+      t('There is no safety check `{name}`.', { name }),
       suggestion(closestWord(name, names), names),
     ]),
   );

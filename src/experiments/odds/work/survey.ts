@@ -88,7 +88,7 @@ function gravestOf(offers: readonly Candidate[]): Read<Candidate> {
   if (gravest !== undefined) return { ok: true, ...gravest };
   return refuse(
     t(
-      "This run has no election, failed operation or broken rule yet. Let it run longer, or ask about a condition, such as leader('r1') == 's2'.",
+      "This run has no election, failed operation or failed safety check yet. Let it run longer, or ask about a condition, such as leader('r1') == 's2'.",
     ),
   );
 }

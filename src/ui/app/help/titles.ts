@@ -48,7 +48,7 @@ export const titles = (): string[] => [
   t('Events'),
   t('Settings'),
   t('Limits'),
-  t('Invariants'),
+  t('Safety checks and rules'),
   t('Built-in lessons'),
   t('Glossary'),
 ];

@@ -1,4 +1,4 @@
-// The state of the rules, in the top bar. It opens Rules, and so does a rule that breaks.
+// The state of the safety checks, in the top bar. It opens their panel, and so does a check that fails.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -13,14 +13,17 @@ import { Loading } from '../../components/loading.tsx';
 
 const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
 
-const RULES = allJudges().length;
+const CHECKS = allJudges().length;
 
 export function InvariantsChip({ short }: { readonly short: boolean }) {
   const broken = useSessionState().violations.length;
   const isFinding = useRuleTools((tools) => tools.isFinding);
   const chip = useRef<HTMLButtonElement>(null);
-  useRulesWhenBroken();
-  const holds = short ? t('Rules hold') : t('All {count} rules hold', { count: RULES });
+  usePanelOnFailure();
+  const holds = short ? t('Checks pass') : t('All {count} safety checks pass', { count: CHECKS });
+  const fails = short
+    ? t('{broken, plural, one {# check} other {# checks}} failed', { broken })
+    : t('{broken, plural, one {# safety check} other {# safety checks}} failed', { broken });
   return (
     <>
       <Button
@@ -31,9 +34,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
         data-broken={broken}
         onClick={() => showSide('rules')}
       >
-        {broken === 0
-          ? holds
-          : t('{broken, plural, one {# rule} other {# rules}} broken', { broken })}
+        {broken === 0 ? holds : fails}
       </Button>
       {isFinding !== null && (
         <Loading onClose={() => useRuleTools.setState({ isFinding: null })}>
@@ -52,7 +53,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
 let shown: string | null = null;
 
 /** A lesson whose script breaks a rule explains that itself, and Why was asked for. */
-function useRulesWhenBroken(): void {
+function usePanelOnFailure(): void {
   const { violations, cluster } = useSessionState();
   const isVisitors = useVisitorActs();
   const newest = violations.at(-1)?.violation;

@@ -176,9 +176,12 @@ function statusWords(state: State): string {
             '{storms, plural, one {# storm} other {# storms}} found no harm. It may take a rare order of events.',
             { storms: state.storms },
           )
-        : t('A storm failed, but violated no invariant, so there is nothing to shrink: {failure}', {
-            failure: state.failure,
-          });
+        : t(
+            'A storm failed, but passed every safety check, so there is nothing to shrink: {failure}',
+            {
+              failure: state.failure,
+            },
+          );
     case 'reproduction': {
       const count = state.steps.filter(({ line }) => line !== null).length;
       return count === 0

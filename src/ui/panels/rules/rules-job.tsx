@@ -1,4 +1,4 @@
-// Rules: those that broke and their evidence, those that are switched off or rewritten, and all that Loom checks.
+// The safety checks, with the evidence for those that failed, and the rules that are switched off or rewritten.
 
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
@@ -40,7 +40,7 @@ export function RulesJob() {
     </div>
   );
   return (
-    <JobFrame title={t('Rules')} foot={foot}>
+    <JobFrame title={t('Safety checks')} foot={foot}>
       <div role="status">
         {violations.toReversed().map((objection) => (
           <Violation key={objection.violation.judge} objection={objection} />
@@ -48,9 +48,11 @@ export function RulesJob() {
       </div>
       {violations.length === 0 && (
         <>
-          <p className="job-answer">{t('All {count} rules hold.', { count })}</p>
+          <p className="job-answer">{t('All {count} safety checks pass.', { count })}</p>
           <p className="job-note">
-            {t('Loom checks them after every event. It only watches, and never steps in.')}
+            {t(
+              'Loom runs them after every event, and never steps in. They pass because the nodes follow their rules.',
+            )}
           </p>
         </>
       )}
@@ -60,7 +62,9 @@ export function RulesJob() {
         <h3 className="job-label">
           {violations.length === 0
             ? t('What Loom checks')
-            : t('{count, plural, one {# other rule holds} other {# other rules hold}}', { count })}
+            : t('{count, plural, one {# other check passes} other {# other checks pass}}', {
+                count,
+              })}
         </h3>
         <ul>
           {holding.map(({ id, name }) => (
@@ -80,12 +84,12 @@ export function RulesJob() {
 function Violation({ objection }: { readonly objection: Objection }) {
   const { name, judge, at, says, record } = objection.violation;
   return (
-    <section className="violation" aria-label={t('A rule was broken')}>
+    <section className="violation" aria-label={t('A safety check failed')}>
       <h3 className="job-answer">{asSentence(brokenWords(name))}</h3>
       <p className="job-note">{worded(says)}</p>
       <p className="violation-rule">
-        {t('{rule} ({judge}) broke at {time}\u00a0s, in record {record, number}. {says}', {
-          rule: invariantTitle(name),
+        {t('{check} ({judge}) failed at {time}\u00a0s, in record {record, number}. {says}', {
+          check: invariantTitle(name),
           judge,
           time: shortClock(at),
           record,

@@ -52,7 +52,7 @@ export function ClusterNotices() {
           // Untranslated: a topic is an id.
           topic={`edition ${cluster?.id}`}
           head={t(
-            'This history began with edition {edition} of the engine, which may be why a rule broke.',
+            'This history began with edition {edition} of the engine, which may be why a safety check failed.',
             { edition },
           )}
           text={lacks}
