@@ -56,8 +56,9 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   expect.soft(await smallTargets(page), 'the client').toEqual([]);
   await shoot(page, 'screen-phone-client');
   await send.tap();
+  await expect(send).toBeHidden();
   await run(page, 'wait 4s');
-  await expect(statusLine(page)).toContainText('c1 wrote a = 1.');
+  await expect(statusLine(page)).toContainText('c1 wrote eve = 50.');
 
   await page.getByRole('button', { name: /Why so slow/ }).tap();
   await expect(sidePanel(page)).toContainText(/You killed S\d, the leader/);

@@ -55,16 +55,17 @@ class ActionRun {
     this.#limit = lab.conductor.now + SETUP_WITHIN;
   }
 
-  /** The answer is that of the action's last command. */
-  async run({ hint, clients, setup, commands, isSample }: ActionPlan): Promise<RunAnswer> {
+  /** The answer is that of the action's last command that is not setup. */
+  async run(plan: ActionPlan): Promise<RunAnswer> {
+    const { hint, clients, setup, commands } = plan;
     try {
       await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
-      for (const command of commands)
-        answer = await this.#give(
-          command,
-          isSample && command.type === 'request' ? 'sample' : undefined,
-        );
+      for (const command of commands) {
+        const role = roleIn(plan, command);
+        const given = await this.#give(command, role);
+        if (role !== 'setup') answer = given;
+      }
       return answer;
     } catch (error) {
       if (error instanceof ActionRefused) return error.answer;
@@ -177,6 +178,12 @@ class ActionRun {
       this.#lab.refuse('cannot-try', paragraph([t('Loom could not prepare the keys.'), reason])),
     );
   }
+}
+
+function roleIn({ isSample, hidesTransaction }: ActionPlan, command: Command): Mark['role'] {
+  if (command.type !== 'request') return undefined;
+  if (hidesTransaction && ['begin', 'commit'].includes(command.request.type)) return 'setup';
+  return isSample ? 'sample' : undefined;
 }
 
 type Step = readonly [request: ClientRequest, role: Mark['role']];

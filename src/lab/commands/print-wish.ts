@@ -2,10 +2,11 @@
 // Untranslated file: it writes console lines.
 
 import type { Wish } from '../../projections/actions/offer.ts';
-import { by } from './clients.ts';
+import { by, printRequest } from './clients.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
 
 export function printWish(wish: Wish): string {
+  if (wish.type === 'request') return `${by(wish.client)}try ${printRequest(wish.request)}`;
   if (wish.type === 'write' && wish.restartsStores) return 'try write --restart';
   if (wish.type === 'split' && wish.key !== undefined) {
     const word = wordOf(wish.key);

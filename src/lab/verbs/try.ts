@@ -1,17 +1,32 @@
 // The console line for the page's six actions. The recording gets the ordinary commands that it chooses.
 
+import { assert } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import type { Wish } from '../../projections/actions/offer.ts';
+import { FITTED } from '../../projections/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { Args } from '../syntax/line-args.ts';
+import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { key, type Verb } from './verb.ts';
+
+type Fitted = (typeof FITTED)[number];
+
+const isFitted = (word: string): word is Fitted => FITTED.some((each) => each === word);
+
+function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
+  const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
+  const action = verb?.read(args, client);
+  assert(action?.type === 'command' && action.command.type === 'request', 'the verb asks a client');
+  return { type: 'request', client, request: action.command.request };
+}
 
 function readWish(args: Args, client: NodeId): Wish {
   const type = args.oneOf(
-    ['write', 'split', 'move', 'conflict', 'kill', 'store', 'prepare'],
+    ['write', 'split', 'move', 'conflict', 'kill', 'store', 'prepare', 'load', ...FITTED],
     'action',
   );
+  if (isFitted(type)) return readRequest(type, args, client);
   if (type === 'write') return { type, restartsStores: args.flag('restart') };
   if (type === 'split' && !args.done)
     return args.isRegion() ? { type, region: args.region() } : { type, key: key(args) };
@@ -22,10 +37,10 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try put|get|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional.',
+      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

@@ -18,7 +18,7 @@ export const awayForLong = defineScene({
   script: [
     {
       id: 'together',
-      do: ['put a 1'],
+      do: ['put ann 1'],
       until: "op(1).ended && stores().every(s => peer(s.id).persisted == region('r1').lastIndex)",
       within: '10s',
       bind: { $leader: "leader('r1')", $last: "peer('s3').lastIndex" },
@@ -29,7 +29,7 @@ export const awayForLong = defineScene({
     },
     {
       id: 'gone',
-      do: ['kill s3', 'put b 2', 'put c 3', 'put d 4', 'put e 5'],
+      do: ['kill s3', 'put bob 2', 'put cal 3', 'put dan 4', 'put eve 5'],
       until: 'ops().every(o => o.ended)',
       within: '10s',
       bind: { $first: 'peer($leader).firstIndex' },
@@ -45,7 +45,7 @@ export const awayForLong = defineScene({
     },
     {
       id: 'more',
-      do: ['put f 6', 'put g 7', 'put h 8', 'put i 9'],
+      do: ['put fay 6', 'put gus 7', 'put hal 8', 'put ivy 9'],
       until: 'ops().every(o => o.ended) && peer($leader).firstIndex > $last + 1',
       within: '20s',
       bind: { $begins: 'peer($leader).firstIndex' },
@@ -93,7 +93,7 @@ export const awayForLong = defineScene({
     },
     {
       id: 'equal',
-      do: ['put j 10'],
+      do: ['put joe 10'],
       until: "ops().every(o => o.ended) && peer('s3').applied == peer($leader).applied",
       within: '20s',
       bind: { $new: "peer('s3').applied" },
@@ -104,7 +104,7 @@ export const awayForLong = defineScene({
       ],
       highlight: ['key:j'],
       title: 'S3 follows the log again.',
-      say: 'From here on S3 gets log entries again, like any follower. The next write, [j = 10](key:j), reaches all three stores.',
+      say: 'From here on S3 gets log entries again, like any follower. The next write, [joe = 10](key:joe), reaches all three stores.',
     },
   ],
 });

@@ -15,19 +15,19 @@ export const lease = defineScene({
   script: [
     {
       id: 'one',
-      do: ['c1: put x 1'],
+      do: ['c1: put ann 1'],
       until: "op(1).ended && stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
       within: '10s',
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
       highlight: ['mark:lease', 'store:{{$old}}'],
       title: 'A lease lets the leader answer alone.',
-      say: 'x is 1. After hearing from [{{$old}}](store:{{$old}}), followers elect nobody else for 1 s, unless it hands over. So each confirmed write gives it a [lease](mark:lease) of 0.9 s.',
+      say: 'ann is 1. After hearing from [{{$old}}](store:{{$old}}), followers elect nobody else for 1 s, unless it hands over. So each confirmed write gives it a [lease](mark:lease) of 0.9 s.',
     },
     {
       id: 'cut',
       ask: {
-        question: 'Next we cut {{$old}} off from the other stores. Can c1 still read x from it?',
+        question: 'Next we cut {{$old}} off from the other stores. Can c1 still read ann from it?',
         options: [
           { id: 'yes', text: 'Yes', note: 'The others are still waiting for {{$old}}' },
           {
@@ -40,12 +40,12 @@ export const lease = defineScene({
         answer: "op(2).ok ? 'yes' : 'no'",
         rule: 'During a leader’s lease, followers elect nobody else, unless that leader has started a leadership transfer.',
       },
-      do: ['partition s1,c1|s2,s3,c2,pd1', 'set-timer s2 1200ms s3 1900ms', 'c1: get x'],
+      do: ['partition s1,c1|s2,s3,c2,pd1', 'set-timer s2 1200ms s3 1900ms', 'c1: get ann'],
       until: 'op(2).ended',
       within: '2s',
       expect: ["op(2).value == '1'", "leaders('r1').length == 1"],
       highlight: ['mark:read', 'mark:lease'],
-      title: 'Yes, x is 1.',
+      title: 'Yes, ann is 1.',
       say: '{{$old}} is cut off from the other stores, but c1 [reads 1](mark:read) at once. During its [lease](mark:lease) {{$old}} may answer alone, because the others are still waiting for their election timeouts.',
     },
     {
@@ -59,19 +59,19 @@ export const lease = defineScene({
     {
       id: 'silent',
       ask: {
-        question: '{{$old}} still thinks it leads, and c1 reads x again. What happens?',
+        question: '{{$old}} still thinks it leads, and c1 reads ann again. What happens?',
         options: [
           {
             id: 'yes',
             text: 'It gets 1 again',
-            why: 'Another store may be the leader by now, and x may have changed. So {{$old}} must not answer alone. It asks a majority first, and hears nothing.',
+            why: 'Another store may be the leader by now, and ann may have changed. So {{$old}} must not answer alone. It asks a majority first, and hears nothing.',
           },
           { id: 'no', text: 'It gets no answer' },
         ],
         answer: "op(3).ended ? 'yes' : 'no'",
         rule: 'Without a lease a leader asks a majority before it answers a read.',
       },
-      do: ['c1: get x'],
+      do: ['c1: get ann'],
       until: '150ms',
       expect: ['!op(3).ended', "peer($old).role == 'leader'"],
       highlight: ['mark:read', 'mark:no-lease'],
@@ -89,7 +89,7 @@ export const lease = defineScene({
             label: 'c1 reads {{$late}} ms later',
           },
         ],
-        do: ['wait {{$late}}ms', 'c1: get x', 'wait 150ms'],
+        do: ['wait {{$late}}ms', 'c1: get ann', 'wait 150ms'],
       },
     },
     {
@@ -104,17 +104,17 @@ export const lease = defineScene({
     },
     {
       id: 'two',
-      do: ['c2: put x 2'],
+      do: ['c2: put ann 2'],
       until: 'op(4).ended',
       within: '5s',
       expect: ['op(4).ok', '!op(3).ok'],
       highlight: ['mark:write'],
-      title: 'Only now can x change.',
-      say: 'c2 [writes x = 2](mark:write) through {{$new}}. From now on 1 would be a wrong answer, and no store gives it.',
+      title: 'Only now can ann change.',
+      say: 'c2 [writes ann = 2](mark:write) through {{$new}}. From now on 1 would be a wrong answer, and no store gives it.',
     },
     {
       id: 'healed',
-      do: ['heal', 'c1: get x'],
+      do: ['heal', 'c1: get ann'],
       until: 'op(5).ended',
       within: '20s',
       expect: ["op(5).value == '2'", "!op(3).ok || op(3).value == '2'"],

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Command } from '../../sim/command.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
@@ -13,7 +14,8 @@ export interface Payment {
 
 /** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
 export type Wish =
-  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' }
+  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' }
+  | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
   | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };
@@ -40,6 +42,8 @@ export interface ActionPlan {
   readonly commands: readonly Command[];
   /** Its raw write makes one more sample key. */
   readonly isSample?: boolean;
+  /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */
+  readonly hidesTransaction?: boolean;
 }
 
 export type Offer = ActionPlan | { readonly ok: false; readonly reason: string };

@@ -12,10 +12,12 @@ import { nodeName, shown } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 import { leaderOfKey } from '../transactions/key-home.ts';
 import { heldLocks } from '../transactions/transaction.ts';
-import { freeNames, newKeyKind, takesSamples } from './key-kinds.ts';
+import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
+import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
+import { requestOffer } from './request-offer.ts';
 import { splitOffer } from './split-offer.ts';
 
 export function offerOf(world: World, wish: Wish): Offer {
@@ -32,6 +34,10 @@ export function offerOf(world: World, wish: Wish): Offer {
       return killOffer(world);
     case 'store':
       return storeOffer(world);
+    case 'load':
+      return loadOffer(world);
+    case 'request':
+      return requestOffer(world, wish.client, wish.request);
     case 'prepare':
       return withSetup(world, {
         hint: t('The sample keys are transactional.'),
@@ -49,13 +55,10 @@ const plain = (hint: string, command: Command): Offer => ({
   commands: [command],
 });
 
-/** With many more, the Region would split by itself, and its raw border would outlast the raw keys. */
-const RAW_SAMPLES_MAX = 8;
-
 function writeOffer(world: World, restartsStores: boolean): Offer {
   const [client] = freeClients(world);
   if (client === undefined) return cannot(noFreeClient());
-  const space = world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
+  const space = kindToCreate(world);
   const pair = { key: freeNames(world).next().value, value: BALANCE };
   const obstacle = writeObstacle(world, client, space, [pair.key]);
   if (obstacle !== null) return cannot(obstacle);

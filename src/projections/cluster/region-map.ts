@@ -4,8 +4,10 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import { printable } from '../../base/printable.ts';
+import { t } from '../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
@@ -50,6 +52,13 @@ export function keyText(bound: Bytes): string {
   const plain = decodeBytes(bound) ?? bound;
   const prefixed = plain.startsWith(RAW_PREFIX) || plain.startsWith(TXN_PREFIX);
   return printable(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
+}
+
+/** Where both kinds of keys exist, a border needs its kind, or the borders would seem out of order. */
+export function withKind(bound: Bytes, key: string | null): string | null {
+  const space = keyOfBound(bound)?.space;
+  if (key === null || space === undefined) return key;
+  return space === 'raw' ? t('raw {key}', { key }) : t('txn {key}', { key });
 }
 
 /** Each world's newest map and its input. A description is replaced, never mutated, so equal references mean the same map. */

@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { mapped } from './region-map.ts';
+import { mapped, type MappedRegion } from './region-map.ts';
 import { nodeName } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 
@@ -20,7 +20,8 @@ export function peerName(world: World, region: RegionId, peer: PeerId): string {
 }
 
 /** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */
-export function rangeWords(region: Region): string {
-  const { from, to } = mapped(region);
+export const rangeWords = (region: Region): string => endsWords(mapped(region));
+
+export function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
   return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
 }

@@ -15,7 +15,7 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
   const samples = own(world, world, 'samples');
   if (mark.isOpening || isSetup({ mark }))
     samples.setupOps = [...samples.setupOps, op].slice(-SETUP_OPS_KEPT);
-  if (mark.role === 'sample' && request.type === 'put')
+  if (mark.role === 'sample' && 'value' in request)
     samples.raw = withKeys(samples.raw, [request.key]);
   if (mark.role === 'convert' && request.type === 'txn-put')
     samples.converted = withKeys(samples.converted, [request.key]);

@@ -75,7 +75,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
         rate: load.load.rate,
       }),
     };
-  if (operation === undefined || (isOld && operation !== ended.at(-1))) return null;
+  if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
   if (isOutdated(world, operation)) return null;
   if (txn !== undefined && belongsTo(world, operation, txn))
     return withoutSetup(txnWork(world, operation, txn), txn);
@@ -114,6 +114,7 @@ function belongsTo(
   if (request.type === 'move') return moveOf(world, txn) === request;
   if (isRaw(request) || request.type === 'gc' || (request.type === 'read' && request.at !== null))
     return false;
+  if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
   if (request.type === 'begin' && outcome?.status !== 'ok') return false;
   return txn.endedAt === null || (endedAt !== null && endedAt <= txn.endedAt);
 }

@@ -183,10 +183,10 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   if (space === 'raw' || !world.samples.converted.includes(key)) return held;
   const isSetup = (startTs: number | 'max'): boolean => txnOf(world, startTs)?.name === SETUP_TXN;
   const version = rowAt(versionsOf(world, replica.store), key)?.writes.find(isVersion);
-  if (version !== undefined)
-    return held.state === 'committed' && isSetup(version.startTs)
-      ? { ...held, state: 'applied' }
-      : held;
+  if (version !== undefined) {
+    const news = held.state === 'committed' ? version : held.lock;
+    return news && isSetup(news.startTs) ? { state: 'applied', value: held.value } : held;
+  }
   const { value } = heldInSpace(world, replica, { space: 'raw', key }, now);
   return value === null ? held : { state: 'applied', value };
 }

@@ -8,9 +8,9 @@ import { fittingLength, lengthInLetters } from '../../language/text-width.ts';
 import { t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, upperBoundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import type { Bounds } from '../../tikv/raftstore/region.ts';
+import type { Bounds, Region } from '../../tikv/raftstore/region.ts';
 import { isAlive, storesOf } from '../cluster/questions.ts';
-import { keyText, mapRegions } from '../cluster/region-map.ts';
+import { keyText, mapped, mapRegions, withKind, type MappedRegion } from '../cluster/region-map.ts';
 import type { Replica } from '../state/raft.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld } from '../state/world.ts';
@@ -85,6 +85,14 @@ function rowsOf(world: StableWorld): Row[] {
     const space = hasBoth ? (startKey < RAW_END ? 'raw' : 'txn') : null;
     return { region: region.id, startKey, endKey: starts[i + 1] ?? '', space };
   });
+}
+
+/** A Region's ends for a text outside the rows, where no caption tells their kind. */
+export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
+  const { from, to } = mapped(region);
+  return tableOf(world).rows[0]?.space
+    ? { from: withKind(region.startKey, from), to: withKind(region.endKey, to) }
+    : { from, to };
 }
 
 /** A border as people write its key, in the room of so many letters. It is null at either end of a kind of keys. */

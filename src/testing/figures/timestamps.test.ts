@@ -73,7 +73,7 @@ test('the timestamp that went back is hidden until the question is answered', as
 test('a lease ends before the next one begins', async () => {
   const at = await stepsOf('lease');
   expect(['cut', 'expired', 'silent', 'elsewhere'].map((step) => verdictOf(at(step)))).toEqual([
-    'c1 read x = 1, and S1 answered alone.',
+    'c1 read ann = 1, and S1 answered alone.',
     'No store has a lease, so none may answer a read alone.',
     'S1 has no lease, so c1 has no answer yet.',
     'Only S2 has a lease, for another 900 ms.',

@@ -73,9 +73,19 @@ const digits = (value: number, count: number): string => String(value).padStart(
 export const namesOfRound = (round: number): readonly string[] =>
   round === 1 ? PEOPLE : PEOPLE.map((name) => `${name}${round}`);
 
+const firstNames = ({ round = 1, except = [] }: Load): string[] =>
+  namesOfRound(round).filter((name) => !except.includes(name));
+
+/** The names that a load has time to write in the round that it starts with. */
+export const plannedNames = (load: Load): string[] =>
+  load.kind === 'names'
+    ? firstNames(load).slice(0, load.rate * Math.ceil((load.duration ?? Infinity) / SECOND))
+    : [];
+
 /** Each person gets a round amount, so that any two can take part in a transfer. */
-function personAt({ round = 1, except = [] }: Load, place: number): { key: string; value: string } {
-  const first = namesOfRound(round).filter((name) => !except.includes(name));
+function personAt(load: Load, place: number): { key: string; value: string } {
+  const { round = 1 } = load;
+  const first = firstNames(load);
   const later = place - first.length;
   const key =
     first[place] ??

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { offerOf } from '../../projections/actions/offers.ts';
 import { leaderOf } from '../../projections/cluster/questions.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 import { recorded } from '../../testing/harness/lab-of.ts';
@@ -70,9 +71,10 @@ test('a key’s actions keep to its kind, and say what they would do', async () 
   );
   for (const key of [ann, rawAnn])
     expect(action('split-here', key)?.unavailable).toMatch(/first key/);
-  expect(action('split-here', keyThing('b', 'raw'))?.commands).toMatchObject([
-    { request: { space: 'raw' } },
-  ]);
+  expect(action('split-here', keyThing('b', 'raw'))?.line).toBe('try split b');
+  expect(offerOf(world, { type: 'split', key: 'b' })).toMatchObject({
+    commands: [{ request: { space: 'raw' } }],
+  });
   expect(action('read', rawAnn, world)?.commands).toMatchObject([{ request: { type: 'get' } }]);
   expect(action('read')?.commands).toMatchObject([{ request: { type: 'read' } }]);
   expect(action('versions', rawAnn)?.unavailable).toMatch(/raw key/);

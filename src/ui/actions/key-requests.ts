@@ -1,12 +1,13 @@
 // Which client acts on a key, and what stands in its way.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
+import { keysAfterConversion } from '../../projections/actions/key-kinds.ts';
 import { isInTransaction } from '../../projections/actions/obstacles.ts';
 import { isAlive } from '../../projections/cluster/questions.ts';
 import { shown } from '../../projections/state/format.ts';
-import { isBalance, type KeyVersions, newestValue } from '../../projections/state/mvcc.ts';
+import { isBalance } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
-import { versionsOfKey } from '../../projections/transactions/key-home.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { KeyThing } from '../state/selection/viewer-store.ts';
 
@@ -27,15 +28,18 @@ export function ifNoFreeClient(world: World): string | undefined {
     : undefined;
 }
 
-export const holdsMoney = (versions: KeyVersions | null): boolean =>
-  versions !== null && isBalance(newestValue(versions));
+/** The keys that can take part in a transfer, in order. A raw sample can, because the transfer converts it first. */
+export const accountNames = (world: World): Bytes[] =>
+  keysAfterConversion(world)
+    .flatMap(({ space, key, value }) => (space === 'txn' && isBalance(value) ? key : []))
+    .toSorted();
 
 /** Why a key cannot take part in a transfer. */
 export function ifNoAccount(world: World, { key, space }: KeyThing): string | undefined {
   const name = shown(key);
-  if (space === 'raw')
+  if (space === 'raw' && !world.samples.raw.includes(key))
     return t('{name} is a raw key, and a transfer sees only transactional keys.', { name });
-  return holdsMoney(versionsOfKey(world, key))
+  return accountNames(world).includes(key)
     ? undefined
     : t('{name} does not hold a whole number.', { name });
 }

@@ -4,6 +4,7 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { namesOf } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
 import { lookAlikeNote } from '../../lab/console/look-alikes.ts';
+import { otherKindNote } from '../../lab/console/meant-line.ts';
 import { quotesNote } from '../../lab/syntax/curly-quotes.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -22,13 +23,16 @@ export async function runTyped({ session, source }: Live, line: string): Promise
   // Untranslated: This is a console line.
   const asked =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
+  const otherKind = otherKindNote(source.world, readLine(line, namesOf(source.world)));
   const { answer } = await runLine(session, asked);
   if (recovery !== null) {
     setViewer({ recovery });
     closePalette();
   }
   closeNotice(WARNING);
-  const text = answer.ok ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world))) : null;
+  const text = answer.ok
+    ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world)) ?? otherKind)
+    : null;
   if (text !== null) warn(text);
   return answer;
 }

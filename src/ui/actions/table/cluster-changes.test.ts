@@ -1,6 +1,8 @@
 // The actions that change the cluster do what they say, and the cost that a tool shows is what using it costs.
 
 import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import { costOfLosing } from '../../../projections/status/availability.ts';
 import { membersIn, storesOf } from '../../../projections/cluster/questions.ts';
@@ -36,10 +38,9 @@ test('each change works, or says why it would not', async () => {
       ...regionActions(lab.world, 1),
     ].find((each) => each.id === id);
   const press = async (id: string, then: string) => {
-    const { commands: [command] = [], unavailable } = action(id) ?? {};
-    if (command === undefined || unavailable !== undefined)
-      throw new Error(`${id}: ${unavailable}`);
-    expect((await lab.give(command)).ok).toBe(true);
+    const { commands = [], line, unavailable } = must(action(id), id);
+    expect(unavailable).toBeUndefined();
+    await runAll(lab, line === undefined ? commands.map(printCommand) : [line]);
     await runAll(lab, [`wait ${then}`]);
     return activityLines(lab.world)
       .map(({ text }) => text)

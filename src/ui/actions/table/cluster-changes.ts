@@ -7,7 +7,6 @@ import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
-import type { Load } from '../../../tikv/client/load.ts';
 import { type NodeId } from '../../../tikv/ids.ts';
 import { statusOf } from '../../state/cluster/readings.ts';
 import { freshSeed } from '../fresh-seed.ts';
@@ -48,7 +47,11 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
     }),
     change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
     loading === undefined
-      ? change('load', { label: t('Write many keys'), icon: 'send', ...write(world) })
+      ? change('load', {
+          label: t('Write many keys'),
+          icon: 'send',
+          ...tryEntry(world, { type: 'load' }),
+        })
       : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
     ...(isInScene ? [] : [bank]),
     change('gc', { label: t('Collect old versions'), icon: 'trash', ...collect(world) }),
@@ -79,25 +82,6 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
 
 const clientOf = (world: StableWorld): NodeId | undefined =>
   Object.keys(world.clients).find((client) => statusOf(world, client) === 'up');
-
-const APPEND: Load = { kind: 'append', rate: 10, duration: 16_000_000 };
-/** Appending again would only overwrite the same keys. Half of these requests are reads. */
-const SCATTER: Load = { ...APPEND, kind: 'uniform', rate: 20 };
-
-const hasAppended = untilChange(({ regions }) =>
-  Object.values(regions).some(({ data }) => data.some(([key]) => key === 'log000100')),
-);
-
-function write(world: StableWorld): Offer {
-  const client = clientOf(world);
-  if (client === undefined) return { unavailable: noClient() };
-  return {
-    hint: t('{client} writes about 160 keys in 16 seconds. Regions that grow too large split.', {
-      client,
-    }),
-    commands: [{ type: 'load', client, load: hasAppended(world) ? SCATTER : APPEND }],
-  };
-}
 
 const stop = (world: StableWorld, client: NodeId): Offer =>
   statusOf(world, client) === 'up'

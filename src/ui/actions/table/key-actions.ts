@@ -1,18 +1,25 @@
 // The actions on a key. Each treats it as the kind that it is, so none makes a raw twin of a transactional key, or the reverse.
 
 import { paragraph, t } from '../../../language/translate.ts';
+import { kindOfKey } from '../../../projections/actions/key-kinds.ts';
 import { isInTransaction } from '../../../projections/actions/obstacles.ts';
 import { valueIn } from '../../../projections/clients/unseen.ts';
 import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
 import { isListComplete, keysIn } from '../../../projections/picture/replica-keys.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { setVersions } from '../../state/selection/versions-store.ts';
 import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
-import { clientToAsk, holdsMoney, ifNoAccount, ifNoFreeClient, noClient } from '../key-requests.ts';
+import {
+  accountNames,
+  clientToAsk,
+  ifNoAccount,
+  ifNoFreeClient,
+  noClient,
+} from '../key-requests.ts';
 import { openForm } from '../touch.ts';
 import type { Action } from './action.ts';
 import {
@@ -24,6 +31,7 @@ import {
   type Entry,
 } from './thing-action.ts';
 import { thingName } from './thing-name.ts';
+import { tryEntry } from './try-actions.ts';
 
 export function keyActions(world: World, thing: KeyThing): Action[] {
   const { key, space } = thing;
@@ -109,7 +117,8 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
         ? t('Choose a value, and {client} writes it as one log entry.', { client })
         : t('Choose a value, and {client} writes it in a transaction.', { client }),
       run: ({ source }) =>
-        openForm(client, isRaw ? 'put' : 'txn-put', {
+        openForm(client, 'put', {
+          isRaw,
           key,
           value: valueIn(source.world, space ?? 'txn', key) ?? '',
         }),
@@ -129,8 +138,8 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
 function moveEntry(world: World, thing: KeyThing): Entry {
   const from = thing.key;
   const name = shown(from);
-  const others = versionsNow(world).filter((each) => each.key !== from && holdsMoney(each));
-  const to = (others.find(({ key }) => key > from) ?? others[0])?.key;
+  const others = accountNames(world).filter((key) => key !== from);
+  const to = others.find((key) => key > from) ?? others[0];
   const entry = {
     label: t('Move money'),
     title: t('Move money from {name}…', { name }),
@@ -176,16 +185,22 @@ function splitEntry(world: World, thing: KeyThing): Entry {
   const areNamed =
     isKnown && before.length <= KEYS_NAMED && before.every((each) => each.space === space);
   const keys = areNamed ? before.map((each) => shown(each.key)) : [];
+  const request = {
+    type: 'split-region',
+    region: null,
+    policy: 'usekey',
+    keys: [key],
+    space,
+  } as const;
+  // A wish names only the key, and of two twins it means the transactional one.
+  const isRawTwin = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,
+    ...(isRawTwin
+      ? { commands: [{ type: 'pd', request }] }
+      : tryEntry(world, { type: 'split', key })),
     hint: paragraph([partedWords(keys, name), t('No data moves.')]),
     hasPreview: true,
-    commands: [
-      {
-        type: 'pd',
-        request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },
-      },
-    ],
   };
 }
 

@@ -4,9 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
-import { untilChange } from '../../../projections/state/until-change.ts';
-import type { StableWorld, World } from '../../../projections/state/world.ts';
-import type { Bytes } from '../../../base/bytes.ts';
+import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
@@ -20,6 +18,7 @@ import {
   type Entries,
   type Entry,
 } from './thing-action.ts';
+import { tryEntry } from './try-actions.ts';
 
 export function regionActions(world: World, region: RegionId): Action[] {
   if (world.regions[region] === undefined) return [];
@@ -31,7 +30,12 @@ export function regionActions(world: World, region: RegionId): Action[] {
   };
   return [
     ...section(thing, ON_BAR, {
-      split: splitEntry(world, region, ifNoPd),
+      split: {
+        label: t('Split'),
+        title: t('Split Region {region} in the middle', { region }),
+        icon: 'cut',
+        ...tryEntry(world, { type: 'split', region }),
+      },
       ...mergeEntries(world, region, ifNoPd),
     }),
     ...whyAndDetails(thing, t('Region {region}', { region })),
@@ -48,7 +52,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
         icon: 'cut',
         unavailable: ifNoPd,
         // Untranslated: it begins a console line.
-        run: () => openPalette('split '),
+        run: () => openPalette('try split '),
       },
     }),
     ...section(thing, inMore('timers', t('Its election timers')), {
@@ -68,45 +72,6 @@ export function regionActions(world: World, region: RegionId): Action[] {
       },
     }),
   ];
-}
-
-/** The keys that transactions have written, by Region. */
-const writtenKeys = untilChange(({ transactions }: StableWorld) => {
-  const keys = new Map<RegionId, Set<Bytes>>();
-  for (const { region, key, writes } of Object.values(transactions.versions).flat())
-    if (writes.length > 0) keys.set(region, (keys.get(region) ?? new Set<Bytes>()).add(key));
-  return keys;
-});
-
-function splitEntry(world: World, region: RegionId, ifNoPd: string | undefined): Entry {
-  const raw = world.regions[region]?.data ?? [];
-  const txn = [...(writtenKeys(world).get(region) ?? [])];
-  const space = raw.length >= txn.length ? 'raw' : 'txn';
-  const count = Math.max(raw.length, txn.length);
-  const middle = space === 'raw' ? raw[count >> 1]?.[0] : txn.toSorted()[count >> 1];
-  const words = {
-    label: t('Split'),
-    title: t('Split Region {region} in the middle', { region }),
-    icon: 'cut',
-  } as const;
-  if (count < 2 || middle === undefined)
-    return {
-      ...words,
-      unavailable:
-        ifNoPd ?? t('Region {region} has fewer than two keys. Write some first.', { region }),
-    };
-  const keys = [middle];
-  return {
-    ...words,
-    hint: t('Splits it at its middle key.'),
-    commands: [
-      {
-        type: 'pd',
-        request: { type: 'split-region', region: null, policy: 'usekey', keys, space },
-      },
-    ],
-    unavailable: ifNoPd,
-  };
 }
 
 /** A Region can merge only into a neighbor, so the button offers one or two. */

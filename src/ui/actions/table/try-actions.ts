@@ -25,7 +25,12 @@ export function tryEntry(
 }
 
 export function tryActions(world: World): Action[] {
-  const action = (id: string, type: Wish['type'], label: string, icon: IconName): Action => ({
+  const action = (
+    id: string,
+    type: Exclude<Wish['type'], 'request'>,
+    label: string,
+    icon: IconName,
+  ): Action => ({
     id,
     label,
     icon,

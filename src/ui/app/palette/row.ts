@@ -6,8 +6,8 @@ import type { IconName } from '../../components/icon.tsx';
 import type { Lesson } from './lesson-search.ts';
 
 export type Deed =
-  /** It runs as typed. If it is wrong, that gives its error. */
-  | { readonly type: 'line'; readonly line: string }
+  /** It runs as typed. If it is wrong, that gives its error. `typed` is the line that it was offered for. */
+  | { readonly type: 'line'; readonly line: string; readonly typed?: string }
   | { readonly type: 'action'; readonly action: Action }
   /** The line with one more word. */
   | { readonly type: 'complete'; readonly text: string; readonly cursor: number }

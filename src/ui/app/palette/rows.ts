@@ -6,6 +6,7 @@ import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
 import { readLine, type LineRead } from '../../../lab/console/console.ts';
 import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
+import { meantBy } from '../../../lab/console/meant-line.ts';
 import { t } from '../../../language/translate.ts';
 import type { ItemKind } from '../../../lessons/road.ts';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
@@ -91,6 +92,23 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Row 
     (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === meant,
   );
   return same === undefined ? plain : { ...actionRow(same), id: plain.id, deed: plain.deed };
+}
+
+function meantRows({ world, text }: Asked, read: LineRead | null): Row[] {
+  const meant = world && read && meantBy(world, read);
+  if (!meant?.line) return [];
+  const { line, reason } = meant;
+  const title = line.slice(0, QUERY_MAX);
+  return [
+    {
+      id: 'meant',
+      icon: 'console',
+      title,
+      isCode: true,
+      note: reason,
+      deed: { type: 'line', line, typed: text },
+    },
+  ];
 }
 
 /** The line with each word that may come next at the cursor. */
@@ -230,7 +248,14 @@ export function listingFor(asked: Asked): Listing {
   const section = (id: string, title: string, rows: readonly Row[], most: number): Section =>
     folded({ id, title, rows }, most, unfolded);
   const deeds = finds.actions.map(({ action }) => actionRow(action));
-  const doing = section('do', t('Do'), hasLine ? [line, ...deeds] : deeds, isSearch ? 2 : 5);
+  // Only the cluster can evaluate an expression in braces.
+  const meant = text.includes('{') ? [] : meantRows(asked, read);
+  const doing = section(
+    'do',
+    t('Do'),
+    hasLine ? [line, ...meant, ...deeds] : deeds,
+    isSearch ? 2 : 5,
+  );
   const lessons = finds.lessons.map(({ item }) => lessonRow(item));
   const learn = section('learn', t('Learn'), lessons, isSearch ? 6 : 2);
   const manual = finds.sections.map(({ item }) => manualRow(item));

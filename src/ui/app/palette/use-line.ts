@@ -114,13 +114,13 @@ type SetState = (change: (state: LineState) => LineState) => void;
 function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
   const { live, isSearch } = place;
   const write: Line['write'] = (text, cursor) => set(() => written(text, cursor));
-  const run = async (text: string, stays: boolean): Promise<void> => {
+  const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
     // The next line may be typed while this one is being answered.
-    set((now) => (now.text === text ? written('') : now));
+    set((now) => (now.text === typed ? written('') : now));
     const answer = await runTyped(live, text);
     const field = input.current;
-    if (field === null || (field.value !== '' && field.value !== text)) return;
+    if (field === null || (field.value !== '' && field.value !== typed)) return;
     if (!stays && !needsReading(answer)) closePalette();
     if (answer.ok) return;
     const { from, to } = answer;
@@ -129,7 +129,7 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
   const take: Line['take'] = async (deed, stays) => {
     switch (deed.type) {
       case 'line':
-        if (!isSearch) return run(deed.line, stays);
+        if (!isSearch) return run(deed.line, stays, deed.typed);
         return usePalette.setState({ opened: { text: '', chosen: { line: deed.line } } });
       case 'action':
         return takeAction(place, deed.action, stays);

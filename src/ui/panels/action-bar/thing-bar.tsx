@@ -2,15 +2,16 @@
 
 import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
+import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { elementOf } from '../../actions/thing-element.ts';
 import { clientToAsk } from '../../actions/key-requests.ts';
 import { openForm } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { typeScale, useScreenKind, type Size } from '../../components/use-size.ts';
 import { usePalette } from '../../state/selection/palette-store.ts';
-import { thingId, thingOf } from '../../state/selection/things.ts';
-import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
-import { useLive } from '../../state/cluster/live.ts';
+import { keyThing, thingId, thingOf } from '../../state/selection/things.ts';
+import { select, useViewer, type Target } from '../../state/selection/viewer-store.ts';
+import { useModel, useLive } from '../../state/cluster/live.ts';
 import { AimMark } from './aim-mark.tsx';
 import { isFree, placeBar, placeInHead, type BarPlace, type Surroundings } from './bar-place.ts';
 import { boxIn, takenIn, thingBox, useMeasuring } from './measure.ts';
@@ -36,6 +37,7 @@ function OnPicture({ frame }: { readonly frame: Element }) {
   const thing = useMemo(() => thingOf(selection), [selection]);
   const touched = usePictureGestures(frame);
   useDraftOpensForm();
+  useSampleStaysSelected(thing);
   const isShown = thing !== null && !hasTool && !isTyping;
   const isClient = thing?.type === 'node' && thing.node.startsWith('c');
   return (
@@ -49,6 +51,24 @@ function OnPicture({ frame }: { readonly frame: Element }) {
       <AimMark frame={frame} />
     </>
   );
+}
+
+/** A selected sample stays selected when it changes its kind, in either direction of time. */
+function useSampleStaysSelected(thing: Target | null): void {
+  const moved = useModel(
+    (world) => {
+      if (thing?.type !== 'key') return null;
+      const { key, space } = thing;
+      const { raw, converted } = world.samples;
+      if (converted.includes(key)) return space === 'raw' ? keyThing(key) : null;
+      const isOnlyRaw = raw.includes(key) && versionsOfKey(world, key) === null;
+      return isOnlyRaw && space !== 'raw' ? keyThing(key, 'raw') : null;
+    },
+    [thing],
+  );
+  useEffect(() => {
+    if (moved !== null) select(moved);
+  }, [moved]);
 }
 
 /** Dragging one account onto another asks for the amount in a client's form. */

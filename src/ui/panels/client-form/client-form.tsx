@@ -4,20 +4,19 @@ import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
 import { by } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
-import { isInTransaction } from '../../../projections/actions/obstacles.ts';
-import { listed, shown } from '../../../projections/state/format.ts';
+import { valueIn } from '../../../projections/clients/unseen.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
-import { showNotice } from '../../platform/notices.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { useFormWanted } from '../../state/selection/things.ts';
 import { select, useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
-import { useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
 import { PathSelect, USUAL } from './path-select.tsx';
-import { accountsToOpen, fieldText, openingLines, requestLine, type Verb } from './request-line.ts';
+import { fieldText, fittedLine, requestLine, type Verb } from './request-line.ts';
 
 interface Filled {
   readonly verb: Verb;
@@ -32,7 +31,7 @@ const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Fi
   () => ({ cluster: undefined, draft: null, filled: null }),
 );
 
-const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob' };
+const AT_FIRST = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob' };
 
 const blank = (draft: Draft): Filled => ({
   verb: draft === null ? 'put' : 'move',
@@ -44,7 +43,8 @@ const blank = (draft: Draft): Filled => ({
 });
 
 export function ClientForm({ client }: { readonly client: NodeId }) {
-  const live = useLive();
+  const { session, source } = useLive();
+  const { phone } = useScreenKind();
   const form = useRef<HTMLFormElement>(null);
   const own = useSessionState().cluster?.id;
   const cluster = useScene(({ scene }) => scene?.id) ?? own;
@@ -82,13 +82,19 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     const line = requestLine(verb, words, path);
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
-    if (verb.endsWith('put')) fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
-    // A request that began at a key is there to be watched, and the form would cover the cards.
-    if (pair !== undefined || (verb === 'move' && draft?.asks)) {
+    if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
+    // A request that began at a key is there to be watched, and the form would cover the cards. On a phone it always does.
+    if (phone || pair !== undefined || (verb === 'move' && draft?.asks)) {
       useFormWanted.setState({ pair: undefined });
       select(null);
     }
-    return void send(live, client, filled, line);
+    // Of two twins, `try` means the transactional one.
+    const meansRawKey =
+      verb === 'put' &&
+      pair?.isRaw === true &&
+      words['key'] === fieldText(pair.key) &&
+      valueIn(source.world, 'raw', pair.key) !== null;
+    return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)));
   };
   const all = operations();
   return (
@@ -122,7 +128,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
             />
           </label>
         ))}
-      {(verb === 'get' || verb.startsWith('scan')) && (
+      {(verb === 'get' || verb === 'scan') && (
         <PathSelect path={path} onChoose={(chosen) => fill({ path: chosen })} />
       )}
       <Button icon="send" type="submit" look="primary">
@@ -130,28 +136,6 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       </Button>
     </form>
   );
-}
-
-/** A transfer first opens the accounts that it needs. A transactional write gets its own transaction unless one is open. */
-async function send(
-  { session, source }: Live,
-  client: NodeId,
-  { verb, words }: Filled,
-  line: string,
-): Promise<void> {
-  // A transfer that began at a key opens no account, because that could give a raw key a twin.
-  const mayOpen = verb === 'move' && useViewer.getState().draft?.asks !== true;
-  const opened = mayOpen ? accountsToOpen(source.world, client, words) : [];
-  const isAlone = verb === 'txn-put' && !isInTransaction(source.world, client);
-  for (const each of isAlone ? ['begin', line, 'commit'] : [...openingLines(opened), line])
-    if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return;
-  if (opened.length === 0) return;
-  const balances = listed(opened.map(([key, value]) => `${shown(key)} = ${value}`));
-  const text = t(
-    '{client} first opens the accounts in a transaction: {balances}. Transactions do not see raw keys.',
-    { client, balances },
-  );
-  showNotice({ topic: 'bank', text });
 }
 
 /** A number counts up, so that you can press Send again and see the value change. */

@@ -23,7 +23,8 @@ export const operations = perLanguage((): readonly Operation[] => {
     { name: 'key', label: t('from key') },
     { name: 'to', label: t('before key') },
   ];
-  const keys = { name: 'keys', label: t('keys'), example: 'a b c' };
+  // Untranslated: the example has names of keys.
+  const keys = { name: 'keys', label: t('keys'), example: 'ann bob' };
   const swap = [
     key,
     { name: 'previous', label: t('only if it is'), example: t('absent') },
@@ -33,7 +34,6 @@ export const operations = perLanguage((): readonly Operation[] => {
     { name: 'payer', label: t('from') },
     { name: 'payee', label: t('to') },
   ];
-  const pairs = { name: 'pairs', label: t('keys and values'), example: 'a 1 b 2' };
   return [
     { verb: 'put', means: t('write a value'), fields: pair },
     { verb: 'get', means: t('read a value'), fields: [key] },
@@ -45,20 +45,11 @@ export const operations = perLanguage((): readonly Operation[] => {
       means: t('move money in a transaction'),
       fields: [{ name: 'amount', label: t('amount') }, ...transfer],
     },
-    { verb: 'txn-put', means: t('write a value in a transaction'), fields: pair },
     { verb: 'begin', means: t('start a transaction for the next requests'), fields: [] },
     // Untranslated: a verb is a word of the console.
     { verb: 'begin pessimistic', means: t('start one that locks keys at once'), fields: [] },
     { verb: 'lock', means: t('lock keys for the open transaction'), fields: [keys] },
     { verb: 'commit', means: t('commit the open transaction'), fields: [] },
     { verb: 'rollback', means: t('discard the open transaction'), fields: [] },
-    // Untranslated: a verb is a word of the console.
-    { verb: 'scan back', means: t('read a range from its end'), fields: range },
-    // Untranslated: a verb is a word of the console.
-    { verb: 'scan keys', means: t('list the keys of a range'), fields: range },
-    { verb: 'batch-put', means: t('write several values'), fields: [pairs] },
-    { verb: 'batch-get', means: t('read several values'), fields: [keys] },
-    { verb: 'batch-delete', means: t('remove several keys'), fields: [keys] },
-    { verb: 'delete-range', means: t('remove a range'), fields: range },
   ];
 });

@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
+import { fittedLine, requestLine, type Verb } from './request-line.ts';
 
 /** What the console reads of the form's line. */
 function requestOf(verb: Verb, words: Record<string, string>, path = ' '): unknown {
   const line = requestLine(verb, words, path);
   if (line === null) return null;
-  const read = readLine(line, { nodes: ['s1', 's2'], regions: [1] });
+  const read = readLine(fittedLine(verb, line), { nodes: ['s1', 's2'], regions: [1] });
+  const wish = read.ok && read.action.type === 'try' ? read.action.wish : null;
+  if (wish?.type === 'request') return wish.request;
+  if (wish?.type === 'move') return { type: 'move', ...wish.payment };
   if (!read.ok || read.action.type !== 'command') throw new Error(`${line} is no command`);
   return (read.action.command as Extract<Command, { type: 'request' }>).request;
 }
@@ -52,19 +53,4 @@ test('the form can do what its errors advise: begin, put, commit', () => {
   expect(
     (['begin', 'commit', 'rollback'] as const).map((verb) => requestOf(verb, {})),
   ).toMatchObject([{ type: 'begin' }, { type: 'commit' }, { type: 'rollback' }]);
-});
-
-test('the first transfer opens its accounts, with the amounts that the page has shown', async () => {
-  const lab = await labOf(7);
-  await runAll(lab, ['put ann 100', 'put bob 70', 'wait 4s']);
-  const transfer = async (payer: string, payee: string) => {
-    const words = { amount: '30', payer, payee };
-    await runAll(lab, openingLines(accountsToOpen(lab.world, 'c1', words)));
-    await runAll(lab, [requestLine('move', words, '') ?? '', 'wait 3s']);
-    return bankOf(lab.world, lab.world.at, ['ann', 'bob']).accounts.map(({ stored }) => stored);
-  };
-  expect(await transfer('ann', 'bob')).toEqual(['70', '100']);
-  expect(await transfer('ann', 'bob')).toEqual(['40', '130']);
-  // A misspelled name gets an error, not an account.
-  expect(await transfer('ann', 'bbo')).toEqual(['40', '130']);
 });

@@ -3,10 +3,11 @@
 
 import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { endsOf } from '../../../projections/picture/rows.ts';
 import { shortfallsOf } from '../../../projections/status/availability.ts';
 import { repairWords } from '../../../projections/status/outage-words.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
-import { rangeWords } from '../../../projections/cluster/region.ts';
+import { endsWords } from '../../../projections/cluster/region.ts';
 import { votersWho, votesOf } from '../../../projections/raft/vote.ts';
 import { journalWords } from '../../../projections/journal/journal-sentences.ts';
 import { operatorOn } from '../../../projections/state/pd.ts';
@@ -68,7 +69,7 @@ export function regionRows(world: World, id: RegionId): Row[] {
     term: newestTerm(world, id),
   });
   return [
-    [t('Keys'), rangeWords(region)],
+    [t('Keys'), endsWords(endsOf(world, region))],
     [
       t('Epoch'),
       t('version {version}, members {confVer}', {

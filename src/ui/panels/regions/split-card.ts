@@ -3,10 +3,11 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
+import { endsOf } from '../../../projections/picture/rows.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
 import { newestEntry } from '../../../projections/raft/entry.ts';
-import { rangeWords } from '../../../projections/cluster/region.ts';
+import { endsWords } from '../../../projections/cluster/region.ts';
 import { heldKeys } from '../../../projections/transactions/key-home.ts';
 import { KEYS_KEPT } from '../../../projections/state/mvcc.ts';
 import { isAlive, leaderOf } from '../../../projections/cluster/questions.ts';
@@ -100,7 +101,10 @@ function rowsOf(world: World, split: SplitMark): SplitCard['rows'] {
     const found = leaderOf(world, region.id);
     return found === null ? t('none yet') : nodeName(found.store);
   };
-  const rows = [row(t('Keys'), rangeWords), row(t('Epoch'), ({ epoch }) => commas(epoch.version))];
+  const rows = [
+    row(t('Keys'), (region) => endsWords(endsOf(world, region))),
+    row(t('Epoch'), ({ epoch }) => commas(epoch.version)),
+  ];
   const keys = keysOf(world);
   const count = (region: Region) =>
     t('{count, plural, one {# key} other {# keys}}', {

@@ -1,6 +1,7 @@
 // What the recovery screen shows: each Region's cost, and how its survivor fell behind.
 
 import { t } from '../../../language/translate.ts';
+import { endsOf } from '../../../projections/picture/rows.ts';
 import {
   forecastRecovery,
   transactionsHarmedIn,
@@ -10,7 +11,7 @@ import {
 } from '../../../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
 import { pdLeader, pdMembers } from '../../../projections/cluster/pd-group.ts';
-import { mapped, reaches } from '../../../projections/cluster/region-map.ts';
+import { reaches } from '../../../projections/cluster/region-map.ts';
 import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
@@ -140,7 +141,7 @@ function columnOf(
   failed: readonly StoreId[],
 ): Column {
   const { region, survivor, lost, unconfirmed, hasMore, atRiskOn } = forecast;
-  const { from, to } = mapped(region);
+  const { from, to } = endsOf(world, region);
   // An outdated survivor may list members that have since deleted their replicas.
   const alive = region.peers.filter(({ storeId }) => {
     const store = storeNode(storeId);

@@ -3,9 +3,10 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions, membersIn, replicasOf } from '../../../projections/cluster/questions.ts';
+import { endsOf } from '../../../projections/picture/rows.ts';
 import { series } from '../../../projections/state/format.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
-import { mapped, mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
+import { mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/views/names.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -53,7 +54,7 @@ function headOf(world: World, _now: Micros, region: RegionId) {
   const about =
     state &&
     t('{keys}, {replicas}', {
-      keys: keysWords(mapped(state.region)),
+      keys: keysWords(endsOf(world, state.region)),
       replicas: replicasWords(world, region),
     });
   return { region, about, hasOthers: hasManyRegions(world) };

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { orderedMap, rangeWords, type MapKey } from '../../../projections/pd/ordered-map.ts';
-import { mapped } from '../../../projections/cluster/region-map.ts';
+import { endsOf } from '../../../projections/picture/rows.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -102,7 +102,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
     // Untranslated: this is a state, which is worded where it is shown.
     const state = 'out of date';
-    return { ...named(region), version, leader, state, rows };
+    return { ...named(world, region), version, leader, state, rows };
   };
   return {
     client,
@@ -118,7 +118,10 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
   };
 }
 
-const named = (region: Region) => ({ id: region.id, range: rangeWords(mapped(region)) });
+const named = (world: World, region: Region) => ({
+  id: region.id,
+  range: rangeWords(endsOf(world, region)),
+});
 
 /** The newest operation that has called a store, unless the map has changed since it ended. */
 function newestRouted(world: World, client: NodeId): Operation | undefined {
@@ -216,7 +219,7 @@ function callsOf(
       row,
       regions: [],
     } as const;
-    const failure = failureOf(tried);
+    const failure = failureOf(world, tried);
     return failure === null ? [request] : [request, { kind: 'failure', row, ...failure }];
   });
   const { outcome } = operation;
@@ -240,7 +243,10 @@ function callsOf(
   ];
 }
 
-function failureOf({ failure, store }: Try): Pick<Call, 'head' | 'detail' | 'regions'> | null {
+function failureOf(
+  world: World,
+  { failure, store }: Try,
+): Pick<Call, 'head' | 'detail' | 'regions'> | null {
   if (failure === undefined) return null;
   const name = nodeName(store);
   switch (failure.type) {
@@ -250,7 +256,7 @@ function failureOf({ failure, store }: Try): Pick<Call, 'head' | 'detail' | 'reg
     case 'EpochNotMatch': {
       const all = failure.currentRegions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
       const more = all.length - REGIONS_SHOWN;
-      const regions = all.slice(0, REGIONS_SHOWN).map(named);
+      const regions = all.slice(0, REGIONS_SHOWN).map((region) => named(world, region));
       return {
         head: t('{name} rejects it: wrong epoch', { name }),
         detail: more > 0 ? t('and {count} more', { count: more }) : '',

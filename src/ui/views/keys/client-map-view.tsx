@@ -1,7 +1,7 @@
 // A client's cached map beside the true one, with PD above them and the client's newest request between them.
 
 import { useState, type CSSProperties, type FormEvent, type ReactNode } from 'react';
-import { wordOf } from '../../../projections/wording/line-word.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import type { MapKey } from '../../../projections/pd/ordered-map.ts';
@@ -467,9 +467,8 @@ function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   // Half of an escape such as \x6 must stay as it was typed.
   const [draft, setDraft] = useState('');
   const { key, space } = picked;
-  const read = [`${client}: ${space === 'raw' ? 'get' : 'read'} ${wordOf(key)}`];
-  // Untranslated: this is a console line.
-  const split = [`split ${wordOf(key)}${space === 'txn' ? ' --txn' : ''}`];
+  const read = [printWish({ type: 'request', client, request: { type: 'get', key } })];
+  const split = [printWish({ type: 'split', key })];
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
     void run(read);

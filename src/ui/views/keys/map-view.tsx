@@ -48,7 +48,7 @@ import { mapVerdict, regionsAsked } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 // Untranslated: these are console lines.
-const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
+const SAMPLE = ['joe 30', 'ann 100', 'tom 80', 'eve 55', 'bob 70'].map((pair) => `try put ${pair}`);
 
 type Measures = ReturnType<typeof measuresOf>;
 

@@ -1,10 +1,12 @@
 // The ordered map with one row per version, newest first: where a read's Seek lands, which reads see each row, and what
 // garbage collection has removed.
 
-import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
+import { useMemo, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
+import { freeNames, kindOfKey } from '../../../projections/actions/key-kinds.ts';
 import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { Slider } from '../../components/slider.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import {
@@ -35,8 +37,18 @@ import { useSaying } from '../../state/selection/view-words.ts';
 import { versionsVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
-// Untranslated: these are console lines.
-const SAMPLE = ['100', '90', '70'].flatMap((value) => ['begin', `put ann ${value}`, 'commit']);
+/** A raw ann that is not a sample would get a twin. */
+const nameToWrite = (world: World): string =>
+  kindOfKey(world, 'ann') === 'raw' && !world.samples.raw.includes('ann')
+    ? freeNames(world).next().value
+    : 'ann';
+
+function WriteVersions(): ReactNode {
+  const name = useModel(nameToWrite);
+  // Untranslated: these are console lines.
+  const lines = [100, 90, 70].flatMap((value) => ['try begin', `put ${name} ${value}`, 'commit']);
+  return <RunButton lines={lines}>{t('Write {name} three times', { name })}</RunButton>;
+}
 
 type Measures = ReturnType<typeof measuresOf>;
 
@@ -157,7 +169,7 @@ export function RowsOnDiskView(props: PictureProps) {
             <p>
               {t('No versions yet. Only transactions write them; a raw key has just one value.')}
             </p>
-            {props.tools && <RunButton lines={SAMPLE}>{t('Write ann three times')}</RunButton>}
+            {props.tools && <WriteVersions />}
           </div>
         )}
       </ScrollingList>

@@ -46,8 +46,8 @@ export const VersionsView = memo(function VersionsView(props: VersionsProps) {
   return shape.keys.length === 0 ? <Empty /> : <Drawn {...props} shape={shape} />;
 });
 
-// Untranslated: these are console lines.
-const FIRST_WRITES = ['begin', 'txn-put ann 100', 'txn-put bob 100', 'commit'];
+// Untranslated: this is a console line.
+const TRANSFER = ['try move'];
 
 function Empty() {
   useSaying({
@@ -57,7 +57,7 @@ function Empty() {
   return (
     <>
       <PictureHead title={t('No versions')} />
-      <EmptyPicture lines={FIRST_WRITES} button={t('Write ann = 100 and bob = 100')}>
+      <EmptyPicture lines={TRANSFER} button={t('Move money')}>
         {t('Each version of a key will be a bar here, from its commit to the next one.')}
       </EmptyPicture>
     </>

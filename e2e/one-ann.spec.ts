@@ -1,0 +1,49 @@
+// The page's controls treat a key as the kind that it is, so there is never a second ann.
+
+import { fromBar, fromMore, nodeOf, statusLine } from './support/bench.ts';
+import { openStopped } from './support/live-page.ts';
+import { expect, test } from './support/test.ts';
+
+test('a sample is one key through a split, the form and the palette', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const run = (...lines: string[]): Promise<void> =>
+    page.evaluate(async (all) => {
+      for (const line of all) await window.lab.run(line);
+    }, lines);
+  await run('wait 3s', 'try put ann 100', 'try put bob 70', 'wait 2s', 'kill s3', 'wait 5s');
+  const anns = page.locator('.key-tile[data-key=ann]');
+
+  await fromBar(page.locator('.key-tile[data-key=bob]').first(), 'Split here');
+  await expect(statusLine(page)).toContainText(/split.* bob/);
+  await run('wait 5s');
+  await expect(page.locator('.row-keys')).toHaveText(['before bob', 'from bob on']);
+  await expect(anns).toHaveText([/100/, /100/, /100/]);
+  await expect(page.locator('.key-tile[data-key=bob][aria-pressed=true]')).toHaveCount(3);
+  await page.keyboard.press('Escape');
+
+  await nodeOf(page, 'c1').click();
+  await page.getByRole('textbox', { name: 'key' }).fill('ann');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(statusLine(page)).toContainText('ann = 50');
+  await run('wait 3s');
+  await expect(anns).toHaveText([/50/, /50/, /100/]);
+  await page.keyboard.press('Escape');
+  await fromMore(nodeOf(page, 'c1'), 'Add a client');
+  await expect(nodeOf(page, 'c2')).toBeVisible();
+  await expect(page.getByRole('form')).toBeHidden();
+
+  const type = async (line: string): Promise<void> => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(line);
+  };
+  await type('put ann 61');
+  await page.getByRole('option', { name: /^try put ann 61/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await run('wait 3s');
+  await expect(anns).toHaveText([/61/, /61/, /100/]);
+  await type('put ann 7');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('You probably meant: try put ann 7').first()).toBeVisible();
+  await run('wait 3s');
+  await expect(page.getByText('Raw keys', { exact: true })).toBeVisible();
+});
