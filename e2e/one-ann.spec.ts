@@ -1,6 +1,6 @@
 // The page's controls treat a key as the kind that it is, so there is never a second ann.
 
-import { fromBar, fromMore, nodeOf, statusLine } from './support/bench.ts';
+import { fromBar, fromClusterMenu, nodeOf, statusLine } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
@@ -28,7 +28,8 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   await run('wait 3s');
   await expect(anns).toHaveText([/50/, /50/, /100/]);
   await page.keyboard.press('Escape');
-  await fromMore(nodeOf(page, 'c1'), 'Add a client');
+  await nodeOf(page, 'c1').click();
+  await fromClusterMenu(page, 'Add a client');
   await expect(nodeOf(page, 'c2')).toBeVisible();
   await expect(page.getByRole('form')).toBeHidden();
 

@@ -19,6 +19,7 @@ import { toolKind, TOOLS } from '../tool-work.ts';
 import { act } from '../tools.ts';
 import { cancel, choose, takeTool, openForm } from '../touch.ts';
 import type { Action } from './action.ts';
+import { tryEntry } from './try-actions.ts';
 
 const OWN = { place: 'own', section: 'hand' } as const;
 /** These also stand under More in every client's form. */
@@ -173,7 +174,13 @@ function requestActions({ source }: Live): Action[] {
   const thing = thingWithBar();
   const nearest =
     clients.find((each) => thing?.type === 'node' && thing.node === each) ?? clients[0];
-  const ifNoBank = pinsNow().length < 2 ? t('Open the bank first.') : undefined;
+  // Without pinned accounts, Loom chooses them. A lesson without tools keeps its keys as they are.
+  const unlessPinned = (type: 'move' | 'conflict'): Partial<Action> => {
+    if (pinsNow().length >= 2) return {};
+    return isOnBench(routeNow())
+      ? tryEntry(source.world, { type })
+      : { unavailable: t('Open the bank first.') };
+  };
   const withForm = isOnBench(routeNow()) ? clients : [];
   const forms = withForm.map((client): Action => ({
     ...CLIENTS,
@@ -192,8 +199,8 @@ function requestActions({ source }: Live): Action[] {
       label: t('Move money with one client'),
       icon: 'twin',
       shortcut: 'M',
-      unavailable: ifNoBank,
       run: moveMoney,
+      ...unlessPinned('move'),
     },
     {
       ...OWN,
@@ -201,8 +208,8 @@ function requestActions({ source }: Live): Action[] {
       label: t('Move money with all clients at once'),
       icon: 'twin',
       shortcut: 'Shift M',
-      unavailable: ifNoBank,
       run: (live) => void moveTogether(live),
+      ...unlessPinned('conflict'),
     },
   ];
 }
