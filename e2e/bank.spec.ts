@@ -60,9 +60,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   // Time stops by itself where the client has its answer and bob is still locked.
   const goOn = page.getByRole('button', { name: 'Go on' });
   await expect(goOn).toBeVisible({ timeout: 90_000 });
-  await expect(headline(page)).toHaveText(
-    'Transfer A is committed, even though bob is still locked.',
-  );
+  await expect(headline(page)).toHaveText('It is committed. bob is still locked.');
   await expect(page.getByText('70 + 100 = 170')).toBeVisible();
   await expect(page.getByText('70 + 130 = 200')).toBeVisible();
   await expect(account(page, 'bob')).toHaveAccessibleName('bob, 100, locked by A');
@@ -73,7 +71,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await shoot(page, 'bank-live');
   await goOn.click();
   await quiet(page);
-  await expect(headline(page)).toHaveText('The transfer is complete. The total is still 200.');
+  await expect(headline(page)).toHaveText('Both changed. No money is lost.');
   expect(await balances(page)).toBe('70 130');
 
   // Both at once: the second one waits, starts over, and no money is lost.
@@ -83,9 +81,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect(async () => {
     await run(page, 'wait 40ms');
     await frames(page, 2);
-    expect(await headline(page).textContent()).toMatch(
-      /locked (?:ann|bob) first, so c\d waits|starts over/,
-    );
+    expect(await headline(page).textContent()).toMatch(/locked (?:ann|bob) first|starts? over/);
   }).toPass({ intervals: [0], timeout: 60_000 });
   await page.evaluate(() => window.lab.until("txns().some(t => t.phase == 'failed')"));
   await quiet(page);

@@ -26,9 +26,9 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   // The words above the buttons grow, and the buttons stay under the pointer.
   const before = await topOf(suggestions.first());
   await suggestions.first().click();
-  await expect(headline).toHaveText('Region 1 needs a new leader.');
+  await expect(headline).toHaveText(/^S\d, the leader, is down\.$/);
   await run(page, 'wait 4s');
-  await expect(headline).toHaveText('It still works, with no replica to spare.');
+  await expect(headline).toHaveText('Nothing is lost.');
   await expect(suggestions).toHaveText([/^Restart S\d$/, 'Add a store']);
   expect(await topOf(suggestions.first())).toBe(before);
   await suggestions.last().click();

@@ -19,13 +19,13 @@ async function ready(): Promise<Lab> {
 const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
 const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
 
-test('Now leads with the worst fact about any Region, and a broken invariant comes before that', async () => {
+test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
   expect(listed(lab)).toContain('Writes split 1 Region into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
-  expect(told(lab).what).toBe('Six Regions have no replica to spare.');
-  expect(told(lab).then).toMatch(
+  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(told(lab).aside).toMatch(
     /^S4 is down, so 6 Regions have 2 of their 3 replicas\. In about 10\ss, PD starts/,
   );
   expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 4 of 10 Regions stop.');
@@ -73,7 +73,7 @@ test('a leader that is cut off is said to commit nothing, and a follower is not'
   const lab = await ready();
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
-  expect(told(lab).aside).toBeNull();
+  expect(told(lab).then).toBe('Nobody has to wait: two of three are enough.');
   await runAll(lab, ['heal', `isolate ${leader}`]);
   expect(told(lab).aside).toMatch(
     RegExp(`^${leader.toUpperCase()} still thinks .* commit nothing`),
@@ -92,8 +92,9 @@ test('a refusal of PD is told with its reason', async () => {
 test('what is too long for a headline leads the explanation', async () => {
   const lab = await ready();
   await runAll(lab, [`put ${'k'.repeat(40)} ${'v'.repeat(40)}`, 'wait 1s']);
+  await runAll(lab, [`get ${'k'.repeat(40)}`, 'wait 1s']);
   expect(told(lab).what).toBe('c1’s request worked.');
-  expect(told(lab).then).toMatch(/^c1 wrote k+… = v+…\. A write is confirmed/);
+  expect(told(lab).then).toMatch(/^c1 read k+… = v+…\. A read goes/);
   await runAll(lab, ['move 5 ann bob', 'wait 2s']);
   expect(told(lab).what).toMatch(/^c1 could not move 5 from ann to bob\.$/);
   expect(told(lab).then).toMatch(/^That is because .*ann/);
@@ -102,10 +103,10 @@ test('what is too long for a headline leads the explanation', async () => {
 test('a Region with no replica to spare is said to work only while it has a leader', async () => {
   const lab = await ready();
   await lab.run('kill leader');
-  expect(told(lab).what).toBe('Region 1 needs a new leader.');
+  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
   await lab.run('wait 4s');
-  expect(told(lab).what).toBe('It still works, with no replica to spare.');
-  expect(told(lab).then).toMatch(
+  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(told(lab).aside).toMatch(
     /^S\d is down, so Region 1 has 2 of its 3 replicas\. One more failure stops it\.$/,
   );
 });
@@ -117,5 +118,5 @@ test('a paused leader that was replaced long ago does not decide who the voters 
   expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
   const { store } = leaderOf(lab.world, 1) ?? {};
   await lab.run(`kill ${store}`);
-  expect(told(lab).what).toBe('Region 1 needs a new leader.');
+  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
 });

@@ -16,7 +16,7 @@ async function saidAfter(steps: readonly ScriptStep[], stores = 3) {
     cards: Object.values(plainMoment(world, 1)).flat().join(' | '),
     ring: [title, ...lines].join(' | '),
     cluster: clusterSentence(world, alarmsOf(world, world.at)),
-    guide: narrate(world, world.at).then,
+    guide: narrate(world, world.at).what,
   };
 }
 
@@ -25,7 +25,7 @@ test('a paused leader is not said to take every write', async () => {
     cards: 'S1 is paused | It is still the leader, but it answers no requests.',
     ring: 'Term 6 | S1 is the leader, but paused.',
     cluster: 'Region 1 has a leader in trouble: S1 is paused.',
-    guide: 'S1 is paused, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
+    guide: 'S1 is paused.',
   });
 });
 
@@ -34,7 +34,7 @@ test('an isolated leader is not said to take every write', async () => {
     cards: 'S1 is cut off | It is still the leader, but it cannot finish a write.',
     ring: 'Term 6 | S1 is the leader, but cut off.',
     cluster: 'S1 is cut off from every other store.',
-    guide: 'S1 is cut off, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
+    guide: 'S1 is cut off.',
   });
 });
 

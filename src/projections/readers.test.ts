@@ -78,10 +78,8 @@ describe('the picture "ring", in words', () => {
 
   test('what happened, in two sentences, and what is easily misunderstood', () => {
     const { what, then, aside } = narrate(world, 13_705_000);
-    expect(what).toBe('Region 1 needs a new leader.');
-    expect(then).toBe(
-      'S1 is down, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
-    );
+    expect(what).toBe('The write waits for a leader.');
+    expect(then).toMatch(/^S1 is down\. Every request needs a leader/);
     expect(aside).toMatch(/^S2 .*term 7\. .*two of three.* so .*Entry 12 .*two disks.*: S1 /);
   });
 

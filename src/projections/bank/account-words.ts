@@ -4,11 +4,15 @@ import { transferOf } from './accounts.ts';
 import type { Bank } from './bank.ts';
 import { moveOf } from './transfer.ts';
 import { lockedKeys, txnState, type TxnState } from '../transactions/transaction.ts';
+import { shown } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 
 /** A transfer that starts over keeps its letter, so `B-2` is shown as `B`. */
 export const letterOf = ({ name }: Pick<Transaction, 'name'>): string => name.replace(/-\d+$/, '');
+
+export const primaryOf = (txn: Transaction): string =>
+  shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
 
 /** The transaction that the sentences are about. A writer with something left to do comes before anyone who reads. */
 export function transferInFocus({ transfers }: Bank): Transaction | null {

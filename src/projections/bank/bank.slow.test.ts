@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { transferInFocus } from './account-words.ts';
-import { bankHeadline } from './bank-headline.ts';
-import { bankReason, meetingWords } from './bank-reason.ts';
+import { invitation, narrateKeys } from '../narrator/accounts.ts';
+import { narrate } from '../narrator/narrate.ts';
+import { meetingWords } from './meeting-words.ts';
 import { textOfParts } from '../wording/line.ts';
 import { stepUnder, stepWords, transferWords } from './transfer-words.ts';
 import { explain } from '../events/all.ts';
@@ -23,6 +24,9 @@ type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const KEYS = ['ann', 'bob'];
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
+
+const reason = ({ world, conductor }: Lab): string | null =>
+  narrateKeys(world, conductor.now, KEYS).then;
 
 const lastChip = ({ world }: Lab, client: string): string | undefined =>
   clientCard(world, client, world.at).steps.at(-1)?.words;
@@ -44,7 +48,7 @@ async function bank(apart: boolean, records: JournalRecord[] = []) {
   if (apart) await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
   await runAll(lab, ['wait 1s']);
   const now = () => bankOf(lab.world, lab.conductor.now, KEYS);
-  const headline = () => bankHeadline(lab.world, now());
+  const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS).what;
   /** Every sentence while so many milliseconds pass, each once. */
   const watch = async (ms: number, say = headline): Promise<string[]> => {
     const said = [say()];
@@ -59,27 +63,30 @@ async function bank(apart: boolean, records: JournalRecord[] = []) {
 
 test('a transfer over two Regions: for a while less is stored than a read returns', async () => {
   const { lab, now, watch, headline } = await bank(true);
-  expect(headline()).toBe('Two accounts, 200 in all. Move some money.');
+  const { world } = lab;
+  expect(invitation(world, world.at, KEYS, narrate(world, world.at).kind)).toBe(
+    'Two accounts, 200 in all. Move some money.',
+  );
   await runAll(lab, ['move 30 ann bob']);
   const sums = new Set<string>();
   const reasons = new Set<string | null>();
   const said = await watch(1200, () => {
     const { stored, read } = now();
     sums.add(`${stored} ${read}`);
-    reasons.add(bankReason(lab.world, now()));
+    reasons.add(reason(lab));
     return headline();
   });
   expect(said).toEqual([
-    'Two accounts, 200 in all. Move some money.',
-    'c1 reads both accounts.',
-    'A locks ann and bob.',
-    'Both accounts are locked. Nothing has moved yet.',
-    'Transfer A is committed, even though bob is still locked.',
-    'The transfer is complete. The total is still 200.',
+    'No transfer is under way, and the total is 200.',
+    'First, c1 reads both balances.',
+    'c1 locks ann and bob.',
+    'Both keys are locked.',
+    'It is committed. bob is still locked.',
+    'Both changed. No money is lost.',
   ]);
   expect([...sums]).toEqual(['200 200', '170 200']);
   expect([...reasons]).toContain(
-    'A read that finds bob locked asks ann. ann is committed, so bob counts as 130.',
+    'Committing ann decided it all. A read that finds bob locked asks ann, and gets the new value.',
   );
   expect(onTile(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
   const txn = transferInFocus(now());
@@ -125,9 +132,7 @@ test('a transaction that is run by hand has only the steps that it takes', async
 test('in one Region both keys are locked by one entry, and committed by one', async () => {
   const { lab, now, watch } = await bank(false);
   await runAll(lab, ['move 30 ann bob']);
-  expect(await watch(1200)).not.toContain(
-    'Transfer A is committed, even though bob is still locked.',
-  );
+  expect(await watch(1200)).not.toContain('It is committed. bob is still locked.');
   const steps = transferSteps(lab.world, KEYS, transferInFocus(now()));
   expect(steps.map(({ kind, keys }) => `${kind} ${keys.join(' ')}`)).toEqual([
     'read ann bob',
@@ -141,13 +146,13 @@ test('two at once: the second waits for the first, starts over, and no money is 
   const { lab, now, watch } = await bank(true);
   await runAll(lab, ['move 30 ann bob', 'wait 40ms', 'c2: move 30 ann bob']);
   const said = await watch(3000);
-  expect(said.join('\n')).toMatch(/Both clients move money at the same time\. c1 locked \w+ first/);
-  expect(said.at(-1)).toBe('The transfer is complete. The total is still 200.');
+  expect(said.join('\n')).toMatch(/c1 locked \w+ first, so c2 waits/);
+  expect(said.at(-1)).toBe('Both changed. No money is lost.');
   expect(now().accounts.map(({ stored }) => stored)).toEqual(['40', '160']);
 });
 
 const DEATHS = [
-  ['before-locks', 'Transfer A is dropped', 'free free', '100 100'],
+  ['before-locks', 'c1 died before anything was locked', 'free free', '100 100'],
   ['between-locks', 'c1 died and left ann locked', 'locked free', '100 100'],
   ['before-primary-commit', 'c1 died and left ann and bob locked', 'locked locked', '100 100'],
   ['before-answer', 'c1 died after the commit point', 'committed locked', '70 130'],
@@ -200,9 +205,10 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
 function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
   const { world } = lab;
   const shown = bankOf(world, lab.conductor.now, keys);
+  const { what, then } = narrateKeys(world, lab.conductor.now, keys);
   return [
-    bankHeadline(world, shown),
-    bankReason(world, shown),
+    what,
+    then,
     ...keys.map((key) => onTile(lab, key)),
     ...shown.transfers.flatMap((txn) => {
       const of = { txn, client: txn.client, primary: keys[0] ?? '' };
@@ -229,7 +235,8 @@ function linesOf(records: readonly JournalRecord[]): string {
     .join('\n');
 }
 
-const OF_TWO_PHASES = /decides for|ann is (not )?committed|ann was (never )?committed|Only ann/;
+const OF_TWO_PHASES =
+  /decides for|decided it all|will decide|ann is (not )?committed|ann was (never )?committed|Only ann/;
 
 test('an async commit is decided by all its locks, and whoever recovers it only reads', async () => {
   const records: JournalRecord[] = [];
@@ -273,19 +280,20 @@ test('with a rule off, the bank does not claim that the total holds', async () =
   const { lab, now, headline } = await bank(true);
   await runAll(lab, ['mutate M20 on', 'kill c1 at before-answer', 'move 30 ann bob', 'wait 1s']);
   expect(now()).toMatchObject({ read: 170, isWrong: true });
-  expect(bankReason(lab.world, now())).toBe(
+  expect(reason(lab)).toBe(
     'Reads ignore locks now. A read takes the old value of bob, although A is committed.',
   );
   await runAll(lab, ['mutate M20 off', 'mutate M23 on', 'wait 4s', 'c2: read ann bob', 'wait 1s']);
   expect(now()).toMatchObject({ stored: 170, isWrong: true });
-  expect(headline()).toBe('Only part of A took effect: ann is committed, but bob was rolled back.');
+  expect(headline()).toBe('Only part of A took effect.');
+  expect(reason(lab)).toMatch(/^ann is committed without the rest of A/);
   expect(everythingSaid(lab)).not.toMatch(/had to follow|asked ann/);
 });
 
 test('readers that ignore locks are not said to clean up', async () => {
-  const { lab, now } = await bank(true);
+  const { lab } = await bank(true);
   await runAll(lab, ['mutate M20 on', 'kill c1 at between-locks', 'move 30 ann bob', 'wait 1s']);
-  expect(bankReason(lab.world, now())).toContain('no reader will clean up');
+  expect(reason(lab)).toContain('no reader will clean up');
 });
 
 test('keys that hold no numbers are not called accounts', async () => {

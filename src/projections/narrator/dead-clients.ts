@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { letterOf, movesMoney } from '../bank/account-words.ts';
+import { letterOf, movesMoney, primaryOf } from '../bank/account-words.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { capital, shown } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
@@ -12,9 +12,6 @@ import { asksPrimary, ignoresLocks, missesCommit, skipsPrimary } from '../transa
 import { keysEnded, lockedKeys, overAt } from '../transactions/transaction.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 import { telling, type Told } from './told.ts';
-
-export const primaryOf = (txn: Transaction): string =>
-  shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
 
 export const asyncReason = (): string =>
   t(
@@ -42,6 +39,17 @@ export function leftBehind(world: World, at: Micros, txn: Transaction): Told {
     leftHeadline(txn, name, clientDied(world, client, begunAt)),
     leftReason(world, at, txn, name),
   );
+}
+
+export function leftLocksWords(world: World): string | null {
+  const txn = world.transactions.list.findLast(
+    (each) => lockedKeys(each).length > 0 && isLeft(world, each),
+  );
+  if (txn === undefined) return null;
+  return t('{client} left {keys} locked when it went down.', {
+    client: txn.client,
+    keys: keysWord(lockedKeys(txn).toSorted()),
+  });
 }
 
 function leftHeadline(txn: Transaction, name: string, death: string): string {

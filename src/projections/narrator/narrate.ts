@@ -9,6 +9,7 @@ import type { Deed } from '../state/deeds.ts';
 import type { World } from '../state/world.ts';
 import { electionWords } from '../status/election-words.ts';
 import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
+import { leftLocksWords } from './dead-clients.ts';
 import { calm, elections, faultStory, isFault, needLeaders, starting } from './faults.ts';
 import { itemNews, load, moves, operatorsOf } from './news.ts';
 import { isSplit, joinStory, repairs, splitStory } from './regions.ts';
@@ -42,6 +43,7 @@ export function narrate(
   const work = workStory(world, at);
   if (invariant !== undefined)
     return { ...brokenInvariant(invariant), aside: (outage ?? work?.told)?.what ?? null };
+  if (outage?.kind === 'data-lost') return { ...outage, aside: asideOf(world, at, outage) };
   if (outage !== null) return { ...outage, aside: work?.told.what ?? null };
   const last = world.deeds.list.at(-1);
   const story = work ?? (last && (joinStory(world, at, last) ?? faultStory(world, last)));
@@ -100,10 +102,14 @@ function latest(world: World, at: Micros, voiceAt: VoiceAt): Told {
 
 function asideOf(world: World, at: Micros, { kind }: Told): string | null {
   const [first, second] = troublesOf(world).vacant;
-  const isElection = kind === 'leader-out' || kind === 'electing';
-  if (first !== undefined && kind !== 'moving')
+  const isElection = kind === 'leader-out' || kind === 'electing' || kind === 'unled';
+  if (first !== undefined)
     return isElection && second === undefined
       ? electionWords(world, first.id, first.status, at)
       : needLeaders(world);
-  return (kind === 'pd-out' ? null : pdOut(world)?.what) ?? shortfallWords(world, at);
+  return (
+    (kind === 'pd-out' ? null : pdOut(world)?.what) ??
+    shortfallWords(world, at) ??
+    (kind === 'abandoned' ? null : leftLocksWords(world))
+  );
 }

@@ -94,7 +94,8 @@ function apart(single: Single): Words | null {
   const detail = endedDetail(operation);
   if (detail === null) return null;
   const what = asSentence(endedHeadline(operation.client, operation));
-  return operation.outcome.status === 'ok'
+  // The words for giving up have a “because” of their own.
+  return operation.outcome.status === 'ok' || operation.outcome.why.type === 'gave-up'
     ? { what, then: asSentence(detail) }
     : { what, then: t('That is because {reason}.', { reason: detail }) };
 }

@@ -4,6 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { isAlive, isPaused, leaderOf, termSpans } from '../cluster/questions.ts';
+import { pdNode } from '../cluster/pd-group.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
@@ -21,17 +22,13 @@ export function leaderAwaited(world: World, region: RegionId, what: string): Tol
   const old = missingStores(world).filter(
     (store) => store === lastLeadership(world, region)?.store,
   );
-  return telling('blocked', 'wait', [
-    ...regionClaims([region], 'vacant'),
-    ...outClaims(world, old),
-  ])(
+  return telling('unled', 'wait', [...regionClaims([region], 'vacant'), ...outClaims(world, old)])(
     what,
     old.length === 0
-      ? t('Only a leader can add to the log, so the stores have to elect one first.')
-      : t(
-          '{trouble}. Only a leader can add to the log, so the others have to elect a new one first.',
-          { trouble: troubleWords(world, old) },
-        ),
+      ? t('Every request needs a leader, so the stores have to elect one first.')
+      : t('{trouble}. Every request needs a leader, so the others have to elect a new one first.', {
+          trouble: troubleWords(world, old),
+        }),
   );
 }
 
@@ -58,6 +55,15 @@ export function clientBlocked(
     t('The link between them is cut. A client keeps trying for a while, and then gives up.'),
   );
 }
+
+export const pdCutOff = (world: World, client: NodeId): Told | null =>
+  canTalk(world, client, pdNode(world))
+    ? null
+    : telling(
+        'blocked',
+        'wait',
+        outClaims(world, [client]),
+      )(t('{client} can’t reach PD.', { client }));
 
 /** Says that the stores which the visitor has taken out since then do not matter. */
 export function despite(world: World, since: Micros, told: Told): Told {

@@ -142,6 +142,8 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
             reason: callErrorWords(waiting.error),
           })),
     );
+    if (asked.region !== null && isVacant(world, asked.region))
+      return leaderAwaited(world, asked.region, what);
     return telling('asking', pace)(what, then);
   }
   const region = regionAt(mapRegions(world), boundOf('raw', request.key)) ?? 0;

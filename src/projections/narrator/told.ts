@@ -8,7 +8,15 @@ import type { ActivityItem, Single } from '../state/activity.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
-type RequestKind = 'sending' | 'copying' | 'written' | 'asking' | 'blocked' | 'answered' | 'load';
+type RequestKind =
+  | 'sending'
+  | 'copying'
+  | 'written'
+  | 'asking'
+  | 'blocked'
+  | 'unled'
+  | 'answered'
+  | 'load';
 type RegionKind = 'split-asked' | 'splitting' | 'split' | 'moving' | 'joined' | 'filled' | 'news';
 type TxnKind = 'reading' | 'open' | 'locking' | 'locked' | 'committed' | 'finished' | 'undone';
 type TxnFaultKind = 'key-leader-out' | 'safe' | 'resumed' | 'abandoned' | 'unknown' | 'torn';

@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { letterOf, movesMoney, stateFor } from '../bank/account-words.ts';
+import { letterOf, movesMoney, primaryOf, stateFor } from '../bank/account-words.ts';
 import { moveOf } from '../bank/transfer.ts';
 import type { Operation } from '../state/clients.ts';
 import { nodeNames, shown } from '../state/format.ts';
@@ -11,9 +11,17 @@ import type { World } from '../state/world.ts';
 import { regionOfKey } from '../transactions/key-home.ts';
 import { isTorn, keysEnded, lockedKeys, overAt, txnOf } from '../transactions/transaction.ts';
 import { keysWord, tsWord } from '../transactions/txn-words.ts';
-import { asyncReason, isLeft, leftBehind, misreadReason, primaryOf } from './dead-clients.ts';
+import { asyncReason, isLeft, leftBehind, misreadReason } from './dead-clients.ts';
 import { headed } from './news.ts';
-import { clientBlocked, despite, heirsOf, leaderLost, orphansOf, type Work } from './obstacles.ts';
+import {
+  clientBlocked,
+  despite,
+  heirsOf,
+  leaderLost,
+  orphansOf,
+  pdCutOff,
+  type Work,
+} from './obstacles.ts';
 import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
 import { isSound, pdOut } from './troubles.ts';
 
@@ -98,7 +106,7 @@ const reading = ({ client, keys, isTransfer }: Work): Told =>
 
 function hindered(world: World, work: Work, told: Told): Told {
   const { client, keys, txn, since } = work;
-  const outage = pdOut(world);
+  const outage = pdOut(world) ?? pdCutOff(world, client);
   if (
     outage !== null &&
     (txn === null || txn.phase === 'open' || (txn.path === '2pc' && txn.commitTs === null))

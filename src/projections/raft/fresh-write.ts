@@ -8,6 +8,7 @@ import type { Operation } from '../state/clients.ts';
 import { versionsOn } from '../state/mvcc.ts';
 import type { LogEntry } from '../state/raft.ts';
 import { writesIn } from '../state/recovery.ts';
+import { isSetupOp } from '../state/samples.ts';
 import type { World } from '../state/world.ts';
 
 /** The operation that the newest command began, if that command was a write. */
@@ -29,7 +30,7 @@ function pairsOf(request: ClientRequest): readonly (readonly [Bytes, Bytes])[] {
 export function freshEntry(world: World, region: RegionId): LogEntry | null {
   const write = newestWrite(world);
   const leader = leaderOf(world, region);
-  if (write === undefined || leader === null) return null;
+  if (write === undefined || leader === null || isSetupOp(world, write.op)) return null;
   const entry = leader.log.entries.findLast(
     ({ content: { type } }) => type !== 'empty' && type !== 'admin',
   );

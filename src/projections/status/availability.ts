@@ -1,7 +1,7 @@
 // Which Regions can still commit a write, and which could if one more store were lost. It goes by the current voters: learners
 // never count, and a joint configuration needs a majority of both of its sets.
 
-import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { decides, votersIn } from '../state/membership.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld } from '../state/world.ts';
@@ -31,7 +31,9 @@ export function availabilityOf(
   const voters = [...storeOf.values()];
   const running = voters.filter((store) => store !== lost && canServe(world, store));
   let best = { working: [] as NodeId[], hasMajority: false };
-  for (const hub of running) {
+  // Of two equal groups, the one that has also lost PD is the one to call cut off.
+  const apart = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
+  for (const hub of running.toSorted((a, b) => apart(a) - apart(b))) {
     const working = running.filter((store) => canTalk(world, hub, store));
     const hasMajority = decides(members, (peer) => working.includes(storeOf.get(peer) ?? ''));
     const isBetter =

@@ -1,8 +1,8 @@
-// Checks the sentences of Now against the journal. A sentence that no pattern here knows counts as wrong.
+// Checks the narrator's sentences about lasting troubles and PD's plans against the journal. A sentence that no pattern here knows counts as wrong.
 
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
-import type { JournalFacts, Seen } from './journal-facts.ts';
+import type { JournalFacts } from './journal-facts.ts';
 
 /** `at`: the present for a claim of "Now", the time shown for a line of the activity. */
 export type Check = (facts: JournalFacts, found: string[], at: number) => boolean;
@@ -79,41 +79,27 @@ const hasRole = (facts: JournalFacts, store: string, role: string, term?: number
     return known?.role === role && (term === undefined || known.term === term);
   });
 
-/** How far the transactions of these names have come, by their client's records and those of the stores. */
-function transactions(facts: JournalFacts, list = '') {
-  return list.split(/, | and /).map((name) => {
-    const startTs = facts.all('client/txn-begun').findLast(({ event }) => event.name === name)
-      ?.event.startTs;
-    const isOwn = ({ event }: Seen<{ readonly startTs: unknown }>) => event.startTs === startTs;
-    const writes = facts.all('mvcc/write-written').filter(isOwn);
-    return {
-      hasPrewritten: facts.all('client/txn-prewriting').some(isOwn),
-      isCommitting: facts.all('client/txn-committing').some(isOwn),
-      isCommitted: writes.some(({ event }) => event.writeType !== 'Rollback'),
-      locked: facts
-        .all('mvcc/lock-written')
-        .filter(isOwn)
-        .map(({ event }) => event.key),
-    };
-  });
-}
-
 const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
 const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
 
 const NOW: Claims = [
-  [/^The cluster (is starting|can’t start without PD)\.$/, (f) => f.regions.size === 0],
+  [
+    /^(\w+) of \w+ (?:is|are) down\.$/,
+    (f, [down]) =>
+      f
+        .stopped()
+        .some(
+          (id) =>
+            f.holders(id, 'Learner').filter((store) => f.status.get(store) === 'down').length ===
+            count(down),
+        ),
+  ],
   [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (f, [who]) => names(who, f.stopped())],
   [
     RegExp(`^${TROUBLE}, so (?:the Region has|these Regions have) no majority\\.$`),
     (f, [why]) => troubles(f, why, f.stopped()),
   ],
   [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
-  [RegExp(`^${SUBJECT} ha(?:s|ve) no replica to spare\\.$`), (f, [who]) => names(who, f.noSpare())],
-  [
-    /^It still works, with no replica to spare\.$/,
-    (f) => f.ids().length === 1 && f.noSpare().length === 1 && f.leaderless().length === 0,
-  ],
   [
     RegExp(`^${TROUBLE}, so ${SUBJECT} ha(?:s|ve) (\\d) of (?:its|their) (\\d) replicas\\.$`),
     (f, [why, who, left, of]) =>
@@ -127,19 +113,6 @@ const NOW: Claims = [
         ),
   ],
   [/^One more failure (stops it|can stop them)\.$/, (f) => f.noSpare().length > 0],
-  [/^Several stores are out\.$/, (f) => f.ids().some(f.isShort)],
-  [
-    /^(c\d) is waiting for an answer\.$/,
-    (f, [who]) => [...f.open.values()].some((each) => each.node === who),
-  ],
-  [
-    RegExp(`^${SUBJECT} needs? a new leader\\.$`),
-    (f, [who]) =>
-      names(
-        who,
-        f.leaderless().filter((id) => f.noSpare().includes(id)),
-      ),
-  ],
   [RegExp(`^${SUBJECT} needs? a leader\\.$`), (f, [who]) => names(who, f.leaderless())],
   [
     /^(S\d+) asks the others whether it could win/,
@@ -159,7 +132,10 @@ const NOW: Claims = [
     /^It needs .* old and .* new/,
     (f) => f.leaderless().some((id) => f.holders(id, 'Learner', 'Voter').length > 0),
   ],
-  [/^(S\d+) still thinks it is the leader/, (f, [who = '']) => hasRole(f, who, 'leader')],
+  [
+    /^(S\d+) (?:still thinks it is|is still) the leader/,
+    (f, [who = '']) => hasRole(f, who, 'leader'),
+  ],
   [
     /^There has been no leader for /,
     (f) => f.leaderless().some((id) => f.leader(id) === undefined),
@@ -213,10 +189,6 @@ const NOW: Claims = [
     (f, [why]) => troubles(f, why, f.ids()),
   ],
   [
-    /^Every Region still has a majority, and a/,
-    (f) => f.stopped().length + f.noSpare().length === 0,
-  ],
-  [
     /^PD is changing (Region \d+|\d+ Regions)\.$/,
     (f, [who]) =>
       names(who, [...new Set([...f.operators.values()].map(({ regionId }) => regionId))]),
@@ -234,53 +206,10 @@ const NOW: Claims = [
           ),
       ),
   ],
-  [
-    /^(c\d) is waiting to (.+)\.$/,
-    (f, [who, what]) =>
-      [...f.open.values()].some((each) => each.node === who && asks(each.event.request, what)),
-  ],
-  [
-    /^It will try again soon, because (.+)\.$/,
-    (f, [why]) =>
-      [...f.open.keys()].some((op) => {
-        const error = f.all('client/backed-off').findLast(({ event }) => event.op === op)
-          ?.event.error;
-        return error !== undefined && (!('node' in error) || error.node === node(why));
-      }),
-  ],
-  [
-    /^(m\S+) is locking /,
-    (f, [who]) => transactions(f, who).every((txn) => txn.hasPrewritten && !txn.isCommitted),
-  ],
-  [
-    /^(m\S+) (?:has locked|left) (.+?)(?: locked)?\.$/,
-    (f, [who, keys = '']) =>
-      transactions(f, who).every(({ locked }) =>
-        keys.split(' and ').every((key) => locked.includes(key)),
-      ),
-  ],
-  [
-    /^(m\S+) is about to commit\.$/,
-    (f, [who]) => transactions(f, who).every((txn) => txn.isCommitting && !txn.isCommitted),
-  ],
-  [
-    /^(m.+|A) (?:is|are) committed\.$/,
-    (f, [who]) => transactions(f, who).every((txn) => txn.isCommitted),
-  ],
-  [
-    /^m\S+ waits for (m[^,]+), /,
-    (f, [holder]) => transactions(f, holder).every(({ locked }) => locked.length > 0),
-  ],
-  [/^(c\d) is running a load\.$/, (f, [who = '']) => f.loads.has(who)],
-  [
-    /^It sends writes.*, (\d+) a second/,
-    (f, [rate]) => f.all('client/load-started').at(-1)?.event.load.rate === count(rate),
-  ],
 ];
 
 /** How Raft and TiKV work: these claim nothing about this cluster. */
-const EXPLANATIONS =
-  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica|leader of PD)|PD decides|A store can leave|A write is confirmed|A read goes to|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
+const EXPLANATIONS = /^(Each store |This pre-vote|The first store whose|Nothing can be read)/;
 
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
@@ -303,13 +232,3 @@ export const wrongSentences = (facts: JournalFacts, text: string, at: number): s
   plain(text)
     .split(/(?<=\.) /)
     .filter((sentence) => !(verdict(NOW, facts, sentence, at) ?? EXPLANATIONS.test(sentence)));
-
-/** What the headline must be about, where something more important than requests is going on. */
-export function headlineOf(facts: JournalFacts): RegExp {
-  if (facts.stopped().length > 0) return /stopped\.$/;
-  if (facts.noSpare().length > 0) return /(no replica to spare|a new leader)\.$/;
-  if (facts.leaderless().length > 0) return /a leader\.$/;
-  if (facts.pd() === null) return /PD/;
-  if (facts.ids().some(facts.isShort)) return /(down|paused|cut off|are out)\.$/;
-  return facts.operators.size > 0 ? /^PD is changing/ : /./;
-}

@@ -32,6 +32,7 @@ class Evidence extends JournalFacts {
   readonly #highest = new Map<string, number>();
   /** The transaction that has the lock, by store and key. */
   readonly #locks = new Map<string, unknown>();
+  #previous: LoomEvent['type'] | null = null;
   /** By transaction and key. */
   readonly stages = new Map<string, KeyStage>();
   /** By transaction, key and the transaction that was in its way. */
@@ -48,6 +49,7 @@ class Evidence extends JournalFacts {
     const { event, id } = record;
     this.#takeLogs(id.node, event);
     this.#takeLocks(id.node, event);
+    this.#previous = event.type;
   }
 
   #takeLogs(store: string, event: LoomEvent): void {
@@ -67,7 +69,8 @@ class Evidence extends JournalFacts {
       this.#locks.set(`${store} ${event.key}`, event.startTs);
       if (!this.stages.has(name)) this.stages.set(name, 'locked');
     }
-    if (event.type === 'mvcc/lock-removed') {
+    // A restarted store applies old commits again, and those say nothing about its newest lock.
+    if (event.type === 'mvcc/lock-removed' && this.#previous !== 'mvcc/write-written') {
       const name = `${String(this.#locks.get(`${store} ${event.key}`))} ${event.key}`;
       if (this.stages.get(name) === 'locked') this.stages.set(name, 'unlocked');
     }

@@ -13,8 +13,9 @@ import { activityLines } from '../../../projections/events/activity-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import { headlineOf, plain, wrongSentences } from '../../../testing/harness/guide-oracle.ts';
+import { wrongSentences } from '../../../testing/harness/guide-oracle.ts';
 import { isTrueLine } from '../../../testing/harness/activity-oracle.ts';
+import { NarrationOracle } from '../../../testing/harness/narration-oracle.ts';
 import { JournalFacts } from '../../../testing/harness/journal-facts.ts';
 import { mendAll } from '../../../projections/network/broken.ts';
 import { clusterChanges } from '../../actions/table/cluster-changes.ts';
@@ -90,9 +91,11 @@ function click(
 
 test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }, async () => {
   const facts = new JournalFacts();
-  const lab = await labOf(SEED, { clients: 1, settings: withPds({}, PDS) }, (records) =>
-    records.forEach((each) => facts.take(each)),
-  );
+  const oracle = new NarrationOracle();
+  const lab = await labOf(SEED, { clients: 1, settings: withPds({}, PDS) }, (records) => {
+    records.forEach((each) => facts.take(each));
+    oracle.take(records);
+  });
   await runAll(lab, [
     'wait 3s',
     'begin',
@@ -116,21 +119,16 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
     }
     const whys = lines.flatMap(({ why }) => why ?? []);
     expect(whys).toEqual([...new Set(whys)]);
-    const { what, then, aside } = narrate(lab.world, at);
-    if (!headlineOf(facts).test(what)) wrong.add(`${at} is not the most important: ${what}`);
+    const narration = narrate(lab.world, at);
+    const { what, then, aside, kind } = narration;
+    for (const problem of oracle.check(narration, at)) wrong.add(problem);
     if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
-    // A line of the activity is checked above. A summary may head it, or it may be divided between headline and explanation.
-    const told = lines.map(({ text }) => plain(text).toLowerCase());
-    const isTold = (sentence: string) =>
-      told.some((line) =>
-        line.includes(sentence.replace(/^That is because |\.$/g, '').toLowerCase()),
-      );
-    const isSummary = lines.some(({ text }) => then?.startsWith(text));
-    for (const part of [isSummary ? null : what, then, aside].filter((each) => each !== null)) {
-      sentences += part.split('. ').length;
-      for (const sentence of wrongSentences(facts, part, at))
-        if (!isTold(sentence)) wrong.add(`${at} ${sentence}`);
-    }
+    // The words about lasting troubles and PD's plans say more than their claims do.
+    const isPlan = what.startsWith('PD is changing');
+    const parts = kind === 'stopped' ? [what, then] : isPlan ? [what, then, aside] : [aside];
+    for (const part of parts.filter((each) => each !== null))
+      for (const sentence of wrongSentences(facts, part, at)) wrong.add(`${at} ${sentence}`);
+    sentences += 1;
   };
   const clicks = fc.tuple(fc.constantFrom(...GESTURES), fc.nat(999), fc.nat(999));
   let given = 0;

@@ -19,7 +19,6 @@ import { Storm } from '../../../storm/storm-run.ts';
 import { runSwarmOnce } from '../../../storm/swarm-storm.ts';
 import { StatusOracle } from '../../../testing/harness/status-oracle.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { plainVisit } from '../../screens/first-visit/first-visit-words.ts';
 import { stateOf } from '../../screens/what-if/what-if-model.ts';
 
 const STORMS = Number(process.env['LOOM_STATUS_STORMS'] ?? 10);
@@ -57,11 +56,8 @@ interface Reader {
 }
 
 const NO_ALARM = /^$|has an old lock|behind/;
-const GUIDE_VACANT = /^(?!.*has stopped).*needs a (new )?leader\./;
-const GUIDE_CALM =
-  /^(?!.*(has stopped|forced leader|needs a (new )?leader|is starting|can’t start))/;
-const VISIT_WAITS = /^(There is no leader yet|The stores are electing.*|S\d.* (is|are) [^|]*)\.\|$/;
-const VISIT_WORKS = /computers? (keeps?|are back)|Nothing is lost|Nobody has to wait/;
+const GUIDE_VACANT = /^(leader-out|electing|unled)\||^(?!stopped|forced).*needs a leader\.$/;
+const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|unled)\||.*needs a leader\.$)/;
 const BAND_NOBODY = /^no (working )?leader$/;
 const BAND_LED = /is the leader$|locked$/;
 
@@ -116,35 +112,20 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
   guide: {
     isAboutCluster: true,
-    read: (world) => Object.values(narrate(world, world.at)).join('|'),
+    read(world) {
+      const { kind, aside } = narrate(world, world.at);
+      return [kind, aside].join('|');
+    },
     claims: {
-      starting: /^The cluster (is starting|can’t start)/,
+      starting: /^starting\|/,
       absent: GUIDE_CALM,
-      forced: /has a forced leader/,
-      'no-majority': /has stopped/,
+      forced: /^forced\|/,
+      'no-majority': /^stopped\|/,
       electing: GUIDE_VACANT,
       leaderless: GUIDE_VACANT,
       impaired: GUIDE_VACANT,
       rivals: GUIDE_CALM,
       led: GUIDE_CALM,
-    },
-  },
-  'first visit': {
-    isAboutCluster: true,
-    read(world, region) {
-      const { head, say } = plainVisit(world, world.at, region);
-      return [head, say].join('|');
-    },
-    claims: {
-      starting: VISIT_WAITS,
-      absent: /was merged|There is no Region/,
-      forced: /unsafe recovery/,
-      'no-majority': /Nothing can be read|leaves no majority/,
-      electing: VISIT_WAITS,
-      leaderless: VISIT_WAITS,
-      impaired: VISIT_WAITS,
-      rivals: VISIT_WORKS,
-      led: VISIT_WORKS,
     },
   },
   'what if': {
@@ -223,9 +204,9 @@ async function checkMoment(
     checkReaders(world, region, place, tally);
   }
   const isStopped = regions.some((region) => regionStatus(world, region).kind === 'no-majority');
-  const { what } = narrate(world, world.at);
+  const { what, kind: told } = narrate(world, world.at);
   if (what.length > LONGEST_HEADLINE) tally.wrong.push(`${moment}: "${what}" is too long`);
-  if (isStopped !== /^\S+ \S+ ha(s|ve) stopped\.$/.test(what))
+  if (isStopped !== (told === 'stopped'))
     tally.wrong.push(`${moment}: the guide is wrong about stopped Regions`);
   for (const store of storesOf(world)) {
     const { kind } = storeStatus(world, store);

@@ -24,7 +24,7 @@ import { AT_START, PLACES } from './dying.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { accountsFor, killAt } from './kill-at.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
-import { meetingWords } from '../../../projections/bank/bank-reason.ts';
+import { meetingWords } from '../../../projections/bank/meeting-words.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { usePinned } from '../../state/view/pins.ts';
 

@@ -3,8 +3,6 @@
 
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 import { familyOf, isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned } from '../../state/view/pins.ts';
@@ -14,11 +12,11 @@ import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
 import { Chip } from '../lesson/marked.tsx';
-import { plainVisit } from '../first-visit/first-visit-words.ts';
+import { useNarrator } from '../../state/view/use-narration.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { pictureShown, useInScene, useScene } from '../../state/lesson/scene-store.ts';
-import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { WallPicture } from './wall-picture.tsx';
 import {
   arrangeFigure,
@@ -73,15 +71,8 @@ function Wall({ size }: { size: Size }) {
   const { chosen } = useTalk();
   const view = useView();
   const isDemo = useViewer(demoViewOf) !== null;
-  const plain = useModel(plainVisit);
-  const money = useModel(
-    (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
-    [pinned],
-  );
-  const live = {
-    head: money ?? plain.head,
-    lines: money !== null || plain.say === null ? [] : [plain.say],
-  };
+  const { what, then } = useNarrator();
+  const live = { head: what, lines: then === null ? [] : [then] };
   const saying = sayingOf(scene, chosen, live);
   const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);

@@ -1,23 +1,34 @@
 // What Now says at the moment on the screen, in the voice of the scene that is playing. A view that has a
 // headline of its own goes before the news of the cluster.
 
+import { invitation } from '../../../projections/narrator/accounts.ts';
 import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { voiceAt } from '../lesson/scene-voice.ts';
+import { usePinned } from './pins.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 import { useViewWords } from '../selection/view-words.ts';
 
-export function useNarration(): Pick<Narration, 'what' | 'then' | 'aside'> {
+type Said = Pick<Narration, 'what' | 'then' | 'aside'>;
+
+export function useNarrator(): Said {
   const broken = useBrokenInvariants();
   const scene = useScene();
+  const pinned = usePinned();
+  return useModel(
+    (world, now) => {
+      const { what, then, aside, kind } = narrate(world, now, broken, (at) => voiceAt(scene, at));
+      const invited = invitation(world, now, pinned, kind);
+      return invited === null ? { what, then, aside } : { what: invited, then: null, aside };
+    },
+    [broken, scene, pinned],
+  );
+}
+
+export function useNarration(): Said {
+  const said = useNarrator();
   const what = useViewWords((words) => words.what);
   const then = useViewWords((words) => words.then ?? null);
-  return useModel(
-    (world, now) =>
-      what === undefined
-        ? narrate(world, now, broken, (at) => voiceAt(scene, at))
-        : { what, then, aside: null },
-    [broken, scene, what, then],
-  );
+  return what === undefined ? said : { what, then, aside: null };
 }

@@ -4,8 +4,8 @@ import { useEffect, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { transferInFocus } from '../../../projections/bank/account-words.ts';
-import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
-import { bankReason, meetingWords } from '../../../projections/bank/bank-reason.ts';
+import { narrateKeys } from '../../../projections/narrator/accounts.ts';
+import { meetingWords } from '../../../projections/bank/meeting-words.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { totalsOf } from '../../../projections/bank/totals.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -17,7 +17,6 @@ import { px } from '../../drawing/place.ts';
 import { type Live, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useInScene, useIsAhead } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
-import { useSaying } from '../../state/selection/view-words.ts';
 import { Totals, useIsSecret } from './totals.tsx';
 import { openOperations } from '../../../projections/cluster/questions.ts';
 
@@ -26,12 +25,12 @@ interface Props {
   readonly height: number;
 }
 
-function wordsOf(world: World, now: Micros, keys: readonly Bytes[], invites: boolean) {
-  const bank = bankOf(world, now, keys);
-  const txn = transferInFocus(bank);
+function wordsOf(world: World, now: Micros, keys: readonly Bytes[]) {
+  const txn = transferInFocus(bankOf(world, now, keys));
+  const { what, then } = narrateKeys(world, now, keys);
   return {
-    headline: bankHeadline(world, bank, { invites }),
-    reason: bankReason(world, bank),
+    headline: what,
+    reason: then,
     meeting: txn?.phase === 'abandoned' ? meetingWords(txn).at(-1)?.words : undefined,
   };
 }
@@ -39,14 +38,13 @@ function wordsOf(world: World, now: Micros, keys: readonly Bytes[], invites: boo
 export function BankFoot({ keys, height }: Props): ReactNode {
   const hasVerdict = useHasVerdict();
   const { headline, reason, meeting } = useStageModel(
-    (world, now) => wordsOf(world, now, keys, !hasVerdict),
-    [keys, hasVerdict],
+    (world, now) => wordsOf(world, now, keys),
+    [keys],
   );
   const isInScene = useInScene();
   const isAhead = useIsAhead('mark:total');
-  // A lesson with a verdict gives its own reasons.
-  const isSilent = useIsSecret() || isAhead || hasVerdict;
-  useSaying({ what: headline, then: null });
+  // A lesson with a verdict gives its own reasons, and so does Now on the workbench.
+  const isSilent = useIsSecret() || isAhead || hasVerdict || !isInScene;
   return (
     <div className="bank-foot" style={{ height: px(height) }}>
       <Totals keys={keys} />
