@@ -1,6 +1,7 @@
 // The one narrator. It tells what became of the visitor's last action, and what that is waiting for. Only a broken invariant,
 // a lost majority or lost data comes first.
 
+import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import type { BrokenInvariant } from '../events/activity-words.ts';
@@ -44,7 +45,9 @@ export function narrate(
   if (invariant !== undefined)
     return { ...brokenInvariant(invariant), aside: (outage ?? work?.told)?.what ?? null };
   if (outage?.kind === 'data-lost') return { ...outage, aside: asideOf(world, at, outage) };
-  if (outage !== null) return { ...outage, aside: work?.told.what ?? null };
+  // The Region may still have its leader, which only lacks followers.
+  const held = work?.told.kind === 'unled' ? t('The request has to wait.') : work?.told.what;
+  if (outage !== null) return { ...outage, aside: held ?? null };
   const last = world.deeds.list.at(-1);
   const story = work ?? (last && (joinStory(world, at, last) ?? faultStory(world, last)));
   const told = story ? (newsAfter(world, at, story) ?? story.told) : latest(world, at, voiceAt);

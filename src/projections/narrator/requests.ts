@@ -23,7 +23,7 @@ import { headed, itemNews } from './news.ts';
 import { clientBlocked, despite, leaderAwaited } from './obstacles.ts';
 import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
 import { beginning, txnStory } from './transactions.ts';
-import { isSound, isVacant, pdOut } from './troubles.ts';
+import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
 
 export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
   const asked = operation(world, deed.op ?? -1);
@@ -150,6 +150,22 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
   if (isVacant(world, region))
     return leaderAwaited(world, region, t('The write waits for a leader.'));
   const leader = leaderOf(world, region);
+  const silent = world.flights.some(({ from, to }) => from === client || to === client)
+    ? null
+    : asked.to;
+  if (
+    silent !== null &&
+    silent !== leader?.store &&
+    waiting === null &&
+    (entry !== undefined || missingStores(world).includes(silent))
+  )
+    return telling('blocked', 'wait')(
+      t('{client} still waits for {store}.', { client, store: nodeName(silent) }),
+      t(
+        'Another store leads now. Without an answer, {client} can’t tell whether its write happened.',
+        { client },
+      ),
+    );
   const key = shown(request.key);
   const told =
     entry?.region === region && entry.term === leader?.term

@@ -289,7 +289,7 @@ function undone({ txn, client, asked }: Begun): Told {
   const why =
     conflict &&
     t(
-      'Another transaction got to {key} after {txn} began, so {txn} could have overwritten a change that it had not seen.',
+      'Another transaction got to {key} after {txn} began, so {txn} could have overwritten a change that it had not seen (WriteConflict).',
       { key: shown(conflict.key), txn: name },
     );
   if (asked !== undefined)
