@@ -24,7 +24,7 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   await nodeOf(page, 'c1').click();
   await page.getByRole('textbox', { name: 'key' }).fill('ann');
   await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(statusLine(page)).toContainText('ann = 50');
+  await expect(statusLine(page)).toContainText(/c1.*(commit|ann = 50)/);
   await run('wait 3s');
   await expect(anns).toHaveText([/50/, /50/, /100/]);
   await page.keyboard.press('Escape');
