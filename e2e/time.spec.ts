@@ -196,7 +196,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   const question = page.getByRole('button', { name: 'Why so slow?' });
   for (const line of ['wait 3s', 'kill leader', 'put a 1', 'wait 600ms']) await run(page, line);
   await expect(bar).toHaveAccessibleName(/waiting$/);
-  await expect(status).toContainText('The write waits for a leader.');
+  await expect(status).toContainText('c1 is waiting to write a = 1.');
   await expect(question).toBeHidden();
   await run(page, 'wait 30s');
   await expect(bar).toHaveAccessibleName(/done after \d\.\d\d\ss$/);

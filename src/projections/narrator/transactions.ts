@@ -224,8 +224,11 @@ function opened(world: World, txn: Transaction): Told {
       t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
       t('Other writers have to wait until it ends.'),
     );
+  const read = [...new Set(txn.reads.map(({ key }) => key))];
   return tell(
-    t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
+    read.length > 0
+      ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
+      : t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
     t(
       '{txn} reads as of timestamp {startTs}. It sees everything that was committed before then, and nothing later.',
       { txn: name, startTs: tsWord(world, txn.startTs) },
