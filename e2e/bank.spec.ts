@@ -38,7 +38,7 @@ const balances = (page: Page): Promise<string> =>
 async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await fromClusterMenu(page, 'Move money between accounts');
+  await fromClusterMenu(page, 'Open the bank');
   await expect(move(page)).toBeVisible({ timeout: 60_000 });
 }
 

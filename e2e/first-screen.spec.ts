@@ -151,7 +151,8 @@ test('a kill needs only the first files, which stay within their budget', async 
   const release = await hold(page, next);
   await page.goto('/index.html');
   await killButton(page).click();
-  await expect(headline(page)).toHaveText('Nothing is lost.');
+  await expect(headline(page)).toHaveText(/^S\d is down\.$/);
+  await expect(page.getByRole('button', { name: /^S\d, leader/ })).toBeVisible();
   const bytes = [...asked]
     .filter((path) => !next.test(path))
     .reduce((sum, path) => sum + gzipSync(readFileSync(join(root, 'dist', path))).length, 0);
@@ -160,6 +161,7 @@ test('a kill needs only the first files, which stay within their budget', async 
   await page.evaluate(() => window.lab.stop());
   await expect(page.getByText('Time is stopped.')).toBeVisible();
   release();
+  await expect(page.getByRole('button', { name: 'Find out why' })).toBeVisible();
   await page.waitForFunction(() => [...document.styleSheets].some(({ href }) => href !== null));
   const stylesWith = async (isWhole: boolean): Promise<string[]> => {
     await page.evaluate((on) => {

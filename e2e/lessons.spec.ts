@@ -44,9 +44,6 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Close Why' }).click();
 
-  await page.getByRole('button', { name: /^Bring S\d back$/ }).click();
-  await expect(page.getByRole('heading', { name: 'All computers are back.' })).toBeVisible();
-
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
   await page.reload();

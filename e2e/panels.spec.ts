@@ -20,18 +20,17 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   await openBench(page, 'put ann 100', 'wait 1s', 'get ann', 'wait 1s');
   const side = sidePanel(page);
   const headline = side.getByRole('heading', { level: 2 });
-  const suggestions = side.getByRole('list', { name: 'Try next' }).getByRole('button');
-  await expect(suggestions).toHaveText([/^Kill S\d, the leader$/, 'Write many keys']);
+  const kill = side.getByRole('button', { name: 'Kill a leader' });
 
   // The words above the buttons grow, and the buttons stay under the pointer.
-  const before = await topOf(suggestions.first());
-  await suggestions.first().click();
+  const before = await topOf(kill);
+  await kill.click();
   await expect(headline).toHaveText(/^S\d, the leader, is down\.$/);
   await run(page, 'wait 4s');
   await expect(headline).toHaveText('Nothing is lost.');
-  await expect(suggestions).toHaveText([/^Restart S\d$/, 'Add a store']);
-  expect(await topOf(suggestions.first())).toBe(before);
-  await suggestions.last().click();
+  await expect(side.getByRole('button', { name: /^Bring S\d back$/ })).toBeVisible();
+  expect(await topOf(kill)).toBe(before);
+  await side.getByRole('button', { name: 'Add a store' }).click();
   const activity = part(page, 'What happened').getByRole('listitem');
   await expect(activity).toHaveCount(3);
   await expect(activity.first()).toHaveText(/^\d+\.\d\dYou added S4\.$/);

@@ -32,7 +32,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   await shoot(page, 'recovery-without-pd');
   await button('Restart PD').click();
   await run(page, 'wait 5s');
-  await page.getByRole('list', { name: 'Try next' }).getByText('Recover the Regions').click();
+  await page.locator('.try-next').getByText('Recover the Regions').click();
   await expect(view).toHaveAccessibleName('Recovery will lose two confirmed writes.');
   await expect(view.getByRole('heading', { level: 4 })).toHaveText([
     'ann goes back to 100',

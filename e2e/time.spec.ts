@@ -229,7 +229,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await expect(status).toContainText('You healed the network. You restarted S3.');
   await status.getByRole('button', { name: 'Undo' }).click();
   await expect(status.getByRole('button', { name: '2 faults' })).toBeVisible();
-  await expect(status).toContainText('Undone: 2 commands.');
+  await expect(status).toContainText('Undone: heal; restart s3.');
 
   // In the past, the commands that the new history shares with the old one are not part of the action.
   await run(page, 'wait 2s');

@@ -29,7 +29,9 @@ export async function runWish(lab: LabCore, wish: Wish): Promise<RunAnswer> {
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
   // A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time.
   if (lab.upstream !== null) return new ActionRun(lab).run(offer);
-  const copy = offer.setup === null ? null : await lab.histories?.copyOfLab();
+  // A request that PD refuses would stay in the recording.
+  const mayFail = offer.setup !== null || wish.type === 'split';
+  const copy = mayFail ? await lab.histories?.copyOfLab() : null;
   const tried = copy && (await new ActionRun(copy).run(offer));
   if (tried?.ok === false)
     return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
@@ -92,8 +94,11 @@ class ActionRun {
     );
     if (convert.length > 0)
       await this.#ask(client, [[{ type: 'batch-delete', keys: convert }, 'convert']]);
-    if (locate.length > 0)
-      await this.#ask(client, [[{ type: 'read', keys: locate, at: null }, 'setup']]);
+    const read: ClientRequest =
+      space === 'raw'
+        ? { type: 'batch-get', keys: locate }
+        : { type: 'read', keys: locate, at: null };
+    if (locate.length > 0) await this.#ask(client, [[read, 'setup']]);
     const written = new Set([...pairs.map(([key]) => key), ...create]);
     await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
     await this.#pass(SETTLED);

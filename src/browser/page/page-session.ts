@@ -44,6 +44,7 @@ export class PageSession implements Session {
   #own: Own = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
   #state: SessionState = { ...this.#engine, ...this.#own };
+  #tempo: number | null = null;
   #visible = true;
   #drawn = true;
   #rushes = false;
@@ -212,7 +213,8 @@ export class PageSession implements Session {
     this.#drawn = true;
     const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
     if (!runs) return this.#clock.stand();
-    this.#clock.frame(wallMs, this.#journal.reached, this.#own, napMs);
+    const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
+    this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // A playground has its own speed.
     const behind = this.#follows ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });
@@ -245,6 +247,8 @@ export class PageSession implements Session {
   readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#failed);
   readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
   readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
+  readonly setTempo: Session['setTempo'] = (speed) => void (this.#tempo = speed);
+  readonly tempo: Session['tempo'] = () => this.#tempo;
   readonly expectViolations: Session['expectViolations'] = () => {
     this.#expecting += 1;
     return () => void (this.#expecting -= 1);

@@ -279,7 +279,8 @@ export interface Clusters {
   /** The cluster that was deleted last goes for good. */
   forgetDeleted(): Promise<Done>;
   /** The open cluster from its first instant, same seed, empty disks. Until the next start over this can be undone; after that the old history is among the kept ones. */
-  startOver(): Promise<Done>;
+  /** With `filled`, the cluster has a leader and the sample keys again. */
+  startOver(filled?: true): Promise<Done>;
   /** Back to what the last start over put aside. */
   undoStartOver(): Promise<Done>;
   /** One of a cluster's kept histories as the text of a file: a recording, or a dump if it is unreadable. */
@@ -323,6 +324,9 @@ export interface Session {
   cancel(): void;
   setSpeed(speed: Speed): void;
   setAutoPace(on: boolean): void;
+  /** Time runs at exactly this speed in place of the chosen one, until it is null again. */
+  setTempo(speed: Micros | null): void;
+  tempo(): Micros | null;
   dismiss(notice: number): void;
 
   give(command: Command, mark?: Mark): Promise<Given>;

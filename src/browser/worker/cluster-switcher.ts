@@ -560,14 +560,15 @@ export class ClusterSwitcher {
     this.#cluster.set({ deleted: entry === null ? null : { name: entry.name, bytes } });
   }
 
-  async startOver(): Promise<Done> {
+  async startOver(filled?: true): Promise<Done> {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextOf(entry), aside: entry.generation };
-    await this.#storeHistory();
+    // In memory no disks are set aside, so the run is kept as a history.
+    await this.#storeHistory(filled && this.#list === null);
     if (this.#list === null) {
       await this.#leave();
-      await this.#beginNew(nextOf(entry));
+      await this.#beginNew(nextOf(entry), filled);
       return DONE;
     }
     const begin = () =>
@@ -576,7 +577,7 @@ export class ClusterSwitcher {
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         await this.#cluster.run((around) =>
-          whole(startNew(empty, freshPlan(entry), around), () => this.#flip(home, next)),
+          whole(startNew(empty, freshPlan(entry), around, filled), () => this.#flip(home, next)),
         );
       });
     return this.#instead(begin, () => clearGeneration(next));
@@ -649,8 +650,8 @@ export class ClusterSwitcher {
   }
 
   /** If this fails, the row is brought up to date when its generation is retired. */
-  async #storeHistory(): Promise<void> {
-    await this.histories?.store().catch(() => undefined);
+  async #storeHistory(always = false): Promise<void> {
+    await this.histories?.store(always).catch(() => undefined);
   }
 
   dump(): Promise<string> {

@@ -199,7 +199,7 @@ class ConductorService {
       remove: (id) => this.#inTurn(() => switcher.remove(id)),
       undoRemove: () => this.#inTurn(() => switcher.undoRemove()),
       forgetDeleted: () => this.#inTurn(() => switcher.forgetDeleted()),
-      startOver: () => this.#inTurn(() => switcher.startOver()),
+      startOver: (filled) => this.#inTurn(() => switcher.startOver(filled)),
       undoStartOver: () => this.#inTurn(() => switcher.undoStartOver()),
       history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),

@@ -127,11 +127,11 @@ export class Histories<D extends Draft = Draft> {
     return putRecording(shelf, row, conductor.recording(), conductor.hash());
   }
 
-  /** Brings the live history's row up to date, if it has one. Call it before the cluster starts over. */
-  async store(): Promise<void> {
+  /** Brings the live history's row up to date, if it has one or `always`. Call it before the cluster starts over. */
+  async store(always = false): Promise<void> {
     const { live } = this.#host.generations();
     const rows = await this.#host.shelf('read', numberedRows);
-    const row = rows.find(({ generation }) => generation === live);
+    const row = always ? this.#liveRow(rows) : rows.find(({ generation }) => generation === live);
     if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
   }
 

@@ -46,6 +46,13 @@ export interface ActionPlan {
   readonly hidesTransaction?: boolean;
 }
 
-export type Offer = ActionPlan | { readonly ok: false; readonly reason: string };
+/** With `isBrief`, the reason goes away by itself. */
+export type Offer =
+  | ActionPlan
+  | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };
 
-export const cannot = (reason: string): Offer => ({ ok: false, reason });
+export const cannot = (reason: string, { isBrief = false } = {}): Offer => ({
+  ok: false,
+  reason,
+  isBrief,
+});

@@ -1,5 +1,6 @@
 // The six actions that work with one click in any cluster. Each chooses its arguments from the world, or says why it cannot work.
 
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { t } from '../../language/translate.ts';
 import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -15,7 +16,7 @@ import { heldLocks } from '../transactions/transaction.ts';
 import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
 import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
-import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
+import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { splitOffer } from './split-offer.ts';
@@ -81,9 +82,15 @@ function writeOffer(world: World, restartsStores: boolean): Offer {
       ...requests.map((request): Command => ({ type: 'request', client, request })),
     ],
   };
-  return space === 'txn'
-    ? withSetup(world, plan)
-    : { ...plan, ok: true, setup: null, isSample: takesSamples(world) };
+  // The tour draws no client yet, so its search for the new leader would look like a pause.
+  const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
+  const needs = {
+    space,
+    locate: isLost ? [pair.key] : [],
+    ...(space === 'raw' && { convert: [] }),
+  };
+  const offer = withSetup(world, plan, needs);
+  return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
 }
 
 /** During a transfer it is the payee's leader, and otherwise the store that leads the most Regions. */

@@ -59,6 +59,13 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
   const region = regionAt(mapRegions(world), bound) ?? 0;
   if (operatorOn(world.pd, region)?.plan.kinds.includes('split'))
     return cannot(t('Region {region} is still splitting.', { region }));
+  if (
+    world.pd.regions[region]?.region.epoch.version !== world.regions[region]?.region.epoch.version
+  )
+    return cannot(
+      t('PD has yet to hear from Region {region}. Let time run for a moment.', { region }),
+      { isBrief: true },
+    );
   const command: Command = {
     type: 'pd',
     request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },

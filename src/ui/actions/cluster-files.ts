@@ -11,8 +11,8 @@ export async function saveRecording(session: Session): Promise<void> {
   offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
 }
 
-export async function startOver(session: Session): Promise<void> {
-  const done = await session.clusters.startOver();
+export async function startOver(session: Session, filled?: true): Promise<void> {
+  const done = await session.clusters.startOver(filled);
   const text = t('The cluster started over with the same seed.');
   // Untranslated: it stands in for a console line.
   say('start over', done, text);

@@ -21,6 +21,10 @@ const HURRIED: Micros = 4_500_000;
 const isOwn = (speed: unknown): boolean =>
   speed === LEARN_SPEED || HASTE.some(([, times]) => speed === LEARN_SPEED * times);
 
+/** The visitor has not chosen this speed. */
+export const isDefaultSpeed = (speed: Speed): boolean =>
+  speed === OPENING_SPEED || speed === LEARN_SPEED;
+
 /** `waits`: somebody waits for what comes next. */
 export function useLearnTime(waits: boolean): void {
   const session = useSession();

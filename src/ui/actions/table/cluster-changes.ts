@@ -15,7 +15,7 @@ import { give } from '../touch.ts';
 import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
-import { tryEntry } from './try-actions.ts';
+import { tryActions } from './try-actions.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
@@ -34,17 +34,13 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const loading = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = mendAll(world);
   const bank = change('bank', {
-    label: t('Move money between accounts'),
+    label: t('Open the bank'),
     icon: 'twin',
     keywords: ['bank', 'transfer', 'transaction'],
     run: goToBank,
   });
   return [
-    change('add-store', {
-      label: t('Add a store'),
-      icon: 'add',
-      ...tryEntry(world, { type: 'store' }),
-    }),
+    ...tryActions(world),
     change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
     loading === undefined
       ? change('load', {

@@ -4,9 +4,9 @@ import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { IconName } from '../../components/icon.tsx';
 import type { Wish } from '../../../projections/actions/offer.ts';
 import { runLine } from '../tools.ts';
+import { WISH_ICONS } from '../wish-icons.ts';
 import type { Action } from './action.ts';
 
 /** What any control needs in order to carry out a wish. */
@@ -32,18 +32,28 @@ export function tryActions(world: World): Action[] {
     icon: IconName,
   ): Action => ({
     id,
+  const action = (type: Wish['type'], label: string): Action => ({
+    id: `try-${type}`,
     label,
-    icon,
+    icon: WISH_ICONS[type],
     place: 'own',
     section: 'try',
+    keywords: [type],
     ...tryEntry(world, { type }),
   });
   return [
-    action('try-write', 'write', t('Write a key'), 'send'),
-    action('try-split', 'split', t('Split a Region'), 'cut'),
-    action('try-move', 'move', t('Move money'), 'twin'),
-    { ...action('try-conflict', 'conflict', t('Two at once'), 'twin'), keywords: ['conflict'] },
-    action('try-kill', 'kill', t('Kill a leader'), 'kill'),
-    action('try-store', 'store', t('Add a store'), 'add'),
+    action('write', t('Write a key')),
+    action('split', t('Split a Region')),
+    action('move', t('Move money')),
+    action('conflict', t('Two at once')),
+    action('kill', t('Kill a leader')),
+    // A lesson takes the place of these buttons, and some lessons ask for a new store.
+    {
+      ...action('store', t('Add a store')),
+      id: 'add-store',
+      place: 'cluster',
+      section: 'change',
+      heading: t('Change the cluster'),
+    },
   ];
 }

@@ -72,7 +72,7 @@ function click(
       return one([retire, ...changes, ...onBar], a).commands ?? [];
     }
     case 'suggestion':
-      return tryNext(world, 1)[0]?.commands ?? [];
+      return tryNext(world, 1)?.commands ?? [];
     case 'request': {
       const key = one(['a', 'k', 'z'], b);
       const requests: ClientRequest[] = [

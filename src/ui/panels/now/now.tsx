@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../../language/translate.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { unbroken } from '../../drawing/words.ts';
@@ -11,13 +12,14 @@ import { useView } from '../../state/view/use-view.ts';
 import { ActivityLines } from '../what-happened/activity-list.tsx';
 import { MergePart } from '../regions/merge-part.tsx';
 import { Attention, SplitPart } from '../regions/region-parts.tsx';
-import { Suggestions } from './suggestions.tsx';
+import { SixActions, Suggestion } from './suggestions.tsx';
 import { useNarration } from '../../state/view/use-narration.ts';
 import { useViewBody } from './view-now.tsx';
 import { WatchedNote } from './watched-note.tsx';
 
 export function Now() {
   const { what, then, aside } = useNarration();
+  const { phone } = useScreenKind();
   const [isHeld, setHeld] = useState(false);
   const { body, isWhole } = useViewBody(then);
   const note = useScene(({ watched }) => watched?.note ?? null);
@@ -33,7 +35,7 @@ export function Now() {
             onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
             onPointerLeave={() => setHeld(false)}
           >
-            <Suggestions />
+            <Suggestion />
           </div>
         )}
         {aside !== null && <p className="job-note now-aside">{unbroken(aside)}</p>}
@@ -46,6 +48,7 @@ export function Now() {
           <ActivityLines most={3} />
         </section>
       )}
+      {!phone && <SixActions />}
     </section>
   );
 }

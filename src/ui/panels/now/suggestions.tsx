@@ -1,16 +1,17 @@
-// Now's two buttons. Pointing at one shows what it does or costs, as on a thing's bar.
+// Now's buttons: the one that fits the moment, and the six that are always there.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { replicasOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { Action } from '../../actions/table/action.ts';
-import { ActionNote } from '../action-bar/action-note.tsx';
+import { type Action, perform } from '../../actions/table/action.ts';
+import { tryActions } from '../../actions/table/try-actions.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { useAsking } from '../action-bar/use-asking.ts';
 import { Button } from '../../components/button.tsx';
-import { useModel, type Live } from '../../state/cluster/live.ts';
+import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { regionNow } from '../../state/view/use-view.ts';
 import { tryNext } from './try-next.ts';
 
@@ -25,34 +26,49 @@ function whyNothing(world: World, _now: Micros, region: RegionId): string | null
     : null;
 }
 
-const listSuggestions = (live: Live): Action[] => tryNext(live.source.world, regionNow(live));
+const listSuggestion = (live: Live): Action[] =>
+  [tryNext(live.source.world, regionNow(live)) ?? []].flat();
 
-export function Suggestions() {
-  const suggestions = useActions(listSuggestions);
-  const { pointed, isAsked, pointing, press } = useAsking(suggestions);
+export function Suggestion(): ReactNode {
+  const live = useLive();
+  const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);
-  if (suggestions.length === 0) return why !== null && <p className="job-note">{why}</p>;
+  if (action === undefined) return why !== null && <p className="job-note">{why}</p>;
   return (
-    <>
-      <ul className="try-next" aria-label={t('Try next')}>
-        {suggestions.map((action, place) => (
-          // A button keeps the focus when its suggestion is replaced.
-          <li key={place}>
-            <Button
-              className="job-button"
-              look={place === 0 ? 'primary' : ''}
-              icon={action.icon}
-              iconSize={18}
-              {...pointing(action)}
-              // The second click of a double click would land on the next suggestion.
-              onClick={({ detail }) => (detail < 2 || isAsked) && press(action)}
-            >
-              {action.title ?? action.label}
-            </Button>
-          </li>
-        ))}
-      </ul>
-      {pointed && <ActionNote action={pointed} isAsked={isAsked} />}
-    </>
+    <Button
+      className="job-button try-next"
+      look="primary"
+      icon={action.icon}
+      iconSize={18}
+      // The second click of a double click would land on the next suggestion.
+      onClick={({ detail }) => detail < 2 && perform(live, action)}
+    >
+      {action.title ?? action.label}
+    </Button>
+  );
+}
+
+const listSix = ({ source }: Live): Action[] => tryActions(source.world);
+
+/** A button that cannot work stays in place, and says why when it is pointed at or pressed. */
+export function SixActions(): ReactNode {
+  const live = useLive();
+  const actions = useActions(listSix);
+  const { pointed, pointing } = useAsking(actions);
+  return (
+    <section className="six-actions" aria-label={t('Try')}>
+      <p className="job-label">{pointed?.unavailable ?? pointed?.hint ?? t('Try')}</p>
+      {actions.map((action) => (
+        <Button
+          key={action.id}
+          aria-disabled={action.unavailable !== undefined}
+          aria-description={action.unavailable ?? action.hint}
+          {...pointing(action)}
+          onClick={() => perform(live, action)}
+        >
+          {action.label}
+        </Button>
+      ))}
+    </section>
   );
 }

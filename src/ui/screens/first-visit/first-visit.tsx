@@ -1,69 +1,60 @@
-// One's own cluster, plain: one sentence, one button that is worth pressing now, and three stores that hold the same data.
+// The first screen's column: the narrator's sentence, and the one button that is worth pressing now.
 
-import { useEffect } from 'react';
-import { paragraph, t } from '../../../language/translate.ts';
-import { nodeName } from '../../../projections/state/format.ts';
-import { plainMoment } from '../../../projections/status/plain-moment.ts';
+import { useEffect, type ReactNode } from 'react';
+import { killLeaderWords } from '../../../projections/actions/first-step.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { Icon } from '../../components/icon.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
+import { soonModule } from '../../components/soon.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { navigate } from '../../navigation/navigate.ts';
-import { useLive, useModel } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
+import { useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { plainVisit } from './first-visit-words.ts';
+import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 import { NextButton, VisitColumn } from './opening-parts.tsx';
+import { openingOf } from './opening.ts';
+import type { Visit } from './tour-parts.tsx';
 
-export function FirstVisit() {
-  const { session } = useLive();
-  const { phone } = useScreenKind();
-  const { head, say, next, back } = useModel(plainVisit);
-  const kills = next?.command?.type === 'kill' ? next.command : null;
-  useEffect(() => {
-    if (kills === null) return undefined;
-    return listenToKeys('first-screen', (event) => {
-      const isTaken = isInside(event, FIELDS) || useViewer.getState().selection !== null;
-      return event.key !== 'k' || hasModifier(event) || isTaken ? null : () => act(session, kills);
-    });
-  }, [kills, session]);
-  return (
-    <VisitColumn head={head}>
-      {phone && <Moment />}
-      {say !== null && <p>{say}</p>}
-      {next !== null && (
-        <NextButton
-          label={next}
-          onClick={() =>
-            next.command === null
-              ? navigate({ screen: 'scene', source: 'lose-the-leader' })
-              : void act(session, next.command)
-          }
-        />
-      )}
-      {back !== null && (
-        <button
-          type="button"
-          className="big-button"
-          onClick={() => void act(session, { type: 'restart', node: back })}
-        >
-          <Icon name="restart" />
-          <strong>{t('Bring {store} back', { store: nodeName(back) })}</strong>
-        </button>
-      )}
-    </VisitColumn>
-  );
+const useTourCode = soonModule(() => import('./tour-parts.tsx'));
+
+function openingVisit(world: World): Visit {
+  const { head, kill } = openingOf(world);
+  const step = kill && { type: 'command' as const, command: kill, ...killLeaderWords() };
+  return {
+    what: head,
+    then: null,
+    act: null,
+    step,
+    next: step && { icon: 'kill', ...killLeaderWords() },
+  };
 }
 
-const makeMoment = (world: World, _now: Micros, region: RegionId) => plainMoment(world, region);
-
-/** On a phone there is no room for it between the stores. */
-function Moment() {
-  const { title, sentences } = useModel(makeMoment);
+export function FirstVisit(): ReactNode {
+  const live = useLive();
+  const { code } = useTourCode();
+  const { playing } = useSessionState();
+  const broken = useBrokenInvariants();
+  // The button stays the same element when the tour arrives, so that it loses neither a click nor the focus.
+  const visit = useStageModel(
+    (world, now) => code?.visitOf(world, now, broken, playing) ?? openingVisit(world),
+    [code, broken, playing],
+  );
+  const { what, then, step, next } = visit;
+  const press = (): void => {
+    if (step !== null && code !== null) void code.takeStep(live, step);
+    else if (step?.type === 'command') void act(live.session, step.command);
+  };
+  useEffect(() => {
+    if (step?.type !== 'command' || step.command.type !== 'kill') return undefined;
+    return listenToKeys('first-screen', (event) => {
+      const isTaken = isInside(event, FIELDS) || useViewer.getState().selection !== null;
+      return event.key !== 'k' || hasModifier(event) || isTaken ? null : press;
+    });
+  });
+  useEffect(() => code?.followTour(live), [code, live]);
   return (
-    <p>
-      <strong>{t('{text}.', { text: title })}</strong> {paragraph(sentences)}
-    </p>
+    <VisitColumn head={what} text={then} isTouring={visit.act !== null}>
+      {/* The second click of a double click would land on the next step. */}
+      {next !== null && <NextButton words={next} onClick={({ detail }) => detail < 2 && press()} />}
+      {code !== null && <code.TourLinks visit={visit} />}
+    </VisitColumn>
   );
 }

@@ -1,9 +1,8 @@
 // The parts of the first screen that need no cluster. The live page and the screen in the HTML are both made of them.
 
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { Icon, Logo } from '../../components/icon.tsx';
-import type { NextLabel } from './opening-words.ts';
+import { Icon, type IconName, Logo } from '../../components/icon.tsx';
 
 export const Brand = ({ hasTagline }: { readonly hasTagline: boolean }): ReactNode => (
   <>
@@ -16,29 +15,45 @@ export const Brand = ({ hasTagline }: { readonly hasTagline: boolean }): ReactNo
 
 interface ColumnProps {
   readonly head: string;
+  readonly text?: string | null;
+  /** The sentences then keep their room, so that nothing jumps when they change. */
+  readonly isTouring?: boolean;
   readonly children: ReactNode;
 }
 
-export const VisitColumn = ({ head, children }: ColumnProps): ReactNode => (
-  <section className="first-visit" aria-label={t('Now')}>
+export const VisitColumn = ({ head, text, isTouring, children }: ColumnProps): ReactNode => (
+  <section className="first-visit" aria-label={t('Now')} data-touring={isTouring || undefined}>
     <div className="first-visit-head" role="status">
       <h1>{head}</h1>
+      {text && <p>{text}</p>}
     </div>
     <div className="first-visit-under">{children}</div>
   </section>
 );
 
-interface NextProps {
-  readonly label: NextLabel;
-  readonly onClick?: () => void;
+export interface NextWords {
+  readonly icon: IconName;
+  readonly label: string;
+  readonly hint: string;
+  readonly isWaiting?: true;
 }
 
-export const NextButton = ({ label, onClick }: NextProps): ReactNode => (
-  <button type="button" className="big-button big-primary big-next" onClick={onClick}>
-    <Icon name={label.icon} size={24} />
+interface NextProps {
+  readonly words: NextWords;
+  readonly onClick?: (event: MouseEvent) => void;
+}
+
+export const NextButton = ({ words, onClick }: NextProps): ReactNode => (
+  <button
+    type="button"
+    className="big-button big-primary big-next"
+    aria-disabled={words.isWaiting}
+    onClick={onClick}
+  >
+    <Icon name={words.icon} size={24} />
     <span>
-      <strong>{label.words}</strong>
-      <small>{label.under}</small>
+      <strong>{words.label}</strong>
+      <small>{words.hint}</small>
     </span>
   </button>
 );

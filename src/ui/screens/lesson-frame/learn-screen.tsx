@@ -1,10 +1,13 @@
 // The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
 // click away.
 
+import type { Bytes } from '../../../base/bytes.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
-import type { Challenge } from '../../../scenes/scene-format.ts';
+import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import type { Cast } from '../../../projections/picture/overview.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Challenge } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { later } from '../../components/later.ts';
@@ -18,9 +21,8 @@ import {
   useInScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { regionStatus } from '../../../projections/status/region-status.ts';
 import { named, isTall } from '../../../projections/views/names.ts';
-import { useModel } from '../../state/cluster/live.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { LearnStatus } from '../../panels/status-line/learn-status.tsx';
@@ -53,12 +55,6 @@ const TimeControls = later(() => import('../../panels/timeline/time-controls.tsx
 
 const ProgramPicture = soon(() => import('../lesson/scene-picture.tsx'), 'ProgramPicture');
 const ScenePicture = soon(() => import('../lesson/scene-picture.tsx'), 'ScenePicture');
-
-/** The visitor's cluster has no leader, but will elect one. */
-function isLeaderless(world: World, _now: Micros, region: RegionId): boolean {
-  const { kind } = regionStatus(world, region);
-  return kind === 'leaderless' || kind === 'electing';
-}
 
 export function LearnScreen() {
   const isProgram = useScene(
@@ -107,8 +103,7 @@ function ProgramLesson() {
 function ClusterScreen() {
   const scene = useScene((state) => state.scene);
   const running = useScene((state) => state.phase === 'running' && !state.touched);
-  const leaderless = useModel(isLeaderless);
-  useLearnTime(scene === null ? leaderless : running);
+  useLearnTime(scene !== null && running);
   const { phone, narrow, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
@@ -235,15 +230,26 @@ export function SceneColumn() {
   );
 }
 
+/** PD and the clients appear once the visitor has given them a part. */
+const castOf = (world: World): Cast => (hasManyRegions(world) ? 'all' : 'stores');
+
+/** The tour has four keys, and none may give its tile to another. */
+const tourKeys = ({ samples: { raw, converted } }: World): Bytes[] =>
+  raw.length + converted.length > 4
+    ? []
+    : [...raw.map((key) => boundOf('raw', key)), ...converted.map((key) => boundOf('txn', key))];
+
 function PlainPicture() {
   const region = useRegionShown();
   const { phone } = useScreenKind();
-  // On a phone, the sentence is in the column of words.
+  const keys = useStageModel(tourKeys);
+  const cast = useStageModel(castOf);
   return (
     <FittedPicture
       region={useManyRegions() ? null : region}
       detail="plain"
-      cast="stores"
+      keys={keys}
+      cast={phone && cast === 'all' ? 'clients' : cast}
       hasSentence={!phone}
     />
   );

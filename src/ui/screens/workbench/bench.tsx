@@ -1,16 +1,19 @@
 // The workbench: the side panel, the picture with its drawer, the status line and the timeline. It is fetched after the first
 // screen, which needs none of it.
 
-import { type CSSProperties, type ReactNode } from 'react';
+import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { toolKind } from '../../actions/tool-work.ts';
 import { ThingBar } from '../../panels/action-bar/thing-bar.tsx';
+import { SixActions } from '../../panels/now/suggestions.tsx';
 import { PaletteField } from '../../panels/top-bar/palette-field.tsx';
 import { StatusLine } from '../../panels/status-line/status-line.tsx';
 import { iconCursor } from '../../components/icon.tsx';
 import { TooltipGroup } from '../../components/tooltip.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
@@ -43,6 +46,9 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   const { phone, low } = useScreenKind();
   const tool = useViewer((viewer) => viewer.tool);
   const side = useSideState(phone);
+  const live = useLive();
+  const isInScene = useInScene();
+  useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
   usePanelMemory();
   return (
     <TooltipGroup>
@@ -68,6 +74,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           </Loading>
           <Drawer />
         </main>
+        {phone && side === 'closed' && !isInScene && <SixActions />}
         {!phone && (
           <div className="bench-field" hidden={side === 'palette'}>
             <PaletteField

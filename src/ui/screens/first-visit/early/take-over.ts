@@ -2,9 +2,8 @@
 
 import { flushSync } from 'react-dom';
 import { act } from '../../../actions/tools.ts';
-import { plainVisit } from '../first-visit-words.ts';
 import type { Live } from '../../../state/cluster/live.ts';
-import { regionShown } from '../../../state/cluster/readings.ts';
+import { openingOf } from '../opening.ts';
 import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';
 
 /** Calls `render` once there is something to draw, and then does what the visitor has asked for meanwhile. */
@@ -37,7 +36,6 @@ const blocked = ({ session }: Live): Promise<void> =>
   });
 
 async function killLeader({ session, source }: Live): Promise<void> {
-  const world = source.live;
-  const command = plainVisit(world, world.at, regionShown(world, null)).next?.command;
-  if (command?.type === 'kill') await act(session, command);
+  const { kill } = openingOf(source.live);
+  if (kill !== null) await act(session, kill);
 }

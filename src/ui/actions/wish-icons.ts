@@ -1,0 +1,14 @@
+// The icon of each action that the workbench and the tour share.
+
+import type { Wish } from '../../projections/actions/offer.ts';
+import type { IconName } from '../components/icon.tsx';
+
+export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
+  write: 'send',
+  split: 'cut',
+  move: 'lock',
+  conflict: 'twin',
+  kill: 'kill',
+  store: 'add',
+  prepare: 'check',
+};

@@ -1,0 +1,25 @@
+// What the first screen shows until the narrator and the tour have arrived: the opening sentence and the first kill.
+
+import { isAlive, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { sameDataHeadline } from '../../../projections/narrator/same-data.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { troubleSentence } from '../../../projections/status/outage-words.ts';
+import type { Command } from '../../../sim/command.ts';
+
+export interface Opening {
+  readonly head: string;
+  readonly kill: Command | null;
+}
+
+/** It has nothing to say about a cluster that has been changed, except which stores are down. */
+export function openingOf(world: World): Opening {
+  const stores = storesOf(world);
+  const down = stores.filter((store) => !isAlive(world, store));
+  const [only, other] = mapRegions(world);
+  const node = only && leaderOf(world, only.id)?.store;
+  if (node === undefined || other !== undefined || world.timeline.faults.length > 0)
+    return { head: down.length === 0 ? '' : troubleSentence(world, down), kill: null };
+  const head = only?.stores.length === stores.length ? sameDataHeadline(stores.length) : '';
+  return { head, kill: { type: 'kill', node } };
+}

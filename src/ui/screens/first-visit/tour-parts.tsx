@@ -1,0 +1,97 @@
+// The tour on the first screen: its button, its links and its four acts. It arrives just after the first picture.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { ACTS, tourOf, type TourAct, type TourStep } from '../../../projections/actions/tour.ts';
+import type { BrokenInvariant } from '../../../projections/events/activity-words.ts';
+import { narrate } from '../../../projections/narrator/narrate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
+import { WISH_ICONS } from '../../actions/wish-icons.ts';
+import { navigate } from '../../navigation/navigate.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import type { NextWords } from './opening-parts.tsx';
+import { startTourOver } from './tour-steps.ts';
+
+export { followTour, takeStep } from './tour-steps.ts';
+
+export interface Visit {
+  readonly what: string;
+  readonly then: string | null;
+  readonly act: TourAct | null;
+  readonly step: TourStep | null;
+  readonly next: NextWords | null;
+}
+
+export function visitOf(
+  world: World,
+  now: Micros,
+  broken: readonly BrokenInvariant[],
+  isPlaying: boolean,
+): Visit {
+  const { what, then, pace } = narrate(world, now, broken);
+  const { act, step } = tourOf(world, pace === 'rest');
+  return { what, then, act, step, next: wordsOf(step, isPlaying) };
+}
+
+function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
+  switch (step.type) {
+    case 'command':
+      return { ...step, icon: step.command.type === 'kill' ? 'kill' : 'restart' };
+    case 'wish':
+      return { ...step, icon: WISH_ICONS[step.wish.type] };
+    case 'watch':
+      return isPlaying
+        ? { icon: 'clock', label: step.label, hint: t('In slow motion'), isWaiting: true }
+        : { icon: 'play', label: t('Go on'), hint: t('Time is stopped') };
+    case 'stuck':
+      return { icon: 'restart', label: t('Start over'), hint: step.reason };
+    case 'end':
+      return { icon: 'book', label: t('Take the course'), hint: t('Learn why all of this works') };
+  }
+}
+
+/** Each act is explained by a stop of the road. */
+const ABOUT: Readonly<Record<TourAct, { readonly name: () => string; readonly stop: string }>> = {
+  elect: { name: () => t('Elect'), stop: 'lose-the-leader' },
+  copy: { name: () => t('Copy'), stop: 'write-done' },
+  split: { name: () => t('Split'), stop: 'first-split' },
+  lock: { name: () => t('Lock'), stop: 'txn-two-keys' },
+};
+
+const isChanged = ({ history }: World): boolean =>
+  history.some((item) => item.type === 'single' && item.single.type !== 'setup');
+
+export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
+  const { session } = useLive();
+  if (!useModel(isChanged)) return null;
+  const link = (label: string, onClick: () => void): ReactNode => (
+    <button type="button" className="lesson-link" onClick={onClick}>
+      {label}
+    </button>
+  );
+  return (
+    <>
+      <div className="tour-links">
+        {step?.type === 'end' && link(t('Play on by yourself'), () => chooseScreen('bench'))}
+        {act !== null &&
+          link(t('Find out why'), () => navigate({ screen: 'scene', source: ABOUT[act].stop }))}
+        {step?.type !== 'stuck' && link(t('Start over'), () => void startTourOver(session))}
+      </div>
+      {act !== null && (
+        <ol className="tour-acts" aria-label={t('The four acts')}>
+          {ACTS.map((each, place) => (
+            <li
+              key={each}
+              aria-current={each === act ? 'step' : undefined}
+              data-reached={place <= ACTS.indexOf(act) || undefined}
+            >
+              {ABOUT[each].name()}
+            </li>
+          ))}
+        </ol>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+// Takes the tour's steps, and stops time while the tour's transfer has both of its locks.
+
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import { tourOf, type TourStep } from '../../../projections/actions/tour.ts';
+import { startOver } from '../../actions/cluster-files.ts';
+import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
+import { act, runLine } from '../../actions/tools.ts';
+import { openList } from '../../navigation/navigate.ts';
+import type { Live } from '../../state/cluster/live.ts';
+
+/** Only the tour's own transfer is stopped. One that a program sends runs on. */
+let hold: 'off' | 'armed' | 'holding' = 'off';
+let isStepping = false;
+
+export async function takeStep({ session, source }: Live, step: TourStep): Promise<void> {
+  if (step.type === 'end') return openList();
+  if (step.type === 'stuck') return startTourOver(session);
+  // The button keeps its words until the cluster has answered.
+  if (isStepping) return undefined;
+  isStepping = true;
+  try {
+    if (step.type === 'command') await act(session, step.command);
+    else if (step.type === 'watch') source.lookBack.backToNow();
+    else {
+      if (step.wish.type === 'move') hold = 'armed';
+      await runLine(session, printWish(step.wish));
+    }
+  } finally {
+    isStepping = false;
+  }
+  return session.play();
+}
+
+export async function startTourOver(session: Session): Promise<void> {
+  await startOver(session, true);
+  session.play();
+}
+
+/** Time goes on as soon as the visitor breaks something or leaves this screen. */
+export function followTour(live: Live): () => void {
+  const { session, source } = live;
+  const goOn = (): void => {
+    if (hold === 'holding') session.play();
+    hold = 'off';
+  };
+  const stopHolding = source.subscribeStage(() => {
+    if (hold === 'off') return;
+    const { isLocked } = tourOf(source.live, false);
+    if (hold === 'holding' && !isLocked) goOn();
+    if (hold !== 'armed' || !isLocked) return;
+    hold = 'holding';
+    session.stop();
+  });
+  const stopPacing = paceByNarrator(live, { followsAll: true });
+  return () => {
+    stopHolding();
+    stopPacing();
+    goOn();
+  };
+}
