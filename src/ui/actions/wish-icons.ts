@@ -10,5 +10,6 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   conflict: 'twin',
   kill: 'kill',
   store: 'add',
+  request: 'send',
   prepare: 'check',
 };

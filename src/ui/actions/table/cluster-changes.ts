@@ -15,7 +15,7 @@ import { give } from '../touch.ts';
 import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
-import { tryActions } from './try-actions.ts';
+import { tryActions, tryEntry } from './try-actions.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;

@@ -25,14 +25,7 @@ export function tryEntry(
 }
 
 export function tryActions(world: World): Action[] {
-  const action = (
-    id: string,
-    type: Exclude<Wish['type'], 'request'>,
-    label: string,
-    icon: IconName,
-  ): Action => ({
-    id,
-  const action = (type: Wish['type'], label: string): Action => ({
+  const action = (type: Exclude<Wish['type'], 'request'>, label: string): Action => ({
     id: `try-${type}`,
     label,
     icon: WISH_ICONS[type],

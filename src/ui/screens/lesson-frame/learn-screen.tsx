@@ -231,7 +231,8 @@ export function SceneColumn() {
 }
 
 /** PD and the clients appear once the visitor has given them a part. */
-const castOf = (world: World): Cast => (hasManyRegions(world) ? 'all' : 'stores');
+const castOf = (world: World): Cast =>
+  hasManyRegions(world) || world.samples.converted.length > 0 ? 'all' : 'stores';
 
 /** The tour has four keys, and none may give its tile to another. */
 const tourKeys = ({ samples: { raw, converted } }: World): Bytes[] =>
@@ -250,7 +251,7 @@ function PlainPicture() {
       detail="plain"
       keys={keys}
       cast={phone && cast === 'all' ? 'clients' : cast}
-      hasSentence={!phone}
+      hasSentence={!phone && cast === 'stores'}
     />
   );
 }
