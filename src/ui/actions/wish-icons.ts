@@ -11,5 +11,6 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   kill: 'kill',
   store: 'add',
   request: 'send',
+  load: 'send',
   prepare: 'check',
 };
