@@ -485,7 +485,7 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
 test('a cluster that is made after the bank has the usual form', async ({ page }) => {
   await openStand(page);
   const operation = page.getByRole('combobox', { name: 'Operation' });
-  await fromClusterMenu(page, 'Move money');
+  await fromClusterMenu(page, 'Open the bank');
   await expect(page.locator('main [data-key=ann]').first()).toBeVisible();
   await press(page, 'w');
   await expect(operation).toHaveText('move');

@@ -192,9 +192,11 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
         left={at.left}
         title={t('One map')}
         under={
-          keys > 20
-            ? t('{count, plural, one {# key} other {# keys}}, sorted', { count: keys })
-            : t('sorted by key')
+          map.spaces.length > 1
+            ? t('raw keys, then transactional')
+            : keys > 20
+              ? t('{count, plural, one {# key} other {# keys}}, sorted', { count: keys })
+              : t('sorted by key')
         }
       />
       <Heading

@@ -137,16 +137,18 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
 }
 
-/** Keys that fill a Region differ at their ends. */
+/** Numbered keys differ at their ends. A name keeps its start, by which it is sorted. */
 function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
   const end = name.slice(
     cutsAround(name, name.length - fittingLength(name, Math.min(3, letters - 1), 'end')).after,
   );
+  const start = name.slice(0, cutsAround(name, fittingLength(name, letters - 1, 'start')).before);
+  const short = /\d\d$/.test(name) ? `…${end}` : `${start}…`;
   return (
     <span className="tile-face tile-name">
-      <code>{lengthInLetters(name) <= letters ? name : `…${end}`}</code>
+      <code>{lengthInLetters(name) <= letters ? name : short}</code>
     </span>
   );
 }
