@@ -3,13 +3,13 @@
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration, nodeName } from '../../projections/state/format.ts';
 import { brokenName } from '../../projections/rules/mutation-words.ts';
-import { requestWords } from '../../projections/clients/request-words.ts';
+import { firstFew, requestWords } from '../../projections/clients/request-words.ts';
 import { actorName, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { printCommand } from '../commands/print-command.ts';
 import type { Change } from '../verbs/verb.ts';
-import { actionLine, type RecordedAction, changedCommand, stepOf } from './change.ts';
+import { type RecordedAction, changedCommand, stepOf } from './change.ts';
 
 export interface ChangeWords {
   /** `What if you had not killed S1?` */
@@ -74,10 +74,9 @@ interface Who {
   readonly isYou: boolean;
 }
 
-function deedOf(action: RecordedAction, voice: Voice): Deed {
-  const { command, asked } = action;
+function deedOf({ command, asked }: RecordedAction, voice: Voice): Deed {
   const who = { actor: actorName(voice.actor), isYou: voice.actor === 'you' };
-  if (asked.length > 1) return lineDeed(who, actionLine(action));
+  if (asked.length > 1) return lineDeed(who, firstFew(asked, 2, printCommand));
   switch (command.type) {
     case 'kill':
     case 'restart':
