@@ -1,6 +1,6 @@
 // The pictures of keys: in their lessons, and in free play.
 
-import { openStopped } from './support/live-page.ts';
+import { run, openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
 import { sidePanel, thingBar, fromBar } from './support/bench.ts';
@@ -149,4 +149,12 @@ test('no view shows a control byte, and Split here takes the whole key', async (
     await expect(page.locator('body')).toContainText(String.raw`k\x01`);
     expect(await page.locator('body').textContent()).not.toContain('\x01');
   }
+});
+
+test('the count of the keys without a tile leads to them', async ({ page }) => {
+  await openLoom(page, '?host=one&storage=memory&seed=7&bench');
+  for (let i = 10; i < 30; i++) await run(page, `put key${i} 1`);
+  await run(page, 'wait 8s');
+  await page.getByRole('button', { name: /^\d+ more keys$/ }).click();
+  await expect(page.getByRole('button', { name: 'Call Next' })).toBeVisible();
 });

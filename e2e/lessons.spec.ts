@@ -312,3 +312,16 @@ test('the label of a split is whole in Chinese', async ({ page }) => {
     await expect.poll(() => label.evaluate((mark) => mark.scrollWidth - mark.clientWidth)).toBe(0);
   }
 });
+
+test('a challenge offers to read what the learner wrote', async ({ page }) => {
+  await openLoom(page, '?host=one&storage=memory&scene=lose-a-write&step=2');
+  const read = page.getByRole('button', { name: 'Read joe' });
+  await expect(read).toBeDisabled();
+  await page.getByRole('button', { name: 'Write joe' }).click();
+  await expect(read).toBeEnabled();
+});
+
+test('a Region without a leader shows which survivors are apart', async ({ page }) => {
+  await openLoom(page, '?host=one&storage=memory&scene=story-survivors&step=4');
+  await expect(page.getByText('no link to S3', { exact: true })).toBeVisible();
+});

@@ -51,7 +51,7 @@ export function RulesJob() {
           <p className="job-answer">{t('All {count} safety checks pass.', { count })}</p>
           <p className="job-note">
             {t(
-              'Loom runs them after every event, and never steps in. They pass because the nodes follow their rules.',
+              'Loom runs them after every event, and never steps in. If the nodes break a rule, a check can fail.',
             )}
           </p>
         </>

@@ -216,7 +216,7 @@ export function DyingPanel({ client }: { client: NodeId }) {
       .map(({ place, words, ends }) => {
         const here = killedAt === place;
         const outcome = t(
-          '{ends, select, dropped {would vanish} undone {would roll back} other {would commit}}',
+          '{ends, select, dropped {would do nothing} undone {would roll back} other {would commit}}',
           {
             ends,
           },

@@ -253,7 +253,7 @@ function Rule({ text }: { text: string }) {
   const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
   return (
     <Box className="lesson-rule">
-      <Label>{t('The rule')}</Label>
+      <Label>{t('The principle')}</Label>
       <span>
         <Terms>{text}</Terms>
       </span>
@@ -280,7 +280,7 @@ function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
         </strong>
         {primary && (
           <small>
-            {isRule === true ? t('The same run, without this rule') : t('The same run, changed')}
+            {isRule === true ? t('The same run, with a rule off') : t('The same run, changed')}
           </small>
         )}
       </span>
