@@ -36,7 +36,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(await page.evaluate(() => window.lab.now())).toBe((found?.at ?? 0) / 1000);
   await expect(chip).toHaveText('1 safety check failed');
   const promise = page.getByRole('region', { name: 'A safety check failed' });
-  await expect(promise).toContainText('Quorum durability (inv:R8) broke at');
+  await expect(promise).toContainText('Quorum durability (inv:R8) failed at');
   expect(await axeFindings(page)).toEqual([]);
   await promise.locator('.witness').first().click();
   await expect(page.getByRole('heading', { name: /^Entry \d+$/ })).toBeVisible();

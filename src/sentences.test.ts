@@ -38,7 +38,10 @@ const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   [/\bin hand\b|\bput down\b/i, 'click a store, cancel'],
   [/\btaken? back\b/i, 'undo'],
   [/\bjudges read\b/i, 'Loom runs these safety checks'],
-  [/\brules hold\b|\ba rule (broke|breaks)\b/i, 'safety checks pass, a safety check fails'],
+  [
+    /\b(rules hold|safety rules?)\b|\ba rule (broke|breaks)\b/i,
+    'safety checks pass, a safety check fails',
+  ],
 ];
 
 /** What the code can show, in quotes, in templates or as JSX text. Names without a space are left out. */

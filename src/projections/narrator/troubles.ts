@@ -111,7 +111,7 @@ export const regionClaims = (
 export const brokenInvariant = ({ name, at }: BrokenInvariant): Told =>
   telling('broken', 'rest', [{ type: 'violation', at }])(
     asSentence(brokenWords(name)),
-    t('That broke a safety rule at {time}\u00a0s.', { time: shortClock(at) }),
+    t('A safety check failed at {time}\u00a0s.', { time: shortClock(at) }),
   );
 
 export function stopped(world: World): Told | null {
