@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { leaderOf, termSpans } from '../cluster/questions.ts';
+import { leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import type { Deed } from '../state/deeds.ts';
 import { counted, nodeName } from '../state/format.ts';
@@ -18,6 +18,9 @@ import { isVacant, missingStores, outClaims, pdOut, regionClaims } from './troub
 /** PD and the leaders act within this time, if they act at all. */
 const PATIENCE: Micros = 3_000_000;
 
+/** PD's balancer looks less often while it has found nothing to do. */
+const SPREADS_WITHIN: Micros = 6_000_000;
+
 export const isSplit = ({ command }: Deed): boolean =>
   (command.type === 'pd' && command.request.type === 'split-region') ||
   (command.type === 'admin' && command.request.type === 'split');
@@ -25,9 +28,7 @@ export const isSplit = ({ command }: Deed): boolean =>
 const inLog = (region: RegionId, index: number): Told =>
   telling('splitting', 'watch', [{ type: 'entry', region, index, savedBy: [] }])(
     t('The split is an entry in the log.'),
-    t(
-      'It is copied like any write. Each store then divides its keys at the same place, and the new part elects a leader.',
-    ),
+    t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
 export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
@@ -64,7 +65,7 @@ export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
   return going(despite(world, deed.at, told));
 }
 
-function afterSplit(world: World, deed: Deed, { made, region, index }: SplitMark): Story | null {
+function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Story | null {
   const parts = [made, region];
   if (parts.some((id) => world.regions[id] === undefined)) return null;
   const until =
@@ -72,34 +73,39 @@ function afterSplit(world: World, deed: Deed, { made, region, index }: SplitMark
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  if (move !== undefined) {
-    const told = telling('moving', 'watch', [{ type: 'operator', id: move.plan.id }])(
-      t('PD moves one of the two leaders.'),
-      t(
-        'Leaders do most of the work, so it helps to have them on different stores. No data is copied.',
-      ),
-    );
-    return { told, until };
-  }
+  const count = mapRegions(world).length;
+  const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
+  const counting = t('Now there are {number} Regions.', { number: counted(count) });
+  // One sentence lasts from the split until PD has spread the two leaders, or has had the time to.
+  const spreading = telling(
+    'moving',
+    'wait',
+    claims,
+  )(
+    counting,
+    t('Each needs a leader. PD, the planner, tries to spread the leaders over the stores.'),
+  );
+  if (move !== undefined) return { told: spreading, until };
   const vacant = parts.find((id) => isVacant(world, id));
   if (vacant !== undefined)
     return {
       told: leaderAwaited(world, vacant, t('The split is done, but a leader is missing.')),
       until,
     };
-  // PD can move a leader only once it has heard of the new Region.
-  const isReporting = world.pd.regions[made] === undefined && world.at - until < PATIENCE;
-  if (left === undefined || right === undefined || isReporting)
-    return { told: despite(world, deed.at, inLog(region, index)), until };
-  const count = mapRegions(world).length;
+  const maySpread =
+    count === 2 &&
+    left === right &&
+    storesOf(world).length > 1 &&
+    world.at - until < SPREADS_WITHIN;
+  if (left === undefined || right === undefined || maySpread)
+    return { told: despite(world, deed.at, spreading), until };
   const told = telling('split', 'rest', [
-    { type: 'regions', count },
+    ...claims,
     { type: 'leads', store: left, region: made },
     { type: 'leads', store: right, region },
-    ...regionClaims([made], 'split-off'),
   ])(
     count > 2
-      ? t('Now there are {number} Regions.', { number: counted(count) })
+      ? counting
       : left === right
         ? t('Two Regions, both led by {store}.', { store: nodeName(left) })
         : t('Two Regions, each with its own leader.'),

@@ -7,7 +7,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
-const LEARN_SPEED: Micros = 36_000;
+export const LEARN_SPEED: Micros = 36_000;
 /** What has been waited for so long, in milliseconds, comes so much faster: nothing takes ten seconds. */
 const HASTE = [
   [3500, 2],

@@ -1,6 +1,7 @@
 // Paces time by the narrator: slow while a new sentence is read, steady while messages travel, and quick through waiting. A
 // sentence is never held back, so it cannot outlive its fact. Whoever chooses a speed or turns off auto pace keeps that.
 
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
 import { isRoutine } from '../../../projections/picture/message-look.ts';
@@ -11,24 +12,27 @@ import { hasJustActed } from '../act-in-past.ts';
 import { isDefaultSpeed } from './learn-time.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
-const READING: Micros = 14_000;
-const WATCHING: Micros = 60_000;
+const WATCHING: Micros = 70_000;
 const WAITING: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
-const READ_MS = 2000;
-/** A sentence that has been there this long is old news, and from then on the speed doubles every second. */
-const OLD_MS = 5000;
+/** Hardly any fact changes before the next message arrives, so only this much passes while a sentence is read. */
+const WHILE_READ: Micros = 20_000;
+const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
+/** This long after it was read, a sentence is old news, and from then on the speed doubles every second. */
+const OLD_MS = 1500;
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
-export function speedFor(world: World, { pace }: Narration, shownMs: number): Micros {
-  if (shownMs < READ_MS) return READING;
+export function speedFor(world: World, { what, then, pace }: Narration, shownMs: number): Micros {
+  const letters = lengthInLetters(what) + lengthInLetters(then ?? '');
+  const readMs = Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
+  if (shownMs < readMs) return Math.round((WHILE_READ * 1000) / readMs);
   const isMoving =
     pace === 'watch' ||
     world.flights.some(
       (flight) => flight.message.type === 'raft' && !isRoutine(flight) && isAlive(world, flight.to),
     );
-  const haste = 2 ** (Math.max(0, shownMs - OLD_MS) / 1000);
+  const haste = 2 ** (Math.max(0, shownMs - readMs - OLD_MS) / 1000);
   return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * haste));
 }
 

@@ -41,13 +41,13 @@ export function Now() {
         {aside !== null && <p className="job-note now-aside">{unbroken(aside)}</p>}
         {useView() === 'weave' && !isWhole && <RegionNews />}
         {body}
+        {!isWhole && (
+          <section className="now-happened" aria-label={t('What happened')}>
+            <h3 className="job-label">{t('What happened')}</h3>
+            <ActivityLines most={3} />
+          </section>
+        )}
       </WholeLines>
-      {!isWhole && (
-        <section className="job-foot" aria-label={t('What happened')}>
-          <h3 className="job-label">{t('What happened')}</h3>
-          <ActivityLines most={3} />
-        </section>
-      )}
       {!phone && <SixActions />}
     </section>
   );

@@ -1,11 +1,10 @@
 // The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
 // click away.
 
-import type { Bytes } from '../../../base/bytes.ts';
-import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { hasManyRegions, storesOf } from '../../../projections/cluster/questions.ts';
 import type { Cast } from '../../../projections/picture/overview.ts';
+import { isSetupOp } from '../../../projections/state/samples.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
@@ -235,21 +234,24 @@ const castOf = (world: World): Cast =>
   hasManyRegions(world) || world.samples.converted.length > 0 ? 'all' : 'stores';
 
 /** The tour has four keys, and none may give its tile to another. */
-const tourKeys = ({ samples: { raw, converted } }: World): Bytes[] =>
-  raw.length + converted.length > 4
-    ? []
-    : [...raw.map((key) => boundOf('raw', key)), ...converted.map((key) => boundOf('txn', key))];
+const leastTilesOf = (world: World): number =>
+  hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
+
+const hasWritten = (world: World): boolean =>
+  world.timeline.writes.some(({ op }) => !isSetupOp(world, op));
 
 function PlainPicture() {
   const region = useRegionShown();
   const { phone } = useScreenKind();
-  const keys = useStageModel(tourKeys);
+  const leastTiles = useStageModel(leastTilesOf);
+  const marksNews = useStageModel(hasWritten);
   const cast = useStageModel(castOf);
   return (
     <FittedPicture
       region={useManyRegions() ? null : region}
       detail="plain"
-      keys={keys}
+      leastTiles={leastTiles}
+      marksNews={marksNews}
       cast={phone && cast === 'all' ? 'clients' : cast}
       hasSentence={!phone && cast === 'stores'}
     />

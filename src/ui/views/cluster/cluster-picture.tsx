@@ -95,7 +95,8 @@ export const ClusterPicture = memo(function ClusterPicture(
     return ring ?? planColumns(overview, size, shown, open);
   }, [overview, width, height, detail, open, from, to]);
   const shared = sharedRoom(plan);
-  const tiles = Math.min(shared.tiles, (props.isExcerpt && props.keys?.length) || Infinity);
+  const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
+  const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
   // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
   const { marksNews = detail !== 'plain', hidesDoom = false } = props;
   const options = {

@@ -19,6 +19,8 @@ export interface PictureOptions {
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
+  /** A card shows this many keys, even if their tiles have to be small. */
+  readonly leastTiles?: number;
   /** Only the keys and Regions that are named here get tiles and open rows, even if more would fit. */
   readonly isExcerpt?: boolean;
   /** The rows of these Regions open before all others, as far as they fit. */

@@ -116,7 +116,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       // A line takes one more tile rather than leave it alone on a second, so that a split parts the card in one place.
       const isSnug =
         tiles.length === perLine + 1 &&
-        area.width >= 60 * tiles.length &&
+        area.width >= (plan.detail === 'plain' ? 36 : 60) * tiles.length &&
         !plan.hasLongKeys &&
         perLine > 1;
       const usual = isSnug ? tiles.length : perLine;

@@ -97,7 +97,14 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const tag = [...life, ...tags, ...(news && isWeak ? [] : placeWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
   );
-  const { before, main: now, after } = valuesOf(tile);
+  const { before, main, after: waiting } = valuesOf(tile);
+  // A narrow tile would cut a word or a number short, so it has a dash for the word and no arrow before the number.
+  const fits = (text: string): boolean => textWidth(text, 12, true) <= room;
+  const now = tile.state === 'absent' && !fits(main) ? '–' : main;
+  const after =
+    main === '' && tile.state !== 'undone' && !fits(waiting)
+      ? nextWords(tile.next ?? null)
+      : waiting;
   const then = before + after;
   const width = isLow ? beside : room;
   // The waiting value is smaller than the value, but never under 12 px.

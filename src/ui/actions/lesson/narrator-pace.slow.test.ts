@@ -1,0 +1,40 @@
+// Plays the tour frame by frame at the page's pace. The frames are counted and not timed, so the result is exact.
+
+import { expect, test } from 'vitest';
+import { narrate } from '../../../projections/narrator/narrate.ts';
+import { firstVisit, pressNext, tourNow } from '../../../testing/harness/visitor.ts';
+import { LEARN_SPEED } from './learn-time.ts';
+import { speedFor } from './narrator-pace.ts';
+
+const SEEDS = Number(process.env['LOOM_SEEDS'] ?? 30);
+const FRAME_MS = 25;
+
+async function play(seed: number) {
+  const lab = await firstVisit(seed);
+  const shown: { what: string; ms: number; hadButton: boolean }[] = [];
+  let clicks = 0;
+  while (tourNow(lab).step.type !== 'end' && lab.now() < 60_000) {
+    const told = narrate(lab.world, lab.conductor.now);
+    if (shown.at(-1)?.what !== told.what) shown.push({ what: told.what, ms: 0, hadButton: false });
+    const sentence = shown.at(-1)!;
+    if ((await pressNext(lab)) !== null) {
+      clicks += 1;
+      sentence.hadButton = true;
+      continue;
+    }
+    const speed = told.pace === 'rest' ? LEARN_SPEED : speedFor(lab.world, told, sentence.ms);
+    await lab.pass(Math.round((speed * FRAME_MS) / 1000));
+    sentence.ms += FRAME_MS;
+  }
+  return { clicks, shown, last: narrate(lab.world, lab.conductor.now).what };
+}
+
+test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
+  'with seed %i, the tour takes five clicks and at most 75 s, and each sentence can be read',
+  async (seed) => {
+    const { clicks, shown, last } = await play(seed);
+    expect([clicks, last]).toEqual([5, 'Both changed. No money is lost.']);
+    expect(shown.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThanOrEqual(75_000);
+    expect(shown.filter(({ ms, hadButton }) => ms < 2000 && !hadButton)).toEqual([]);
+  },
+);
