@@ -49,7 +49,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
 
   // The recording is run again, and judged again.
   await reload(page);
-  await expect(chip).toHaveText(/^\d+ rules? broken$/);
+  await expect(chip).toHaveText(/^\d+ safety checks? failed$/);
   await expect(promise).toBeVisible();
   const again = await page.evaluate(() => window.lab.status().violations[0]?.violation);
   expect(again).toEqual(found);
