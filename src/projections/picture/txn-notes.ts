@@ -18,6 +18,8 @@ import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
+  /** The replica has the lock in its log, and has yet to apply it. */
+  readonly isLockLogged?: true;
   /** It is the primary. After the commit point, only replicas with the commit say so, until the next transaction writes. */
   readonly decides: boolean;
   /** The key's part in the transaction. */
@@ -50,21 +52,21 @@ export function txnNotes(
     };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
-  if (state === 'memory' || state === 'disk')
-    return {
-      ...NO_NOTES,
-      news: pendingNews(world, replica, row.key),
-    };
+  if (state === 'memory' || state === 'disk') return pendingNotes(world, replica, row.key);
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
 /** A prewrite in one phase places no lock. */
-function pendingNews(world: World, replica: Replica, key: Bytes): string[] {
+function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
   const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
   return path === undefined || path === '1pc'
-    ? [t('not applied yet')]
-    : [t('has the lock in its log'), t('lock in the log')];
+    ? { ...NO_NOTES, news: [t('not applied yet')] }
+    : {
+        ...NO_NOTES,
+        isLockLogged: true,
+        news: [t('has the lock in its log'), t('lock in the log')],
+      };
 }
 
 const decidingRole = (): string[] => [

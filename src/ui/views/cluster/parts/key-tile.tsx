@@ -259,9 +259,13 @@ export function KeyTile(props: Props): ReactNode {
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
         <Face {...props} />
-        {lock && (
-          <span className="padlock" data-primary={lock.isPrimary || undefined}>
-            <Icon name={tile.fate === null ? 'lock' : 'unlock'} />
+        {(lock || tile.isLockLogged) && (
+          <span
+            className="padlock"
+            data-primary={lock?.isPrimary || undefined}
+            data-logged={tile.isLockLogged}
+          >
+            <Icon name={lock && tile.fate !== null ? 'unlock' : 'lock'} />
           </span>
         )}
         {box.height < WITH_CHECK && <Check {...props} />}
