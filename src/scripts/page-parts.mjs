@@ -14,7 +14,7 @@ const PARTS = {
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
   judges: /\/soon-code\.ts$/,
-  soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster)\.tsx$|\/(?:event-list|extras)\.ts$/,
+  soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
   tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,

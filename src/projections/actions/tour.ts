@@ -2,13 +2,20 @@
 // they fit after a detour, an Undo or a reload, and nothing about them is stored.
 
 import { must } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
-import { hasManyRegions, openOperations, replicasOf, storesOf } from '../cluster/questions.ts';
+import {
+  hasManyRegions,
+  isAlive,
+  openOperations,
+  replicasOf,
+  storesOf,
+} from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { nodeNames, shown } from '../state/format.ts';
 import { type Transaction, versionsOn } from '../state/mvcc.ts';
@@ -115,12 +122,31 @@ function lockAct(world: World, transfer: Transaction | undefined, isSettled: boo
       isLocked: true,
     };
   }
-  const isFinishing = transfer !== undefined && txnState(transfer) === 'committed' && !isSettled;
+  const isCommitted = transfer !== undefined && txnState(transfer) === 'committed';
+  if (isAsked(world, 'move') || isAsked(world, 'read') || (isCommitted && !isSettled))
+    return { act: 'lock', step: watch(world, t('Moving the money…')) };
   const step =
-    isAsked(world, 'move') || isFinishing
-      ? watch(world, t('Moving the money…'))
-      : (repair(world) ?? electing(world) ?? move(world));
+    repair(world) ??
+    electing(world) ??
+    (isCommitted ? finish(world, transfer.client, key) : move(world));
   return { act: 'lock', step };
+}
+
+/** A client that died after the commit point has left a lock, which the next read resolves. */
+function finish(world: World, client: NodeId, key: Bytes): TourStep {
+  if (!isAlive(world, client)) {
+    const label = t('Bring {store} back', { store: client });
+    return {
+      type: 'command',
+      command: { type: 'restart', node: client },
+      label,
+      hint: t('It has forgotten the transfer'),
+    };
+  }
+  return wishStep(world, { type: 'request', client, request: { type: 'get', key } }, () => ({
+    label: t('Read {name}', { name: shown(key) }),
+    hint: t('See whether the money arrived'),
+  }));
 }
 
 /** Followers apply a lock a moment after their leader, and the picture should show it on all of them. */
