@@ -24,29 +24,42 @@ export function tryEntry(
   };
 }
 
-export function tryActions(world: World): Action[] {
-  const action = (type: Exclude<Wish['type'], 'request'>, label: string): Action => ({
-    id: `try-${type}`,
-    label,
-    icon: WISH_ICONS[type],
-    place: 'own',
-    section: 'try',
-    keywords: [type],
-    ...tryEntry(world, { type }),
-  });
-  return [
-    action('write', t('Write a key')),
-    action('split', t('Split a Region')),
-    action('move', t('Move money')),
-    action('conflict', t('Two at once')),
-    action('kill', t('Kill a leader')),
-    // A lesson takes the place of these buttons, and some lessons ask for a new store.
-    {
-      ...action('store', t('Add a store')),
-      id: 'add-store',
-      place: 'cluster',
+export const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'] as const;
+export type OneOfSix = (typeof SIX)[number];
+
+export const SIX_LABELS: Readonly<Record<OneOfSix, () => string>> = {
+  write: () => t('Write a key'),
+  split: () => t('Split a Region'),
+  move: () => t('Move money'),
+  conflict: () => t('Two at once'),
+  kill: () => t('Kill a leader'),
+  store: () => t('Add a store'),
+};
+
+/** An offer looks at every key, and the table is listed many times a second. So an offer is made only when it is shown. */
+export const tryActions = (world: World): Action[] =>
+  SIX.map((type) => {
+    const line = printWish({ type });
+    return {
+      id: `try-${type}`,
+      label: SIX_LABELS[type](),
+      icon: WISH_ICONS[type],
+      place: 'own',
       section: 'change',
-      heading: t('Change the cluster'),
-    },
-  ];
-}
+      // A lesson takes the place of the buttons, and some lessons ask for a new store.
+      ...(type === 'store' && {
+        id: 'add-store',
+        place: 'cluster',
+        heading: t('Change the cluster'),
+      }),
+      keywords: [type],
+      line,
+      get hint() {
+        return tryEntry(world, { type }).hint;
+      },
+      get unavailable() {
+        return tryEntry(world, { type }).unavailable;
+      },
+      run: ({ session }) => void runLine(session, line),
+    };
+  });

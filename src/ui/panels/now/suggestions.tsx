@@ -1,15 +1,17 @@
 // Now's buttons: the one that fits the moment, and the six that are always there.
 
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
+import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
+import { offerOf } from '../../../projections/actions/offers.ts';
 import { pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { replicasOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { type Action, perform } from '../../actions/table/action.ts';
-import { tryActions } from '../../actions/table/try-actions.ts';
+import { type OneOfSix, SIX, SIX_LABELS } from '../../actions/table/try-actions.ts';
+import { runLine } from '../../actions/tools.ts';
 import { useActions } from '../action-bar/use-actions.ts';
-import { useAsking } from '../action-bar/use-asking.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { regionNow } from '../../state/view/use-view.ts';
@@ -48,25 +50,35 @@ export function Suggestion(): ReactNode {
   );
 }
 
-const listSix = ({ source }: Live): Action[] => tryActions(source.world);
-
-/** A button that cannot work stays in place, and says why when it is pointed at or pressed. */
+/** A button that cannot work looks the same, and says why when it is pointed at or pressed. */
 export function SixActions(): ReactNode {
-  const live = useLive();
-  const actions = useActions(listSix);
-  const { pointed, pointing } = useAsking(actions);
+  const { session } = useLive();
+  const [pointed, setPointed] = useState<OneOfSix | null>(null);
+  const note = useModel(
+    (world) => {
+      const offer = pointed && offerOf(world, { type: pointed });
+      return offer && (offer.ok ? offer.hint : offer.reason);
+    },
+    [pointed],
+  );
+  const press = (type: OneOfSix): void => {
+    // A note about the next press would seem to be about this one.
+    setPointed(null);
+    void runLine(session, printWish({ type }));
+  };
   return (
     <section className="six-actions" aria-label={t('Try')}>
-      <p className="job-label">{pointed?.unavailable ?? pointed?.hint ?? t('Try')}</p>
-      {actions.map((action) => (
+      <p className="job-label">{note ?? t('Try')}</p>
+      {SIX.map((type) => (
         <Button
-          key={action.id}
-          aria-disabled={action.unavailable !== undefined}
-          aria-description={action.unavailable ?? action.hint}
-          {...pointing(action)}
-          onClick={() => perform(live, action)}
+          key={type}
+          onPointerEnter={() => setPointed(type)}
+          onPointerLeave={() => setPointed(null)}
+          onFocus={() => setPointed(type)}
+          onBlur={() => setPointed(null)}
+          onClick={() => press(type)}
         >
-          {action.label}
+          {SIX_LABELS[type]()}
         </Button>
       ))}
     </section>
