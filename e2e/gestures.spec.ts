@@ -470,6 +470,7 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
 
   const region = page.locator('main [data-region="1"]').first();
   await fromBar(region, 'Split');
+  await linesSince(page, before);
   await run(page, 'wait 3s');
   await fromBar(region, 'Merge into…');
   // The bar finds its final place once the halves have stopped gliding.

@@ -70,11 +70,11 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await menuEntry(page, 'Close all panels').tap();
 
   await sidePanel(page)
-    .getByRole('button', { name: /^It still works/ })
+    .getByRole('button', { name: /^A write counts/ })
     .tap();
   expect.soft(await smallTargets(page), 'Now').toEqual([]);
   await sidePanel(page)
-    .getByRole('button', { name: /^Restart S\d/ })
+    .getByRole('button', { name: /^Bring S\d back/ })
     .tap();
   await expect(down).toBeHidden();
   await expect(kill).toHaveText('Tap again');
