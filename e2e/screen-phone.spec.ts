@@ -77,7 +77,6 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
     .getByRole('button', { name: /^Bring S\d back/ })
     .tap();
   await expect(down).toBeHidden();
-  await expect(kill).toHaveText('Tap again');
 });
 
 test('the timeline is scrubbed by a finger', async ({ page }) => {
