@@ -15,6 +15,7 @@ import { Meter, RemarkWords } from './remark.tsx';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useRoute } from '../../../navigation/navigate.ts';
 import { isOnBench } from '../../../navigation/route.ts';
+import { useScreenKind } from '../../../components/use-size.ts';
 
 interface Props {
   readonly row: OpenRow;
@@ -48,7 +49,8 @@ function Size({
 
 /** It opens the Region, whose cards have more room. Inside a Region it opens Keys, if there are tabs to come back by. */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
-  const hasTabs = useRoute(isOnBench);
+  const { phone } = useScreenKind();
+  const hasTabs = useRoute(isOnBench) && !phone;
   if (useDetached() !== null || (region === null && !hasTabs))
     return <span className="row-more ellipsis">{words}</span>;
   const open = (): void => (region === null ? setViewer({ view: 'map' }) : showRegion(region));
