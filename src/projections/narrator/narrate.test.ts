@@ -85,6 +85,15 @@ test('each of the other actions is followed to its end', async () => {
   await story('restart s1', 'returning');
 });
 
+test('the ending of a second split stays while PD moves a leader', async () => {
+  const visit = await listener(2);
+  await runAll(visit.lab, ['try write', 'wait 1s', 'try split', 'wait 8s']);
+  const end = visit.lab.conductor.now + 4e6;
+  const heard = await visit.hear(['try split'], ({ at }) => at > end);
+  expectStory(visit, heard, 'split-asked splitting split');
+  expect(visit.lab.world.history.at(-1)?.type).toBe('leader-moves');
+});
+
 test('a reload in the middle of a transfer leaves its locks to the next reader', async () => {
   const { lab, hear, problems } = await listener(2);
   await hear(['try move 30 ann bob'], isLocked);

@@ -70,10 +70,17 @@ function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Stor
   if (parts.some((id) => world.regions[id] === undefined)) return null;
   const until =
     termSpans(world, made).find(({ leader }) => leader !== null)?.leaderFrom ?? Infinity;
+  const count = mapRegions(world).length;
+  const done = (what: string): Told =>
+    telling('split', 'rest', [{ type: 'regions', count }, ...regionClaims([made], 'split-off')])(
+      what,
+      t('A Region is a range of keys with its own log and elections. No key had to move.'),
+    );
+  if (count > 2 && until !== Infinity)
+    return { told: done(t('Now there are {number} Regions.', { number: counted(count) })), until };
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  const count = mapRegions(world).length;
   const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
   const counting = t('Now there are {number} Regions.', { number: counted(count) });
   // One sentence lasts from the split until PD has spread the two leaders, or has had the time to.
@@ -99,18 +106,14 @@ function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Stor
     world.at - until < SPREADS_WITHIN;
   if (left === undefined || right === undefined || maySpread)
     return { told: despite(world, deed.at, spreading), until };
-  const told = telling('split', 'rest', [
-    ...claims,
+  const what =
+    left === right
+      ? t('Two Regions, both led by {store}.', { store: nodeName(left) })
+      : t('Two Regions, each with its own leader.');
+  const told = claiming(done(what), [
     { type: 'leads', store: left, region: made },
     { type: 'leads', store: right, region },
-  ])(
-    count > 2
-      ? counting
-      : left === right
-        ? t('Two Regions, both led by {store}.', { store: nodeName(left) })
-        : t('Two Regions, each with its own leader.'),
-    t('A Region is a range of keys with its own log and elections. No key had to move.'),
-  );
+  ]);
   return { told, until };
 }
 
