@@ -75,7 +75,7 @@ function writeOffer(world: World, restartsStores: boolean): Offer {
     (node) => restartsStores && world.nodes[node]?.status === 'down',
   );
   const plan = {
-    hint: t('{client} writes {key} = {value}.', { client, ...pair }),
+    hint: t('{client} writes {key} = {value}.', { client, key: pair.key, value: pair.value }),
     clients: [client],
     commands: [
       ...down.map((node): Command => ({ type: 'restart', node })),

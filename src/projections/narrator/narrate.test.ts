@@ -50,7 +50,7 @@ test.each([1, 2, 3])(
     expect(await story([], 'sending copying written')).toMatch(
       /^A write counts once most disks have it\. \/ c1 wrote zoe = 100\. S.* had saved it/,
     );
-    expect(await story(['try split joe'], 'split-asked splitting split')).toMatch(
+    expect(await story(['try split joe'], 'split-asked splitting moving split')).toMatch(
       /^Two Regions, both led by S\d\. \/ A Region is a range of keys/,
     );
     const order = { type: 'transfer-leader', region: 1001, store: Number(first.slice(1)) } as const;
@@ -90,7 +90,7 @@ test('the ending of a second split stays while PD moves a leader', async () => {
   await runAll(visit.lab, ['try write', 'wait 1s', 'try split', 'wait 8s']);
   const end = visit.lab.conductor.now + 4e6;
   const heard = await visit.hear(['try split'], ({ at }) => at > end);
-  expectStory(visit, heard, 'split-asked splitting split');
+  expectStory(visit, heard, 'split-asked splitting moving split');
   expect(visit.lab.world.history.at(-1)?.type).toBe('leader-moves');
 });
 

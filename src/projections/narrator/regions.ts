@@ -71,18 +71,18 @@ function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Stor
   const until =
     termSpans(world, made).find(({ leader }) => leader !== null)?.leaderFrom ?? Infinity;
   const count = mapRegions(world).length;
+  const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
+  const counting = t('Now there are {number} Regions.', { number: counted(count) });
   const done = (what: string): Told =>
-    telling('split', 'rest', [{ type: 'regions', count }, ...regionClaims([made], 'split-off')])(
-      what,
-      t('A Region is a range of keys with its own log and elections. No key had to move.'),
-    );
-  if (count > 2 && until !== Infinity)
-    return { told: done(t('Now there are {number} Regions.', { number: counted(count) })), until };
+    telling(
+      'split',
+      'rest',
+      claims,
+    )(what, t('A Region is a range of keys with its own log and elections. No key had to move.'));
+  if (count > 2 && until !== Infinity) return { told: done(counting), until };
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
-  const counting = t('Now there are {number} Regions.', { number: counted(count) });
   // One sentence lasts from the split until PD has spread the two leaders, or has had the time to.
   const spreading = telling(
     'moving',
@@ -100,10 +100,7 @@ function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Stor
       until,
     };
   const maySpread =
-    count === 2 &&
-    left === right &&
-    storesOf(world).length > 1 &&
-    world.at - until < SPREADS_WITHIN;
+    left === right && storesOf(world).length > 1 && world.at - until < SPREADS_WITHIN;
   if (left === undefined || right === undefined || maySpread)
     return { told: despite(world, deed.at, spreading), until };
   const what =

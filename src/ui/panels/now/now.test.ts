@@ -23,7 +23,7 @@ import { regionActions } from '../../actions/table/region-actions.ts';
 import { commandsOf } from '../../actions/tool-work.ts';
 import { tryNext } from './try-next.ts';
 
-const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 1);
+const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 2);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
 const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
 /** After each click Now is read at these intervals, in milliseconds: at once, during an election, and after it. */
@@ -149,7 +149,7 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
       read();
     }
   }
-  if (MINUTES > 1)
+  if (MINUTES > 2)
     process.stdout.write(
       `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of activity\n`,
     );
