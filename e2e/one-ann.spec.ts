@@ -44,7 +44,7 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   await expect(anns).toHaveText([/61/, /61/, /100/]);
   await type('put ann 7');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('You probably meant: try put ann 7').first()).toBeVisible();
+  await expect(page.getByText(/You probably meant the line `?try put ann 7/).first()).toBeVisible();
   await run('wait 3s');
   await expect(page.getByText('Raw keys', { exact: true })).toBeVisible();
 });

@@ -132,5 +132,5 @@ test('a raw border among transactional keys says that it is raw', async () => {
     activityLines(world)
       .map(({ text }) => text)
       .join(),
-  ).toContain('To see it: read ann');
+  ).toContain('To see it, type: read ann');
 });

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { activityLines } from '../projections/events/activity-words.ts';
+import { narrate } from '../projections/narrator/narrate.ts';
+import { openRowsOf } from '../projections/picture/cards.ts';
 import { packRecords, unpackRecords } from '../sim/packed-records.ts';
 import { labOf, labOfRecording, runAll } from '../testing/harness/lab-of.ts';
 import {
@@ -126,4 +128,40 @@ test('marks survive a file and the way between threads, and the hash leaves them
   expect((await labOfRecording(lab.export())).world.samples).toEqual(lab.world.samples);
   const unmarked = await labOfRecording(lab.export().replaceAll(/,"mark":\{.*?\}/g, ''));
   expect([unmarked.hash(), unmarked.world.samples.converted]).toEqual([lab.hash(), []]);
+});
+
+test('a line that is sent right after an action waits for all of it', async () => {
+  const lab = await firstVisit(7);
+  await Promise.all([lab.run('try split'), lab.run('wait 2s')]);
+  expect(Object.keys(lab.world.regions)).toHaveLength(2);
+});
+
+test('a split that a reload has cut short is said to be lost, and its line is not drawn', async () => {
+  const lab = await firstVisit(7);
+  await runAll(lab, ['try split', 'wait 45ms']);
+  const { world } = lab;
+  const options = {
+    open: [''],
+    tiles: 4,
+    cells: 3,
+    chosen: [],
+    inUse: [],
+    detail: 'plain',
+  } as const;
+  const hasLine = () =>
+    JSON.stringify(openRowsOf(world, world.at, options)).includes('"isAfterSplit":true');
+  expect(hasLine()).toBe(true);
+  await lab.conductor.give({ type: 'power-cut', kept: [] });
+  await runAll(lab, ['wait 5s']);
+  expect([narrate(world, world.at).what, hasLine()]).toEqual(['The split did not happen.', false]);
+});
+
+test('after the client dies past the commit point, the tour reads zoe and does not pay twice', async () => {
+  const lab = await firstVisit(4);
+  while (tourNow(lab).step.type !== 'end' && lab.now() < 40_000) {
+    if (!tourNow(lab).isLocked) await pressNext(lab);
+    else await runAll(lab, ["wait until {txn('A').phase == 'committing'}", 'kill c1']);
+    await lab.pass(10_000);
+  }
+  expect(await ask(lab, 'read ann zoe')).toBe('ann 70 zoe 130');
 });

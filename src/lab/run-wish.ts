@@ -15,7 +15,7 @@ import type { Command } from '../sim/command.ts';
 import type { Mark } from '../sim/mark.ts';
 import type { ClientRequest, ClientResult } from '../tikv/client/request.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
-import { LabCore } from './lab-core.ts';
+import type { LabCore } from './lab-core.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import type { LineRefused } from './verbs/refusals.ts';
 
@@ -24,18 +24,20 @@ const LOOK_EVERY: Micros = 10_000;
 /** Followers apply an entry one message after their leader. */
 const SETTLED: Micros = 100_000;
 
-export async function runWish(lab: LabCore, wish: Wish): Promise<RunAnswer> {
-  const offer = await lab.serve(() => offerOf(lab.world, wish));
+/** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
+export const runWish = (lab: LabCore, wish: Wish): Promise<RunAnswer> =>
+  lab.upstream === null ? lab.serveUnseen(() => carryOut(lab, wish)) : carryOut(lab, wish);
+
+async function carryOut(lab: LabCore, wish: Wish): Promise<RunAnswer> {
+  const offer = offerOf(lab.world, wish);
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
-  // A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time.
-  if (lab.upstream !== null) return new ActionRun(lab).run(offer);
   // A request that PD refuses would stay in the recording.
   const mayFail = offer.setup !== null || wish.type === 'split';
-  const copy = mayFail ? await lab.histories?.copyOfLab() : null;
+  const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
   const tried = copy && (await new ActionRun(copy).run(offer));
   if (tried?.ok === false)
     return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
-  return lab.serveUnseen(() => new ActionRun(lab).run(offer));
+  return new ActionRun(lab).run(offer);
 }
 
 class ActionRefused extends Error {

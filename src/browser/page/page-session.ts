@@ -24,7 +24,7 @@ import {
 } from '../protocol/session-types.ts';
 import { reasonOf } from '../protocol/stored.ts';
 
-type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind'>;
+type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
 /** How long a person waits for something to come about. */
 const UNTIL_WITHIN = '60s';
@@ -215,8 +215,8 @@ export class PageSession implements Session {
     if (!runs) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
-    // A playground has its own speed.
-    const behind = this.#follows ? 1 : this.#clock.behind;
+    // A playground has its own speed, and so has the narrator.
+    const behind = this.#follows || this.#tempo !== null ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
@@ -247,8 +247,11 @@ export class PageSession implements Session {
   readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#failed);
   readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
   readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
-  readonly setTempo: Session['setTempo'] = (speed) => void (this.#tempo = speed);
-  readonly tempo: Session['tempo'] = () => this.#tempo;
+  readonly setTempo: Session['setTempo'] = (speed) => {
+    const hadTempo = this.#tempo !== null;
+    this.#tempo = speed;
+    if (hadTempo === (speed === null)) this.#set({ hasTempo: !hadTempo });
+  };
   readonly expectViolations: Session['expectViolations'] = () => {
     this.#expecting += 1;
     return () => void (this.#expecting -= 1);

@@ -156,6 +156,8 @@ export interface SessionState {
   readonly playing: boolean;
   readonly speed: Speed;
   readonly autoPace: boolean;
+  /** The narrator sets the speed for now. */
+  readonly hasTempo?: boolean;
   /** How many times slower than asked for time passes, over about the last second; 1: it keeps up. */
   readonly behind: number;
   readonly notices: readonly Notice[];
@@ -326,7 +328,6 @@ export interface Session {
   setAutoPace(on: boolean): void;
   /** Time runs at exactly this speed in place of the chosen one, until it is null again. */
   setTempo(speed: Micros | null): void;
-  tempo(): Micros | null;
   dismiss(notice: number): void;
 
   give(command: Command, mark?: Mark): Promise<Given>;

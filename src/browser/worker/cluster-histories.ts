@@ -121,7 +121,7 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   const { readLine, runLine } = await import('./later-code.ts');
   const read = readLine(act.line, lab.names());
   if (read.ok && MOVES_TIME.has(read.action.type)) return null;
-  // The draft is a copy already, and a call to the histories would wait for this one forever.
+  // The draft is a copy already, and the histories would give `try` a copy of the present.
   const { histories } = lab;
   lab.histories = null;
   return runLine(lab, act.line).finally(() => (lab.histories = histories));

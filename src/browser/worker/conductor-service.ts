@@ -116,7 +116,9 @@ class ConductorService {
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
-      copyOfLab: () => this.#onHistories(async (of) => (await of.draftOfNow())?.lab ?? null, null),
+      // The lab asks during its own turn, which a change of history may be waiting for. So this must not queue behind one.
+      copyOfLab: async () =>
+        (this.#cluster.running && (await this.#switcher.histories?.draftOfNow())?.lab) ?? null,
     };
     this.#cluster.onInterrupted = (interruption) => {
       // Every turn begins with the recovery, and a failure is shown as the page's phase.

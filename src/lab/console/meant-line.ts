@@ -40,7 +40,7 @@ export function otherKindNote(world: World, read: LineRead): string | null {
   const meant = meantBy(world, read);
   if (meant?.effect === undefined) return null;
   const { line, reason, effect } = meant;
-  return paragraph([reason, effect, line && t('You probably meant: {line}', { line })]);
+  return paragraph([reason, effect, line && t('You probably meant the line `{line}`.', { line })]);
 }
 
 const kindWords = (key: Bytes, kind: KeySpace): string =>

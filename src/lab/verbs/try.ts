@@ -6,7 +6,7 @@ import type { Wish } from '../../projections/actions/offer.ts';
 import { FITTED } from '../../projections/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
-import { Args } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
 import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { key, type Verb } from './verb.ts';
 

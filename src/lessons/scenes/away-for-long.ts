@@ -102,7 +102,7 @@ export const awayForLong = defineScene({
         "leader('r1') == $leader",
         'stores().every(s => peer(s.id).persisted >= $new)',
       ],
-      highlight: ['key:j'],
+      highlight: ['key:joe'],
       title: 'S3 follows the log again.',
       say: 'From here on S3 gets log entries again, like any follower. The next write, [joe = 10](key:joe), reaches all three stores.',
     },

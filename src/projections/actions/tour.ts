@@ -110,6 +110,8 @@ function leaderKilledAt({ timeline }: World): Micros | null {
   return kill?.at ?? null;
 }
 
+const COMMIT_ARRIVES: Micros = 200_000;
+
 function lockAct(world: World, transfer: Transaction | undefined, isSettled: boolean): Tour {
   const key = transfer?.buffer.find(([each]) => each !== transfer.primary)?.[0] ?? '';
   const node = leaderOfKey(world, key);
@@ -123,7 +125,11 @@ function lockAct(world: World, transfer: Transaction | undefined, isSettled: boo
     };
   }
   const isCommitted = transfer !== undefined && txnState(transfer) === 'committed';
-  if (isAsked(world, 'move') || isAsked(world, 'read') || (isCommitted && !isSettled))
+  // The commit of a client that has just died may still get through.
+  const mayCommit =
+    transfer?.committedAt === null &&
+    world.at < (transfer.committingAt ?? -Infinity) + COMMIT_ARRIVES;
+  if (mayCommit || isAsked(world, 'move') || isAsked(world, 'read') || (isCommitted && !isSettled))
     return { act: 'lock', step: watch(world, t('Moving the money…')) };
   const step =
     repair(world) ??

@@ -130,7 +130,7 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
   const pairs = pairsWords(unseen);
   if (isRaw(request))
     return t(
-      'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}: {line}',
+      'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}, type: {line}',
       { pairs, count, line: consoleLine('read', keys) },
     );
   const twins = t(

@@ -25,13 +25,13 @@ async function shop() {
 test('a read that finds nothing says where the key is, and the line that reads it works', async () => {
   const { lab, told } = await shop();
   expect(await told('get ann')).toBe(
-    'c1 read ann: not found. Transactions wrote ann = 100; raw reads do not see it. To see it: read ann',
+    'c1 read ann: not found. Transactions wrote ann = 100; raw reads do not see it. To see it, type: read ann',
   );
   expect(await told('read ann')).toBe('c1 read ann = 100');
-  expect(await told("get 'my key'")).toMatch(/To see it: read 'my key'$/);
+  expect(await told("get 'my key'")).toMatch(/To see it, type: read 'my key'$/);
   expect(await told("read 'my key'")).toBe('c1 read my key = 7');
   expect(await told('scan a n')).toBe(
-    "c1 scanned: no keys. Transactions wrote ann = 100, my key = 7; raw reads do not see them. To see them: read ann 'my key'",
+    "c1 scanned: no keys. Transactions wrote ann = 100, my key = 7; raw reads do not see them. To see them, type: read ann 'my key'",
   );
   expect(await told('get bob')).toBe('c1 read bob: not found');
 

@@ -4,6 +4,7 @@
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
+import { newestTerm } from '../cluster/questions.ts';
 import { splitData } from './fold-data.ts';
 import { markSplit } from './fold-timeline.ts';
 import { compactLog, emptyLog } from '../state/log-window.ts';
@@ -103,7 +104,11 @@ export function foldReplica(
     case 'raftstore/split-asked': {
       const known = world.regions[event.region];
       if (known === undefined) return;
-      const splitAsked = { keys: event.keys, version: known.region.epoch.version };
+      const splitAsked = {
+        keys: event.keys,
+        version: known.region.epoch.version,
+        term: newestTerm(world, event.region),
+      };
       own(world, world, 'regions')[event.region] = { ...known, splitAsked };
       return;
     }

@@ -151,7 +151,7 @@ export function elections(world: World, deed: Deed | undefined): Told | null {
     isMany
       ? t('Each Region that it led has to elect a new leader. Only those Regions have to wait.')
       : t(
-          'The others no longer hear from their leader. The first to run out of patience will ask for votes.',
+          'The other computers, or stores, no longer hear from it. The first whose timer runs out will ask for votes.',
         ),
   );
   return claiming(told, [

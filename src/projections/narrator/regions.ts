@@ -51,6 +51,17 @@ export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
     .filter(({ index }) => index >= leader.applied && index > earlier)
     .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
   if (entry !== undefined) return going(despite(world, deed.at, inLog(region, entry.index)));
+  const cut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
+  if (cut !== undefined && cut.action > deed.action) {
+    const told = telling('undone', 'rest', [
+      ...asked,
+      { type: 'given', command: 'power-cut', at: cut.at },
+    ])(
+      t('The split did not happen.'),
+      t('The power failed before it was safe in the log. You can ask for it again.'),
+    );
+    return { told, until: cut.at + 1 };
+  }
   const isFresh = at - deed.at < PATIENCE;
   if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')
     return null;

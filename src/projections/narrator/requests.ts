@@ -7,7 +7,7 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../clients/failure-words.ts';
 import { endedSentence } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { leaderOf, operation } from '../cluster/questions.ts';
+import { leaderOf, operation, replicasOf } from '../cluster/questions.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import type { Deed } from '../state/deeds.ts';
@@ -108,6 +108,9 @@ function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Sto
       paragraph([
         endedSentence(client, { ...asked, outcome }),
         t('{stores} had saved it when the answer came.', { stores: nodeNames(savedBy) }),
+        savedBy.length < replicasOf(world, entry.region).length
+          ? t('The leader need not wait for the rest.')
+          : null,
       ]),
     );
     return { told, until: endedAt };
@@ -180,7 +183,7 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
         )
       : telling('sending', pace)(
           t('{key} is on its way to the leader.', { key }),
-          t('{client} is a client. It sends every write to the leader, which puts them in order.', {
+          t('It comes from {client}, a client program. Every write goes to the leader first.', {
             client,
           }),
         );

@@ -351,7 +351,7 @@ function finished(world: World, work: Begun): Told {
       orphans.flatMap(({ claims }) => claims),
     );
   const then = t(
-    'The change took effect at one moment, timestamp {commitTs}. Earlier reads see none of it, and later reads see all of it.',
+    'The change took effect at one moment, timestamp {commitTs}. Earlier reads get only old values, and later reads only new ones.',
     { commitTs: tsWord(world, commitTs) },
   );
   return unhindered(world, since, tell(what, isSound(world) ? then : null));

@@ -12,6 +12,7 @@ import {
   leaderOf,
   leadersOf,
   leaseOf,
+  newestTerm,
   replicasOf,
   termSpans,
 } from '../cluster/questions.ts';
@@ -178,7 +179,9 @@ function tonedDown(tile: Tile, { marksNews = true, hidesDoom }: CardOptions): Ti
 
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
   const state = world.regions[region];
-  return state?.splitAsked?.version === state?.region.epoch.version
+  // A new leader knows nothing of what the old one had asked PD for.
+  return state?.splitAsked?.version === state?.region.epoch.version &&
+    state?.splitAsked?.term === newestTerm(world, region)
     ? (state?.splitAsked?.keys ?? [])
     : [];
 }

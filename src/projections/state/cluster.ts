@@ -74,5 +74,9 @@ export interface RegionState {
   /** Its whole history was folded; false where the recording begins with disks that already held something. */
   readonly whole: boolean;
   /** The encoded keys at which its leader last asked to split it, and the epoch's version at that time. */
-  readonly splitAsked?: { readonly keys: readonly Bytes[]; readonly version: number };
+  readonly splitAsked?: {
+    readonly keys: readonly Bytes[];
+    readonly version: number;
+    readonly term: number;
+  };
 }

@@ -37,7 +37,7 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
   if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';
   switch (route.screen) {
     case 'first':
-      return 'getting-started.md#break-a-cluster';
+      return 'getting-started.md#tikv-in-five-clicks';
     case 'bench':
       return viewPlace(isPlayground ? (view ?? 'calls') : view);
     case 'watch':

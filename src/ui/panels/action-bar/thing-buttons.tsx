@@ -24,17 +24,26 @@ interface Props {
   readonly isNamed?: boolean;
   /** It is false where a Why button with more words stands beside the bar. */
   readonly hasWhy?: boolean;
+  /** Without a client's form there is room for its Kill, which is otherwise under More. */
+  readonly hasKill?: boolean;
   /** The note would cover data beside the bar, so it goes below this element, over the status line. */
   readonly noteBelow?: Element | undefined;
   /** General actions that begin More. */
   readonly more?: readonly Action[];
 }
 
+function withKillFirst(actions: readonly Action[]): readonly Action[] {
+  const kill = actions.find(({ tool }) => tool === 'kill');
+  return kill ? [{ ...kill, place: 'bar' }, ...actions.filter((each) => each !== kill)] : actions;
+}
+
 export function ThingButtons(props: Props) {
   const { thing, isColumn = false, isNamed = false, hasWhy = true, noteBelow, more = [] } = props;
   const id = thingId(thing);
   const name = useModel((world) => thingName(world, thing), [id]);
-  const actions = useActions((live) => actionsOn(live, thing));
+  const actions = useActions((live) =>
+    props.hasKill ? withKillFirst(actionsOn(live, thing)) : actionsOn(live, thing),
+  );
   const asking = useAsking(actions);
   useEffect(() => noteBar(thing), [thing]);
   if (actions.length === 0) return null;

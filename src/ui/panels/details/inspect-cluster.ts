@@ -32,6 +32,7 @@ import type { Operation } from '../../../projections/state/clients.ts';
 import type { LinkState, NodeState } from '../../../projections/state/cluster.ts';
 import { storeCounts } from '../../../projections/state/pd.ts';
 import { commitOf, operation as operationOf } from '../../../projections/cluster/questions.ts';
+import { isSetupOp } from '../../../projections/state/samples.ts';
 import { momentOf } from '../../../projections/status/moment.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
@@ -52,7 +53,10 @@ import {
 
 export function inspectClient(world: World, node: NodeState): Inspected {
   const client = world.clients[node.id];
-  const operations = [...(client?.ended ?? []), ...(client?.open ?? [])].slice(-8).toReversed();
+  const operations = [...(client?.ended ?? []), ...(client?.open ?? [])]
+    .filter(({ op }) => !isSetupOp(world, op))
+    .slice(-8)
+    .toReversed();
   const cached = Object.values(client?.cache ?? {})[0];
   return {
     ...NOTHING,

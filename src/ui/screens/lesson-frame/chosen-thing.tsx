@@ -25,7 +25,11 @@ export function ChosenThing({ selection }: { selection: Selection }) {
     <Inspector
       selection={selection}
       buttons={
-        thing === null ? <WhyButton selection={selection} /> : <ThingButtons thing={thing} />
+        thing === null ? (
+          <WhyButton selection={selection} />
+        ) : (
+          <ThingButtons thing={thing} hasKill />
+        )
       }
     />
   );
