@@ -89,15 +89,17 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   ).toEqual([]);
 });
 
-test('the calm workbench has at most 36 controls, and the picture has half of the screen', async ({
+test('the calm workbench has its six actions and at most 36 other controls, and the picture has half of the screen', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);
   await expect(page.getByRole('button', { name: 'Why so slow?' })).toBeVisible();
-  await expect(sidePanel(page).getByRole('button', { name: /^Restart S/ })).toBeVisible();
+  await expect(sidePanel(page).getByRole('button', { name: /^Bring S/ })).toBeVisible();
   // A key's tile can be pressed, but it is the cluster's data.
   const controls = page
-    .locator('button:not(.key-tile), a[href], input, select, summary, [tabindex="0"]')
+    .locator(
+      'button:not(.key-tile, .six-actions *), a[href], input, select, summary, [tabindex="0"]',
+    )
     .filter({
       visible: true,
     });

@@ -1,9 +1,10 @@
 // The stories of a split and of a new store.
 
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { t } from '../../language/translate.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
-import { mapRegions } from '../cluster/region-map.ts';
+import { mapRegions, regionAt } from '../cluster/region-map.ts';
 import type { Deed } from '../state/deeds.ts';
 import { counted, nodeName } from '../state/format.ts';
 import { isPaused, type OperatorState } from '../state/pd.ts';
@@ -31,13 +32,28 @@ const inLog = (region: RegionId, index: number): Told =>
     t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
+/** A PD that has restarted has forgotten its order, but the command still says where the split was to be. */
+function regionNamed(world: World, { at, command }: Deed): RegionId | undefined {
+  if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
+  const {
+    keys: [key],
+    space,
+  } = command.request;
+  const isRefused = world.history.some(
+    (each) => each.at === at && each.type === 'single' && each.topic === 'refusal',
+  );
+  if (key === undefined || isRefused) return undefined;
+  return regionAt(mapRegions(world), boundOf(space ?? 'raw', key)) ?? undefined;
+}
+
 export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
   const { command } = deed;
   const { pd } = world;
   const order = [...pd.ended, ...operatorsOf(world)].find(
     ({ createdAt, plan }) => createdAt >= deed.at && plan.kinds.includes('split'),
   );
-  const region = command.type === 'admin' ? command.region : order?.plan.regionId;
+  const region =
+    command.type === 'admin' ? command.region : (order?.plan.regionId ?? regionNamed(world, deed));
   if (region === undefined) return null;
   const mark = world.timeline.splits.find((each) => each.at > deed.at && each.region === region);
   if (mark !== undefined) return afterSplit(world, deed, mark);

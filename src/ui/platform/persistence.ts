@@ -33,7 +33,7 @@ export function persistOnUse(session: Session): Session {
   };
   return {
     ...session,
-    give: (command) => session.give(command).finally(used),
+    give: (command, mark) => session.give(command, mark).finally(used),
     run: (line) => session.run(line).finally(used),
     histories: {
       ...session.histories,

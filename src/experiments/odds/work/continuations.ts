@@ -106,7 +106,7 @@ async function proceed(
     // A recorded reseed would give all continuations the same random numbers again.
     if (timed.command.type === 'reseed') continue;
     if (timed.at > end.at || !(await reach(timed))) break;
-    const given = await conductor.give(withoutKeys(timed.command));
+    const given = await conductor.give(withoutKeys(timed.command), { mark: timed.mark });
     hasSkipped ||= !given.ok;
   }
   await reach(end);

@@ -61,7 +61,7 @@ export async function traceOf(recording: Recording, recordsMax: number): Promise
   noteDraws();
   for (const timed of recording.commands) {
     if (!(await reach(timed))) return null;
-    await conductor.give(timed.command);
+    await conductor.give(timed.command, { mark: timed.mark });
     noteDraws();
   }
   if (recording.end !== null && !(await reach(recording.end))) return null;

@@ -107,10 +107,10 @@ function liveOf(now: Thread): Live {
   };
   const watched: Session = {
     ...session,
-    give: async (command) => {
+    give: async (command, mark) => {
       const reason = challengeRefusal(command);
       if (reason !== null) return { ok: false, kind: 'challenge-forbids', reason };
-      const given = await asVisitor(session.give(command));
+      const given = await asVisitor(session.give(command, mark));
       if (given.ok) touch(now);
       return given;
     },

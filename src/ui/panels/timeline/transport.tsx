@@ -16,7 +16,7 @@ const BEHIND_FROM = 1.5;
 export function Transport() {
   const live = useLive();
   const { source } = live;
-  const { playing, behind } = useSessionState();
+  const { playing, behind, hasTempo } = useSessionState();
   // The actions read these two.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   useRunOn(({ stepBy }) => stepBy);
@@ -36,6 +36,7 @@ export function Transport() {
       ))}
       <div className="speed">
         <SpeedMenu />
+        {playing && hasTempo && <span className="behind">{t('paced for reading')}</span>}
         {playing && behind >= BEHIND_FROM && (
           <span className="behind">
             {t('{times}× slower than asked', { times: Math.round(behind) })}
