@@ -18,7 +18,7 @@ async function press(page: Page, name: RegExp, then: string | RegExp): Promise<v
 
 for (const [device, viewport] of [
   ['desktop', { width: 1280, height: 720 }],
-  ['phone', { width: 390, height: 844 }],
+  ['phone', { width: 375, height: 664 }],
 ] as const)
   test(`five clicks on a ${device} end in a transfer that survives a kill`, async ({ page }) => {
     test.setTimeout(300_000);
@@ -34,6 +34,7 @@ for (const [device, viewport] of [
       'aria-current',
       'step',
     );
+    await expect(button(page, /^zoe,/).first()).toBeInViewport({ ratio: 1 });
     expect(await axeFindings(page)).toEqual([]);
     await press(page, /^Kill zoe’s leader/, 'Both changed. No money is lost.');
     await expect(button(page, /^Take the course/)).toBeInViewport({ ratio: 1 });
@@ -57,6 +58,8 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await reload(page);
   await run(page, 'wait 6s');
   await expect(button(page, /^Move 30 from ann to zoe/)).toBeVisible(SLOW);
+  await button(page, 'Find out why').click();
+  await button(page, 'Your cluster').click(SLOW);
 
   await press(page, /^Start over/, 'Three computers keep the same data.');
   await expect(button(page, /^ann, 100/)).toHaveCount(3);

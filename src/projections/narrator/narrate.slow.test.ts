@@ -168,3 +168,18 @@ test('the oracle catches false claims, and sentences that have outlived their fa
   await hear([]);
   expect(oracle.check(told, lab.world.at)).not.toEqual([]);
 });
+
+test('data that a recovery has lost comes before the last action', async () => {
+  const { hear } = await listener(1);
+  const lost = [
+    'isolate s3',
+    'wait 4s',
+    'put ann 1',
+    'wait 8s',
+    'destroy s1',
+    'destroy s2',
+    'heal',
+  ];
+  const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
+  expect(heard.at(-1)?.kind).toBe('data-lost');
+});

@@ -45,11 +45,13 @@ export function noteSwitch(session: Session, how: How, switched: Switched): void
   const label =
     how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
   const goBack = async () => noteDone(session, 'opened', await session.histories.open(left.number));
+  const undo = async () => noteDone(session, 'undone', await session.histories.undo());
+  const more = how === 'undone' ? [{ label: t('Take back more'), run: () => void undo() }] : [];
   showNotice({
     text: switchWords(how, switched),
     icon: how === 'undone' ? 'undo' : 'branch',
     about: 'history',
-    buttons: history === left ? [] : [{ label, run: () => void goBack() }],
+    buttons: history === left ? [] : [{ label, run: () => void goBack() }, ...more],
   });
 }
 

@@ -15,7 +15,11 @@ export function say(line: string, done: Done, words: string): void {
 
 export async function undoStartOver(session: Session): Promise<void> {
   const done = await session.clusters.undoStartOver();
-  say('undo', done, t('The cluster is back as it was before you started over.'));
+  say(
+    'undo',
+    done,
+    t('Your earlier run is back. It goes on from its disks, as after a power cut.'),
+  );
 }
 
 /** Saves one of a cluster's kept histories as a file. */

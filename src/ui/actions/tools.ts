@@ -9,7 +9,7 @@ import type { Command } from '../../sim/command.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/wording/line.ts';
 import { givesAway, type Voice } from '../../projections/wording/voice.ts';
-import { clock } from '../../projections/state/format.ts';
+import { clock, shortClock } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { secondWords } from '../state/selection/speed.ts';
 import { showSnapshot } from '../state/selection/versions-store.ts';
@@ -102,6 +102,11 @@ function showLook(look: Look): void {
 
 function saidOf(line: string, answer: RunAnswer): SaidLine {
   const plain = { line, refused: false };
+  if (!answer.ok && answer.kind === 'cannot-try') {
+    // The reason may soon cease to hold, and the status line keeps it.
+    const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
+    return { ...plain, answer: paragraph([when, answer.reason]), refused: true };
+  }
   if (!answer.ok) return { ...plain, answer: answer.reason, refused: true };
   switch (answer.kind) {
     case 'command':

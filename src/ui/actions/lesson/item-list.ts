@@ -2,7 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { ITEMS, type ItemPlace } from '../../../lessons/road.ts';
-import { isPackaged, navigate, openList } from '../../navigation/navigate.ts';
+import {
+  isPackaged,
+  navigate,
+  openList,
+  routeNow,
+  useNavigation,
+} from '../../navigation/navigate.ts';
 import { carriedLessons } from '../../navigation/page-meta.ts';
 import type { Route } from '../../navigation/route.ts';
 
@@ -18,6 +24,22 @@ export const toTeachers = (): Way => wayTo(t('For teachers'), { screen: 'teacher
 /** In a file for a class, the course lists the teacher's lessons. */
 export const isFromTeacher = (screen: Route['screen']): boolean =>
   screen === 'scene' && carriedLessons().length > 0;
+
+let stopOfTour: string | null = null;
+
+/** Opens a stop whose way back leads to the first screen, until the visitor goes to any other screen. */
+export function openFromTour(stop: string): void {
+  stopOfTour = stop;
+  navigate({ screen: 'scene', source: stop });
+  const end = useNavigation.subscribe(() => {
+    if (routeNow().screen === 'scene') return;
+    stopOfTour = null;
+    end();
+  });
+}
+
+export const backToTour = (place: ItemPlace | null): Way | null =>
+  place?.id === stopOfTour ? wayTo(t('Your cluster'), { screen: 'first' }) : null;
 
 /** The list that has this item. One without a place is the visitor's own, so the teachers' page lists it. */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): Way {

@@ -76,7 +76,8 @@ export function SixActions(): ReactNode {
           onPointerLeave={() => setPointed(null)}
           onFocus={() => setPointed(type)}
           onBlur={() => setPointed(null)}
-          onClick={() => press(type)}
+          // A double click is one action, but several keys may be written in quick succession.
+          onClick={({ detail }) => (detail < 2 || type === 'write') && press(type)}
         >
           {SIX_LABELS[type]()}
         </Button>

@@ -6,7 +6,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { soonModule } from '../../components/soon.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { act } from '../../actions/tools.ts';
-import { useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { useIsPast, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 import { NextButton, VisitColumn } from './opening-parts.tsx';
@@ -30,7 +30,8 @@ function openingVisit(world: World): Visit {
 export function FirstVisit(): ReactNode {
   const live = useLive();
   const { code } = useTourCode();
-  const { playing } = useSessionState();
+  const isPast = useIsPast();
+  const playing = useSessionState().playing && !isPast;
   const broken = useBrokenInvariants();
   // The button stays the same element when the tour arrives, so that it loses neither a click nor the focus.
   const visit = useStageModel(

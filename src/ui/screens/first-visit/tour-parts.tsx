@@ -8,8 +8,8 @@ import { narrate } from '../../../projections/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
+import { openFromTour } from '../../actions/lesson/item-list.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
-import { navigate } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import type { NextWords } from './opening-parts.tsx';
 import { startTourOver } from './tour-steps.ts';
@@ -44,7 +44,7 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
     case 'watch':
       return isPlaying
         ? { icon: 'clock', label: step.label, hint: t('In slow motion'), isWaiting: true }
-        : { icon: 'play', label: t('Go on'), hint: t('Time is stopped') };
+        : { icon: 'play', label: t('Go on'), hint: t('Let time run') };
     case 'stuck':
       return { icon: 'restart', label: t('Start over'), hint: step.reason };
     case 'end':
@@ -75,8 +75,7 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): 
     <>
       <div className="tour-links">
         {step?.type === 'end' && link(t('Play on by yourself'), () => chooseScreen('bench'))}
-        {act !== null &&
-          link(t('Find out why'), () => navigate({ screen: 'scene', source: ABOUT[act].stop }))}
+        {act !== null && link(t('Find out why'), () => openFromTour(ABOUT[act].stop))}
         {step?.type !== 'stuck' && link(t('Start over'), () => void startTourOver(session))}
       </div>
       {act !== null && (

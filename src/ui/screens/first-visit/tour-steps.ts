@@ -8,6 +8,7 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { act, runLine } from '../../actions/tools.ts';
 import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
 /** Only the tour's own transfer is stopped. One that a program sends runs on. */
 let hold: 'off' | 'armed' | 'holding' = 'off';
@@ -47,7 +48,11 @@ export function followTour(live: Live): () => void {
   const stopHolding = source.subscribeStage(() => {
     if (hold === 'off') return;
     const { isLocked } = tourOf(source.live, false);
-    if (hold === 'holding' && !isLocked) goOn();
+    if (hold === 'holding' && !isLocked) {
+      // The victim's panel would cover the sentence or the next button.
+      if (useViewer.getState().selection !== null) setViewer({ selection: null, panelOpen: false });
+      goOn();
+    }
     if (hold !== 'armed' || !isLocked) return;
     hold = 'holding';
     session.stop();

@@ -7,7 +7,7 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
-import { listOf, wayTo } from '../../actions/lesson/item-list.ts';
+import { backToTour, listOf, wayTo } from '../../actions/lesson/item-list.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 
 export function LessonBar() {
@@ -19,7 +19,7 @@ export function LessonBar() {
   const place = scene === null || screen === 'editor' ? null : placeOf(scene.id);
   const back =
     table === undefined
-      ? listOf(place, { screen })
+      ? (backToTour(place) ?? listOf(place, { screen }))
       : wayTo(teachersPageName(table), {
           screen: 'teachers',
           page: table,

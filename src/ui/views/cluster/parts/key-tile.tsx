@@ -98,15 +98,15 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
     (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
   );
   const { before, main, after: waiting } = valuesOf(tile);
+  const width = isLow ? beside : room;
   // A narrow tile would cut a word or a number short, so it has a dash for the word and no arrow before the number.
-  const fits = (text: string): boolean => textWidth(text, 12, true) <= room;
+  const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
   const now = tile.state === 'absent' && !fits(main) ? '–' : main;
   const after =
     main === '' && tile.state !== 'undone' && !fits(waiting)
       ? nextWords(tile.next ?? null)
       : waiting;
   const then = before + after;
-  const width = isLow ? beside : room;
   // The waiting value is smaller than the value, but never under 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
