@@ -35,7 +35,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.sentence).toContainText('locked');
   await demo.run('wait until {locks().length == 0 && quiet()}');
   await demo.run('put joe 55');
-  await expect(demo.sentence).toHaveText('Three computers keep the same data.');
+  await expect(demo.sentence).toContainText('joe is on its way to the leader.');
 
   await demo.view('chronicle');
   await expect(demo.loom.locator('.chronicle')).toBeVisible();

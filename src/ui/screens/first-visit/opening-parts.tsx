@@ -2,6 +2,7 @@
 
 import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import type { Way } from '../../actions/lesson/item-list.ts';
 import { Icon, type IconName, Logo } from '../../components/icon.tsx';
 
 export const Brand = ({ hasTagline }: { readonly hasTagline: boolean }): ReactNode => (
@@ -56,4 +57,37 @@ export const NextButton = ({ words, onClick }: NextProps): ReactNode => (
       <small>{words.hint}</small>
     </span>
   </button>
+);
+
+interface FootProps {
+  readonly links: readonly Way[];
+  readonly acts: readonly string[];
+  /** It is −1 before the first act. */
+  readonly current: number;
+}
+
+/** The tour may arrive before the whole style sheet, so its markup is here, where the HTML has the styles for it. */
+export const TourFoot = ({ links, acts, current }: FootProps): ReactNode => (
+  <>
+    <div className="tour-links">
+      {links.map(({ words, go }) => (
+        <button key={words} type="button" className="lesson-link" onClick={go}>
+          {words}
+        </button>
+      ))}
+    </div>
+    {current >= 0 && (
+      <ol className="tour-acts" aria-label={t('The four acts')}>
+        {acts.map((name, place) => (
+          <li
+            key={name}
+            aria-current={place === current ? 'step' : undefined}
+            data-reached={place <= current || undefined}
+          >
+            {name}
+          </li>
+        ))}
+      </ol>
+    )}
+  </>
 );

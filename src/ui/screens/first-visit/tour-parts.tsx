@@ -11,7 +11,7 @@ import { chooseScreen } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import type { NextWords } from './opening-parts.tsx';
+import { type NextWords, TourFoot } from './opening-parts.tsx';
 import { startTourOver } from './tour-steps.ts';
 
 export { followTour, takeStep } from './tour-steps.ts';
@@ -66,31 +66,11 @@ const isChanged = ({ history }: World): boolean =>
 export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
   const { session } = useLive();
   if (!useModel(isChanged)) return null;
-  const link = (label: string, onClick: () => void): ReactNode => (
-    <button type="button" className="lesson-link" onClick={onClick}>
-      {label}
-    </button>
-  );
-  return (
-    <>
-      <div className="tour-links">
-        {step?.type === 'end' && link(t('Play on by yourself'), () => chooseScreen('bench'))}
-        {act !== null && link(t('Find out why'), () => openFromTour(ABOUT[act].stop))}
-        {step?.type !== 'stuck' && link(t('Start over'), () => void startTourOver(session))}
-      </div>
-      {act !== null && (
-        <ol className="tour-acts" aria-label={t('The four acts')}>
-          {ACTS.map((each, place) => (
-            <li
-              key={each}
-              aria-current={each === act ? 'step' : undefined}
-              data-reached={place <= ACTS.indexOf(act) || undefined}
-            >
-              {ABOUT[each].name()}
-            </li>
-          ))}
-        </ol>
-      )}
-    </>
-  );
+  const links = [
+    step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
+    act !== null && { words: t('Find out why'), go: () => openFromTour(ABOUT[act].stop) },
+    step?.type !== 'stuck' && { words: t('Start over'), go: () => void startTourOver(session) },
+  ].filter((link) => link !== false);
+  const acts = ACTS.map((each) => ABOUT[each].name());
+  return <TourFoot links={links} acts={acts} current={act === null ? -1 : ACTS.indexOf(act)} />;
 }
