@@ -42,7 +42,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
-  await recorded(page, 'put bob 1');
+  await recorded(page, 'put bob 50');
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await page.keyboard.press('Escape');
   await expect(card(page, 'c1')).toBeFocused();

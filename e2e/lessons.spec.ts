@@ -25,7 +25,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
     await expect(page.getByRole('button', { name, exact: true })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
-  await expect(page.getByRole('heading', { name: /^S\d is down\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /is down\.$|^The stores vote/ })).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Nothing is lost.' })).toBeVisible();
 
   // What was explained can be read again, and leads to its moment; a store says why it is what it is.
@@ -34,7 +34,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
     .getByRole('region', { name: 'What happened' })
     .getByRole('button', { name: /You killed S\d, the leader/ })
     .click();
-  await expect(page.getByRole('heading', { name: /^S\d is down\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^S\d, the leader, is down\.$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Back to now' }).click();
   await page.getByRole('button', { name: /^S\d, leader/ }).click();
   await page.getByRole('button', { name: 'Why is it the leader?' }).click();

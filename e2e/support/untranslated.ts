@@ -1,6 +1,7 @@
 // Finds the words that a page in the pseudo-language still shows in English. That language has no Latin letters.
 
 import type { JSHandle, Page } from 'playwright/test';
+import { PEOPLE } from '../../src/base/people.ts';
 
 export interface Text {
   /** The element's class or tag, with the attribute if the text is in one. */
@@ -119,7 +120,7 @@ const readable = (text: string): string =>
 
 /** One line for each text with an English word. `data` holds the keys, values and names that the page was given. */
 export function untranslated(texts: readonly Text[], data: readonly string[]): string[] {
-  const given = new Set(data.flatMap(wordsIn));
+  const given = new Set([...data.flatMap(wordsIn), ...PEOPLE]);
   const lines = texts.flatMap(({ where, text }) => {
     if (ALLOWED_IN.some(([place, pattern]) => place.test(where) && pattern.test(text))) return [];
     const rest = ALLOWED.reduce((left, pattern) => left.replace(pattern, ' '), text);

@@ -1,6 +1,7 @@
 // Paces time by the narrator: slow while a new sentence is read, steady while messages travel, and quick through waiting. A
 // sentence is never held back, so it cannot outlive its fact. Whoever chooses a speed or turns off auto pace keeps that.
 
+import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
@@ -21,6 +22,8 @@ const WHILE_READ: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
 /** This long after it was read, a sentence is old news, and from then on the speed doubles every second. */
 const OLD_MS = 1500;
+/** A wait that lasts this long may never end, so the chosen speed returns. */
+const ENDLESS_MS = 25_000;
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
 export function speedFor(world: World, { what, then, pace }: Narration, shownMs: number): Micros {
@@ -38,7 +41,8 @@ export function speedFor(world: World, { what, then, pace }: Narration, shownMs:
 
 /** Without `followsAll`, a program's commands leave the pace alone. The returned function ends it. */
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
-  let told: { readonly what: string; readonly sinceMs: number } | null = null;
+  let told: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
+    null;
   const look = (): void => {
     const { speed, autoPace, playground } = session.state();
     const mayPace =
@@ -52,8 +56,15 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       return session.setTempo(null);
     }
     const now = performance.now();
-    if (told?.what !== narration.what) told = { what: narration.what, sinceMs: now };
-    return session.setTempo(speedFor(source.live, narration, now - told.sinceMs));
+    // A pause or a slow frame does not count, or time would race once it goes on.
+    const shownMs =
+      told?.what === narration.what
+        ? told.shownMs + Math.min(now - told.seenAt, LONGEST_FRAME_MS)
+        : 0;
+    told = { what: narration.what, shownMs, seenAt: now };
+    return session.setTempo(
+      shownMs < ENDLESS_MS ? speedFor(source.live, narration, shownMs) : null,
+    );
   };
   const stop = session.onRecords({ reset: () => undefined, records: look });
   return () => {
