@@ -1,4 +1,5 @@
-// Seeded visitors mix the tour and the six actions with faults, reloads and Undo at random moments.
+// Seeded visitors mix the tour and the six actions with faults, reloads and Undo at random moments. `LOOM_VISITORS` sets how
+// many, and `LOOM_SEED` the first one.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../base/rng.ts';

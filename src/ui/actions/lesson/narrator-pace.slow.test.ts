@@ -1,4 +1,5 @@
 // Plays the tour frame by frame at the page's pace. The frames are counted and not timed, so the result is exact.
+// `LOOM_SEEDS` sets the number of visits.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../../../projections/narrator/narrate.ts';
