@@ -46,7 +46,8 @@ export function noteSwitch(session: Session, how: How, switched: Switched): void
     how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
   const goBack = async () => noteDone(session, 'opened', await session.histories.open(left.number));
   const undo = async () => noteDone(session, 'undone', await session.histories.undo());
-  const more = how === 'undone' ? [{ label: t('Take back more'), run: () => void undo() }] : [];
+  const more =
+    how === 'undone' ? [{ label: t('The one before, too'), run: () => void undo() }] : [];
   showNotice({
     text: switchWords(how, switched),
     icon: how === 'undone' ? 'undo' : 'branch',
