@@ -3,6 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { hasCuts } from '../cluster/reach.ts';
 import { nameIn } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 
@@ -27,7 +28,7 @@ export function firstRepair(world: World): Repair | null {
     if (status === 'up' && ['stuck', 'full', 'almost-full'].includes(diskFault.type))
       return back(t('Repair its disk'), { type: 'disk', node, fault: { type: 'none' } });
   }
-  if (Object.values(world.links).every(({ cut }) => !cut)) return null;
+  if (!hasCuts(world)) return null;
   return {
     label: t('Heal the network'),
     hint: t('Reconnect every link'),

@@ -16,6 +16,7 @@ import {
   replicasOf,
   storesOf,
 } from '../cluster/questions.ts';
+import { hasCuts } from '../cluster/reach.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { nodeNames, shown } from '../state/format.ts';
 import { type Transaction, versionsOn } from '../state/mvcc.ts';
@@ -182,7 +183,7 @@ function watch(world: World, label: string): TourStep {
   if (obstacle) return blocked(world, obstacle);
   const isHeldUp =
     pdLeader(world) === null ||
-    Object.values(world.links).some(({ cut }) => cut) ||
+    hasCuts(world) ||
     Object.values(world.nodes).some(
       ({ status, diskFault }) => status === 'paused' || diskFault.type !== 'none',
     );

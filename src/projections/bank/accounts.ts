@@ -4,13 +4,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { versionsNow, versionsOfKey } from '../transactions/key-home.ts';
-import type { KeyVersions, Transaction } from '../state/mvcc.ts';
+import { isBalance, type KeyVersions, type Transaction } from '../state/mvcc.ts';
 import { commitOfLock, missesCommit, settledRead } from '../transactions/read-at.ts';
 import { isTorn } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
 
-const NUMBER = /^-?\d{1,15}$/;
-const isNumber = (value: Bytes | null): value is Bytes => value !== null && NUMBER.test(value);
+const isNumber = (value: Bytes | null): value is Bytes => value !== null && isBalance(value);
 
 /** The largest group of keys that transfers connect, in their order; empty where nothing was moved. */
 export function accountsOf(list: readonly Transaction[]): Bytes[] {

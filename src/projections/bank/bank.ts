@@ -6,7 +6,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { regionOfKey, versionsOfKey } from '../transactions/key-home.ts';
-import type { KeyVersions, Transaction } from '../state/mvcc.ts';
+import { isBalance, type KeyVersions, type Transaction } from '../state/mvcc.ts';
 import { canDecide, storesOf } from '../cluster/questions.ts';
 import {
   asksPrimary,
@@ -86,7 +86,7 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
     read: sumOf(accounts.map(({ read }) => read)),
     outage,
     isWrong: accounts.some(({ isMisread }) => isMisread) || transfers.some(isTorn),
-    isMoney: accounts.every(({ stored }) => stored === null || BALANCE.test(stored)),
+    isMoney: accounts.every(({ stored }) => stored === null || isBalance(stored)),
   };
 }
 
@@ -110,13 +110,8 @@ function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
   return key === undefined ? null : { type: 'region', key };
 }
 
-/** So long that every sum is still a whole number. */
-const BALANCE = /^-?\d{1,15}$/;
-
 const sumOf = (values: readonly (Bytes | null)[]): number | null =>
-  values.every((value) => value !== null && BALANCE.test(value))
-    ? values.reduce((sum, value) => sum + Number(value), 0)
-    : null;
+  values.every(isBalance) ? values.reduce((sum, value) => sum + Number(value), 0) : null;
 
 function accountOf(
   world: World,

@@ -14,3 +14,6 @@ export const cutFrom = (world: StableWorld, client: NodeId): NodeId[] =>
     .filter(({ id, kind }) => kind === 'store' || id === pdNode(world))
     .filter(({ id }) => !canTalk(world, client, id))
     .map(({ id }) => id);
+
+export const hasCuts = ({ links }: StableWorld): boolean =>
+  Object.values(links).some(({ cut }) => cut);

@@ -4,6 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { hasManyRegions, isAlive, leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
+import { hasCuts } from '../cluster/reach.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { canElect } from '../pd/pd-group-words.ts';
 import type { Deed } from '../state/deeds.ts';
@@ -247,8 +248,7 @@ function repaired(world: World, node: NodeId | null): Told | null {
   const servers = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
   const up = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const claims = up.map((id): Claim => ({ type: 'node', node: id, is: 'up' }));
-  const isWhole =
-    up.length === servers.length && Object.values(world.links).every(({ cut }) => !cut);
+  const isWhole = up.length === servers.length && !hasCuts(world);
   if (node === null ? !isWhole : !up.includes(node) || world.nodes[node]?.generation !== 1)
     return null;
   const what =

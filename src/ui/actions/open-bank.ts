@@ -5,6 +5,7 @@
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { hasCuts } from '../../projections/cluster/reach.ts';
 import { heldKeys, leaderOfKey, regionOfKey } from '../../projections/transactions/key-home.ts';
 import { storesOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -13,7 +14,6 @@ import { chooseScreen, rememberTools } from './cluster-screen.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { showNotice } from '../platform/notices.ts';
-import { hasCuts } from '../state/cluster/readings.ts';
 import { takeBankPace } from './bank-pace.ts';
 import { withPins } from '../state/view/pins.ts';
 import { closeSheet } from '../state/selection/panels.ts';

@@ -40,9 +40,6 @@ export function isIsolated(world: StableWorld, node: NodeId): boolean {
   );
 }
 
-export const hasCuts = (world: World): boolean =>
-  Object.values(world.links).some((link) => link.cut);
-
 /** A store whose disk was destroyed does not count. */
 export const storeCount = (world: World): number =>
   nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;
