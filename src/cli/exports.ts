@@ -4,7 +4,7 @@ import { closeSync, writeFileSync } from 'node:fs';
 import { Diagram } from '../projections/spacetime/diagram.ts';
 import { mermaidOf } from '../projections/spacetime/mermaid.ts';
 import { TraceWriter } from '../projections/spacetime/perfetto.ts';
-import type { Span } from '../projections/why/search.ts';
+import type { Span } from '../projections/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ExitError } from './exit-error.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
-import { recordsOf } from '../projections/why/search.ts';
+import { recordsOf } from '../projections/journal/search.ts';
 import { why } from '../projections/why/why.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';

@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
-import type { RecordOf } from '../projections/why/search.ts';
+import type { RecordOf } from '../projections/journal/search.ts';
 import { BRIEF_STEPS_MAX } from '../projections/why/brief-steps.ts';
 import { reasonSentence, type Brief } from '../projections/why/brief.ts';
 import { HUNDREDTH, nodeName } from '../projections/state/format.ts';

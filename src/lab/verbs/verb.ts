@@ -8,7 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Asked } from '../../projections/why/search.ts';
+import type { Asked } from '../../projections/journal/search.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
 import type { Argument } from '../syntax/argument-words.ts';
 import type { Args } from '../syntax/line-args.ts';

@@ -9,7 +9,7 @@ import { commandMark } from '../commands/all.ts';
 import { traitsOf } from '../network/message-kind.ts';
 import { nodeName } from '../state/format.ts';
 import type { Flight, MessageKind } from '../state/messages.ts';
-import type { Span } from '../why/search.ts';
+import type { Span } from '../journal/search.ts';
 import { messageLabel } from '../network/message-label.ts';
 import { regionOf, type Filter } from './focus.ts';
 import { idText, isInPast, laneOf, type Past } from './happens-before.ts';

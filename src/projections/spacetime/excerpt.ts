@@ -4,7 +4,7 @@ import { countWhile } from '../../base/sorted.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { World } from '../state/world.ts';
-import type { Span } from '../why/search.ts';
+import type { Span } from '../journal/search.ts';
 import type { Change, Diagram, Item, LaneState } from './diagram.ts';
 
 export interface Excerpt {

@@ -5,7 +5,7 @@ import { clipped, escapeControls } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
 import { clock, duration, nameAmong } from '../state/format.ts';
-import type { Span } from '../why/search.ts';
+import type { Span } from '../journal/search.ts';
 import { lanesOf, regionsOf, type Diagram, type Item } from './diagram.ts';
 import { excerptOf } from './excerpt.ts';
 import { silencesOf } from './time-axis.ts';

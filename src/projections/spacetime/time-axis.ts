@@ -1,7 +1,7 @@
 // The time axis of a space-time diagram. Long silences are folded into narrow bands, and all other time shares one scale.
 
 import type { Micros } from '../../tikv/ids.ts';
-import type { Span } from '../why/search.ts';
+import type { Span } from '../journal/search.ts';
 import type { Item } from './diagram.ts';
 
 export interface Stretch extends Span {

@@ -10,7 +10,7 @@ import { reasonOf, type BriefStep, type Reason } from './brief.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { effectAlong } from './effects.ts';
 import { switchedOff } from './rule-causes.ts';
-import type { Asked } from './search.ts';
+import type { Asked } from '../journal/search.ts';
 import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
 import {
   besides,

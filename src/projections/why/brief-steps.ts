@@ -9,7 +9,7 @@ import { actSentence, type Brief, type BriefStep } from './brief.ts';
 import type { Cause } from './cause.ts';
 import { votesFor } from './elections.ts';
 import { regionAt } from './majority.ts';
-import type { Asked, RecordOf } from './search.ts';
+import type { Asked, RecordOf } from '../journal/search.ts';
 import { commandOf, nodesNamed } from './suspects.ts';
 
 export const BRIEF_STEPS_MAX = 5;

@@ -5,7 +5,7 @@ import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Course } from './operations.ts';
 import { callId, callOf, replyTo } from './requests.ts';
-import { during, type Asked, type RecordOf, type Span } from './search.ts';
+import { during, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { settingAt } from './settings.ts';
 
 /** It lasts until its answer arrives, or the client stops waiting. */

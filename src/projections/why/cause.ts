@@ -7,6 +7,7 @@ import { asSentence } from '../wording/line.ts';
 import { verdictWords, type AnyVerdict } from '../rules/rule-words.ts';
 import { t } from '../../language/translate.ts';
 import { actWords } from './acts.ts';
+import type { Claim } from './claims.ts';
 
 export type ChanceKind = 'timeout-drawn' | 'split-vote' | 'messages-lost' | 'first-pd-election';
 
@@ -70,6 +71,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   /** The rule that blocks or decided. */
   readonly rule?: string;
   readonly act?: Act;
+  readonly claims?: readonly Claim[];
   /** The same for a brief: as what a cause led to, or in one sentence without a period. */
   readonly gist?: { readonly effect?: string; readonly plain?: string };
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */

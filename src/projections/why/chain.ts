@@ -4,6 +4,7 @@ import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Act } from '../state/acts.ts';
 import type { Cause, CauseKind, ChanceKind } from './cause.ts';
+import type { Claim } from './claims.ts';
 
 /** A cause that needs no further cause. */
 type Origin = 'action' | 'chance';
@@ -37,8 +38,14 @@ export interface Branch {
   readonly branches: Branch[];
 }
 
-/** The tree in reading order. */
-export const chainOf = (causes: readonly Cause[]): Step[] => stepsOf(treeOf(causes, STEPS_MAX), 0);
+/** The tree in reading order, and what its steps claim. */
+export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Claim[] } {
+  const tree = treeOf(causes, STEPS_MAX);
+  return { steps: stepsOf(tree, 0), claims: claimsOf(tree) };
+}
+
+const claimsOf = (branches: readonly Branch[]): Claim[] =>
+  branches.flatMap(({ cause, branches: inner }) => [...(cause.claims ?? []), ...claimsOf(inner)]);
 
 /** A cause that several steps share is given once, under the step nearest to the question. Only actions are repeated. */
 export function treeOf(causes: readonly Cause[], most: number): Branch[] {

@@ -19,7 +19,7 @@ import { entryProgress } from './entry-answers.ts';
 import { whyNotUp } from './node-answers.ts';
 import { courseOf, operationCauses, type Course } from './operations.ts';
 import { isOfNewestCall } from './requests.ts';
-import { last, newest, type Asked, type RecordOf } from './search.ts';
+import { last, newest, type Asked, type RecordOf } from '../journal/search.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Root[] {
   const state = asked.world.clients[id];

@@ -6,7 +6,7 @@ import { hasManyRegions } from '../cluster/questions.ts';
 import { duration, nameIn, nodeName, seconds, shown } from '../state/format.ts';
 import type { Delay, Journey } from './delays.ts';
 import type { LeaderGap } from './leader-gaps.ts';
-import type { Asked } from './search.ts';
+import type { Asked } from '../journal/search.ts';
 import { lengthOf } from './time-bar.ts';
 
 export const regionWords = ({ world }: Asked, region: RegionId): string =>

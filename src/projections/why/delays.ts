@@ -21,7 +21,15 @@ import {
 } from './obstacles.ts';
 import { operation, type Course } from './operations.ts';
 import { pdOutages } from './pd-leadership.ts';
-import { during, isOf, last, type Asked, type Member, type RecordOf, type Span } from './search.ts';
+import {
+  during,
+  isOf,
+  last,
+  type Asked,
+  type Member,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
 import { isRaised } from './settings.ts';
 import { commandOf, disturbances, suspectsIn } from './suspects.ts';
 import type { DelayKind } from './time-parts.ts';

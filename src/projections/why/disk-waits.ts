@@ -10,7 +10,15 @@ import { lastElection } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { diskTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyOrdered } from './scheduling.ts';
-import { during, isOf, last, type Asked, type Member, type RecordOf, type Span } from './search.ts';
+import {
+  during,
+  isOf,
+  last,
+  type Asked,
+  type Member,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
 
 type Proposed = RecordOf<'raftstore/admin-proposed'>;
 

@@ -6,7 +6,7 @@ import { planWords } from '../pd/operator-words.ts';
 import { nameIn, nodeName, shown } from '../state/format.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { lastElection } from './elections.ts';
-import type { Asked } from './search.ts';
+import type { Asked } from '../journal/search.ts';
 import { commandOf } from './suspects.ts';
 
 /** The effect that is nearest to the question. Null if no cause on the way says more than the question does. */

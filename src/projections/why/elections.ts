@@ -34,7 +34,7 @@ import {
   type Member,
   type RecordOf,
   type Span,
-} from './search.ts';
+} from '../journal/search.ts';
 
 type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;

@@ -9,7 +9,7 @@ import { election, lastElection, leaderLost, leadership } from './elections.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { whyRecovering } from './recovery.ts';
 import { whyOrdered } from './scheduling.ts';
-import { during, isOf, last, type Asked, type RecordOf, type Span } from './search.ts';
+import { during, isOf, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 
 export interface Entry {
   readonly region: RegionId;

@@ -14,7 +14,7 @@ import { decisionOn, type Entry } from './entries.ts';
 import { entry as entryCauses } from './events.ts';
 import { silenceWords } from './node-answers.ts';
 import { whyEntryLost } from './recovery.ts';
-import { isOf, newest, present, type Asked } from './search.ts';
+import { isOf, newest, present, type Asked } from '../journal/search.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Root {
   const { world } = asked;

@@ -8,7 +8,7 @@ import { linkKey } from '../state/world.ts';
 import { answer, explained, type Root } from './cause.ts';
 import { event, message, sending } from './events.ts';
 import { linkTroubles, lossiness, type Way } from './obstacles.ts';
-import { newest, present, withId, type Asked } from './search.ts';
+import { newest, present, withId, type Asked } from '../journal/search.ts';
 import { writtenAnswer } from './written-rules.ts';
 
 export function whyLink(asked: Asked, way: Way): Root {

@@ -9,7 +9,7 @@ import { withoutStop } from '../wording/line.ts';
 import type { Root } from './cause.ts';
 import { ofKind } from './delays.ts';
 import { event as eventCauses } from './events.ts';
-import { newest, withId, type Asked } from './search.ts';
+import { newest, withId, type Asked } from '../journal/search.ts';
 import { suspectsIn, workAmong } from './suspects.ts';
 import type { Topic } from './topic.ts';
 

@@ -35,7 +35,7 @@ import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import { operator, unheardByPd, whyOrdered, whySlow, whySplit } from './scheduling.ts';
-import { last, withId, type Asked, type Member, type RecordOf } from './search.ts';
+import { last, withId, type Asked, type Member, type RecordOf } from '../journal/search.ts';
 import { whyLocked } from './transactions.ts';
 
 /** Why an entry is in the log, and how it was committed or why it is not. */

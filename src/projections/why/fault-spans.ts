@@ -9,7 +9,7 @@ import { txnLabel } from '../transactions/txn-words.ts';
 import type { Cause } from './cause.ts';
 import type { Delay } from './delays.ts';
 import type { LeaderGap } from './leader-gaps.ts';
-import { during, last, withId, type Asked, type RecordOf } from './search.ts';
+import { during, last, withId, type Asked, type RecordOf } from '../journal/search.ts';
 import { commandOf, isFault, nodesNamed } from './suspects.ts';
 import { lengthOf } from './time-bar.ts';
 import type { CauseSpan } from './time-parts.ts';

@@ -6,7 +6,7 @@ import type { Cause } from './cause.ts';
 import { election, electionTimeout, lastElection, leaderLost, leadership } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { outages, stopsOf } from './obstacles.ts';
-import { during, isOf, last, type Asked, type RecordOf, type Span } from './search.ts';
+import { during, isOf, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';
 
 type Won = RecordOf<'raft/became-leader'>;

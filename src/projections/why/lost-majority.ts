@@ -6,7 +6,7 @@ import type { Blame } from './blame.ts';
 import { regionWords } from './delay-words.ts';
 import { repairOf } from './fault-spans.ts';
 import { regionAt } from './majority.ts';
-import type { Asked } from './search.ts';
+import type { Asked } from '../journal/search.ts';
 import { commandOf, nodesNamed } from './suspects.ts';
 
 export function lostMajority(

@@ -7,7 +7,7 @@ import { nodeName, nodeNames } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { diskTroubles, FULL_DISK, silence, SLOW_DISK } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
-import { last, latest, type Asked, type Member, type Span } from './search.ts';
+import { last, latest, type Asked, type Member, type Span } from '../journal/search.ts';
 
 /** The Region as this store knew it then; as it is now, if those records are gone. */
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {

@@ -6,7 +6,7 @@ import type { RegionId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { whyOrdered, whySplit } from './scheduling.ts';
-import { last, latest, type Asked, type RecordOf } from './search.ts';
+import { last, latest, type Asked, type RecordOf } from '../journal/search.ts';
 
 /** Null for an event that is no step of a merge. */
 export function whyMergeStep(asked: Asked, record: JournalRecord): Cause[] | null {

@@ -8,7 +8,7 @@ import { linkKey, type World } from '../state/world.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
 import { answer, type Root } from './cause.ts';
 import { stopsOf, whyStopped, type Stop } from './obstacles.ts';
-import { newest, present, type Asked } from './search.ts';
+import { newest, present, type Asked } from '../journal/search.ts';
 
 export function whyNotUp(asked: Asked, id: NodeId): Root {
   const status = asked.world.nodes[id]?.status;

@@ -19,7 +19,7 @@ import {
   type Asked,
   type RecordOf,
   type Span,
-} from './search.ts';
+} from '../journal/search.ts';
 import { culpritOf } from '../rules/written-words.ts';
 
 /** A command in the words of the timeline: `You killed S1`. */

@@ -22,7 +22,7 @@ import { endOf, symptomOf, turnsOf } from './operation-steps.ts';
 import { courseOf, operationCauses } from './operations.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
-import { during, last, type Asked, type RecordOf } from './search.ts';
+import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
 import { commandOf } from './suspects.ts';
 import {

@@ -8,7 +8,7 @@ import { nodeName, shown } from '../state/format.ts';
 import type { Journey } from './delays.ts';
 import { callId, isOfNewestCall, startOf } from './requests.ts';
 import { isOverturned, judgedHarm, mentions, overwriteOf, type Harm } from './rule-causes.ts';
-import { during, last, type Asked, type RecordOf } from './search.ts';
+import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 

@@ -10,7 +10,7 @@ import type { BriefStep, Exchange } from './brief.ts';
 import { hasFailed, type Call } from './calls.ts';
 import type { CauseKind } from './cause.ts';
 import type { Delay, Journey } from './delays.ts';
-import { during, last, type Asked } from './search.ts';
+import { during, last, type Asked } from '../journal/search.ts';
 import { suspectsIn } from './suspects.ts';
 import type { OperationKind } from './time-parts.ts';
 

@@ -31,7 +31,15 @@ import {
 import { recoveryOf } from './recovery-waits.ts';
 import { whyLost, whyRecovering } from './recovery.ts';
 import { routeGaps, staleRoute } from './routes.ts';
-import { during, isOf, last, newest, type Asked, type RecordOf, type Span } from './search.ts';
+import {
+  during,
+  isOf,
+  last,
+  newest,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
 import { awaitedUntil, callOf, operationOfCall, requestOf, startOf } from './requests.ts';
 import { locksMet, whyFailed } from './transactions.ts';
 

@@ -13,7 +13,7 @@ import { operatorWaits } from './disk-waits.ts';
 import { outages } from './obstacles.ts';
 import { pdInaction } from './pd-inaction.ts';
 import { pdLeadership } from './pd-leadership.ts';
-import { newest, present, type Asked } from './search.ts';
+import { newest, present, type Asked } from '../journal/search.ts';
 
 export const whyMember = (asked: Asked, member: NodeId): Root[] => [
   answer(null, memberSentence(asked.world, member), () => outages(asked, member, present(asked))),

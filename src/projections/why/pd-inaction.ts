@@ -20,7 +20,7 @@ import { recoveryOf } from './recovery-waits.ts';
 import { stageCause } from './recovery.ts';
 import { unreported } from './routes.ts';
 import { operator as operatorCause, unheardByPd } from './scheduling.ts';
-import { last, lastCommand, newest, present, type Asked } from './search.ts';
+import { last, lastCommand, newest, present, type Asked } from '../journal/search.ts';
 
 /** `effect` says the same as the second half of a sentence that begins with a cause. */
 const obstacle = (sentence: string, causes: readonly Cause[], effect?: string): Root => ({

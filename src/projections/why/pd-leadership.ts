@@ -16,7 +16,7 @@ import {
   type Limit,
   type RecordOf,
   type Span,
-} from './search.ts';
+} from '../journal/search.ts';
 
 type Elected = RecordOf<'pd/became-leader'>;
 

@@ -10,7 +10,7 @@ import { cause, type Cause } from './cause.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import { unheardByPd } from './scheduling.ts';
-import { during, last, type Asked, type Span } from './search.ts';
+import { during, last, type Asked, type Span } from '../journal/search.ts';
 
 const isEnd = ({ event }: Stage): boolean => event.stage === 'Finished' || event.stage === 'Failed';
 

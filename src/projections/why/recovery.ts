@@ -19,7 +19,7 @@ import {
   type Limit,
   type Member,
   type RecordOf,
-} from './search.ts';
+} from '../journal/search.ts';
 
 export type Stage = RecordOf<'pd/recovery-stage'>;
 

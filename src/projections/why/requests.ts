@@ -4,7 +4,15 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Cause } from './cause.ts';
 import { commandCause } from './obstacles.ts';
-import { during, last, lastCommand, newest, withId, type Asked, type RecordOf } from './search.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  newest,
+  withId,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
 
 type Sent = RecordOf<'network/sent'>;
 

@@ -14,7 +14,7 @@ import { mergeCause } from './merges.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { whySplit } from './scheduling.ts';
-import { during, last, latest, withId, type Asked, type Span } from './search.ts';
+import { during, last, latest, withId, type Asked, type Span } from '../journal/search.ts';
 
 /** Empty unless PD told the client during this time that it knew no Region for a key. */
 export function routeGaps(asked: Asked, client: NodeId, span: Span): Cause[] {

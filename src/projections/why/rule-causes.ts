@@ -12,7 +12,14 @@ import { stepAt, stepOf } from './brief-steps.ts';
 import type { BriefRoot, BriefStep } from './brief.ts';
 import type { Cause } from './cause.ts';
 import { commandBehind, commandCause } from './obstacles.ts';
-import { during, last, lastCommand, type Asked, type RecordOf, type Span } from './search.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
 import { commandRoot } from './suspects.ts';
 import { writtenAnswer } from './written-rules.ts';
 

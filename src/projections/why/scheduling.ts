@@ -9,7 +9,7 @@ import { nodeName } from '../state/format.ts';
 import { acted, cause, type Cause } from './cause.ts';
 import { commandCause, linkTroubles, outages } from './obstacles.ts';
 import { lastPlanFor, stageCause } from './recovery.ts';
-import { last, lastCommand, latest, type Asked, type RecordOf } from './search.ts';
+import { last, lastCommand, latest, type Asked, type RecordOf } from '../journal/search.ts';
 
 /** The newest request for a change to the Region before that record: PD's operator or recovery, or a person's command to the store. */
 export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {

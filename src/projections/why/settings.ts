@@ -14,7 +14,7 @@ import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
 import { settingValue } from './deed-words.ts';
 import { commandCause } from './obstacles.ts';
-import { lastCommand, type Asked, type RecordOf } from './search.ts';
+import { lastCommand, type Asked, type RecordOf } from '../journal/search.ts';
 import { commandRoot } from './suspects.ts';
 
 type NumberName = {

@@ -28,7 +28,7 @@ import {
   type Asked,
   type Member,
   type RecordOf,
-} from './search.ts';
+} from '../journal/search.ts';
 
 export function whyStore(asked: Asked, member: Member): Root[] {
   const { world } = asked;

@@ -8,7 +8,7 @@ import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
 import { treeOf, type Branch } from './chain.ts';
 import { lastElection, leaderLost } from './elections.ts';
-import { last, type Asked } from './search.ts';
+import { last, type Asked } from '../journal/search.ts';
 
 export interface Suspect {
   readonly cause: Cause;

@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { HUNDREDTH, nodeName } from '../state/format.ts';
 import type { Delay } from './delays.ts';
-import type { Span } from './search.ts';
+import type { Span } from '../journal/search.ts';
 import {
   DELAY_KINDS,
   type DelayKind,

@@ -1,7 +1,7 @@
 // The facts of a time bar: the kinds of wait, the parts of an operation's time, and the span of its cause.
 
 import type { Micros } from '../../tikv/ids.ts';
-import type { Span } from './search.ts';
+import type { Span } from '../journal/search.ts';
 
 /** Where two waits overlap, the time counts for the kind that comes first here. */
 export const DELAY_KINDS = [

@@ -16,7 +16,7 @@ import {
   switchedOff,
   type Culprit,
 } from './rule-causes.ts';
-import type { Asked } from './search.ts';
+import type { Asked } from '../journal/search.ts';
 import type { Topic } from './topic.ts';
 
 /** These causes sum up a time, and borrow the record of another one. */

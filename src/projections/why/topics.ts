@@ -20,7 +20,7 @@ import { leaderGaps } from './leader-gaps.ts';
 import { noMajority } from './majority.ts';
 import { outages } from './obstacles.ts';
 import { mentions } from './rule-causes.ts';
-import { present, type Asked, type Member } from './search.ts';
+import { present, type Asked, type Member } from '../journal/search.ts';
 import type { WhySubject } from './subject.ts';
 import { workAmong } from './suspects.ts';
 import type { Topic } from './topic.ts';

@@ -18,7 +18,7 @@ import {
   type Asked,
   type RecordOf,
   type Span,
-} from './search.ts';
+} from '../journal/search.ts';
 
 const beginOf = (asked: Asked, startTs: number | string): RecordOf<'client/txn-begun'> | null =>
   newest(asked, 'client/txn-begun', ({ event }) => event.startTs === startTs);

@@ -16,7 +16,7 @@ import { answer, decided, decisive, type Cause, type Root } from './cause.ts';
 import { operation } from './operations.ts';
 import { whyKeyLost } from './recovery.ts';
 import { requestOf } from './requests.ts';
-import { latest, newest, present, type Asked } from './search.ts';
+import { latest, newest, present, type Asked } from '../journal/search.ts';
 import { whyLocked } from './transactions.ts';
 
 export function whyKey(asked: Asked, key: Bytes): Root[] {

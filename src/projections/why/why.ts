@@ -16,7 +16,9 @@ import { whyEntry } from './entry-answers.ts';
 import { whyEvent, whyLink, whyMessage } from './event-answers.ts';
 import { operationBrief } from './operation-brief.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
-import type { Asked } from './search.ts';
+import { atNow, type Asked } from '../journal/search.ts';
+import type { Claim } from './claims.ts';
+import type { Explanation } from './explanation.ts';
 import { whyRegion, whyStore, whyVote } from './store-answers.ts';
 import type { WhySubject } from './subject.ts';
 import { topicBrief } from './topic-brief.ts';
@@ -34,34 +36,46 @@ export interface WhyAnswer {
     readonly at: Micros | null;
   }[];
   readonly chain: readonly Step[];
+  readonly claims: readonly Claim[];
 }
 
-const ROOTS: ByType<WhySubject, Root[], [asked: Asked]> = {
-  store: (member, asked) => whyStore(asked, member),
-  vote: (member, asked) => [whyVote(asked, member)],
-  entry: (entry, asked) => [whyEntry(asked, entry)],
-  region: ({ region }, asked) => [whyRegion(asked, region)],
-  route: ({ region }, asked) => whyRoute(asked, region),
-  member: ({ member }, asked) => whyMember(asked, member),
-  client: ({ client }, asked) => whyClient(asked, client),
-  operation: ({ op }, asked) => whyOperation(asked, op),
-  key: ({ key, space }, asked) => (space === 'raw' ? [whyRawKey(asked, key)] : whyKey(asked, key)),
-  transaction: ({ name }, asked) => whyTransaction(asked, name),
-  link: (way, asked) => [whyLink(asked, way)],
-  message: ({ sent }, asked) => [whyMessage(asked, sent)],
-  event: ({ n }, asked) => [whyEvent(asked, n)],
+const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
+  store: (subject, asked) => layered(asked, subject, whyStore(asked, subject)),
+  vote: (subject, asked) => layered(asked, subject, [whyVote(asked, subject)]),
+  entry: (subject, asked) => layered(asked, subject, [whyEntry(asked, subject)]),
+  region: (subject, asked) => layered(asked, subject, [whyRegion(asked, subject.region)]),
+  link: (subject, asked) => layered(asked, subject, [whyLink(asked, subject)]),
+  message: (subject, asked) => layered(asked, subject, [whyMessage(asked, subject.sent)]),
+  event: (subject, asked) => layered(asked, subject, [whyEvent(asked, subject.n)]),
+
+  route: (subject, asked) => layered(asked, subject, whyRoute(asked, subject.region)),
+  member: (subject, asked) => layered(asked, subject, whyMember(asked, subject.member)),
+
+  key: (subject, asked) =>
+    layered(
+      asked,
+      subject,
+      subject.space === 'raw' ? [whyRawKey(asked, subject.key)] : whyKey(asked, subject.key),
+    ),
+
+  client: (subject, asked) => layered(asked, subject, whyClient(asked, subject.client)),
+  operation: (subject, asked) => layered(asked, subject, whyOperation(asked, subject.op)),
+  transaction: (subject, asked) => layered(asked, subject, whyTransaction(asked, subject.name)),
 };
 
 /** Never empty. */
-export function why(asked: Asked, subject: WhySubject): WhyAnswer {
+export function why(question: Asked, subject: WhySubject): WhyAnswer {
+  const asked = atNow(question);
   const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
-  const own = byType(ROOTS, subject, asked);
+  const { brief, roots: own, claims } = byType(SUBJECTS, subject, asked);
   const roots = [
     ...own,
     ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
   ];
+  // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
+  const chain = chainOf(roots.toReversed().flatMap((root) => root.because()));
   return {
-    brief: briefOf(atNow(asked), subject, own),
+    brief,
     reasons: roots
       .filter(({ sentence }) => sentence !== '')
       .map(({ sentence, rule = null, record }) => ({
@@ -70,20 +84,18 @@ export function why(asked: Asked, subject: WhySubject): WhyAnswer {
         record: record?.id ?? null,
         at: record?.at ?? null,
       })),
-    // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
-    chain: chainOf(roots.toReversed().flatMap((root) => root.because())),
+    chain: chain.steps,
+    claims: [...claims, ...roots.flatMap((root) => root.claims ?? []), ...chain.claims],
   };
 }
 
-const atNow = (asked: Asked): Asked =>
-  asked.now === undefined ? asked : { ...asked, world: { ...asked.world, at: asked.now } };
-
-function briefOf(asked: Asked, subject: WhySubject, [first, ...rest]: readonly Root[]): Brief {
+function layered(asked: Asked, subject: WhySubject, roots: readonly Root[]): Explanation {
+  const [first, ...rest] = roots;
   const op = operationBehind(asked, subject);
-  return (
+  const brief =
     (op === null ? null : operationBrief(asked, op)) ??
-    topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]))
-  );
+    topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]));
+  return { brief, roots, claims: [] };
 }
 
 /** The operation that a question is really about, if there is one. */

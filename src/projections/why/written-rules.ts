@@ -5,7 +5,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
 import { answerWords, yesOrNo } from '../rules/written-words.ts';
 import { answer, type Root } from './cause.ts';
-import { newest, type Asked, type RecordOf } from './search.ts';
+import { newest, type Asked, type RecordOf } from '../journal/search.ts';
 
 /** The newest answer that differed from TiKV's, or else the newest of all. With a store, only its own count. */
 export function writtenAnswers(asked: Asked, store: NodeId | null): Root[] {

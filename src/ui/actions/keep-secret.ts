@@ -5,7 +5,7 @@ import { verbIn } from '../../lab/console/line-verb.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { brokenName } from '../../projections/rules/mutation-words.ts';
 import type { World } from '../../projections/state/world.ts';
-import { recordsOf } from '../../projections/why/search.ts';
+import { recordsOf } from '../../projections/journal/search.ts';
 import { secretRuleWords } from '../../projections/wording/voice.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 

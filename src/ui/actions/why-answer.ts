@@ -3,7 +3,7 @@
 import { isPdGroup } from '../../projections/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import { txnLabel } from '../../projections/transactions/txn-words.ts';
-import { recordsOf } from '../../projections/why/search.ts';
+import { recordsOf } from '../../projections/journal/search.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import { why, type WhyAnswer } from '../../projections/why/why.ts';
 import type { RegionId } from '../../tikv/ids.ts';

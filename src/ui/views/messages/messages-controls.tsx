@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Span } from '../../../projections/why/search.ts';
+import type { Span } from '../../../projections/journal/search.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import { txnLabel } from '../../../projections/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';

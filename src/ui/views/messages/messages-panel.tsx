@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import { regionOf, type Focus } from '../../../projections/spacetime/focus.ts';
 import { operationOfMessage } from '../../../projections/why/requests.ts';
-import { recordsOf, withId } from '../../../projections/why/search.ts';
+import { recordsOf, withId } from '../../../projections/journal/search.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, type Live } from '../../state/cluster/live.ts';

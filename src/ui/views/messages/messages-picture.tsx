@@ -6,7 +6,7 @@ import { itemWords, type Diagram } from '../../../projections/spacetime/diagram.
 import type { Lane } from '../../../projections/spacetime/excerpt.ts';
 import { instantAt, xAt } from '../../../projections/spacetime/time-axis.ts';
 import { clock } from '../../../projections/state/format.ts';
-import type { Span } from '../../../projections/why/search.ts';
+import type { Span } from '../../../projections/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { figureAt, LABEL_HEIGHT, labelsOf, type Figure, type Layout } from './messages-layout.ts';
 import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';

@@ -5,7 +5,7 @@ import { onLanguageChange } from '../../../language/translate.ts';
 import { Diagram } from '../../../projections/spacetime/diagram.ts';
 import { excerptOf, rangeUpTo, type Excerpt } from '../../../projections/spacetime/excerpt.ts';
 import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
-import type { Span } from '../../../projections/why/search.ts';
+import type { Span } from '../../../projections/journal/search.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';

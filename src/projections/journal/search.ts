@@ -1,4 +1,4 @@
-// Looks up records for a tree of causes. Each search starts at a place in the journal, so it stays short in a long history.
+// Looks up records for a trace or a tree of causes. Each search starts at a place in the journal, so it stays short in a long history.
 
 import { countWhile } from '../../base/sorted.ts';
 import type { Command } from '../../sim/command.ts';
@@ -30,6 +30,10 @@ export interface Asked {
   /** What the judges have found, if the reader knows it. */
   readonly violations?: readonly Violation[];
 }
+
+/** The same question, with a world whose time is the moment itself. */
+export const atNow = (asked: Asked): Asked =>
+  asked.now === undefined ? asked : { ...asked, world: { ...asked.world, at: asked.now } };
 
 /** A store's replica of a Region. */
 export interface Member {

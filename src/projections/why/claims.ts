@@ -1,0 +1,74 @@
+// What an answer asserts, as data. An oracle checks these against the journal, so a sentence that names a writer, a holder,
+// a duration or an order of events must come with its claim.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Wait } from '../trace/trace.ts';
+
+export type Claim =
+  /**
+   * This entry was the last to change the key, and left it with `value`. `op` is the operation behind the entry, and
+   * `startTs` its transaction, if the answer names them.
+   */
+  | {
+      readonly type: 'wrote';
+      readonly space: 'raw' | 'txn';
+      readonly key: Bytes;
+      readonly value: Bytes | null;
+      readonly region: RegionId;
+      readonly index: number;
+      readonly op: number | null;
+      readonly startTs: number | null;
+    }
+  /** Nothing has ever written the key. */
+  | { readonly type: 'unwritten'; readonly space: 'raw' | 'txn'; readonly key: Bytes }
+  /** At `at`, this transaction had a lock on the key, which `op` had asked for. A null `startTs` means no lock. */
+  | {
+      readonly type: 'holds';
+      readonly key: Bytes;
+      readonly startTs: number | null;
+      readonly op: number | null;
+      readonly at: Micros;
+    }
+  /** The operation began at `from`. At `to` it ended or lost its client, or was still open. */
+  | { readonly type: 'took'; readonly op: number; readonly from: Micros; readonly to: Micros }
+  /** The operation spent this stretch in one wait. For `queue`, `behind` is the operation that was running. */
+  | {
+      readonly type: 'waited';
+      readonly op: number;
+      readonly wait: Wait;
+      readonly from: Micros;
+      readonly to: Micros;
+      readonly region: RegionId | null;
+      readonly key: Bytes | null;
+      readonly behind: number | null;
+    }
+  /** The operation's answer did, or did not, wait for a log entry to reach a majority. */
+  | { readonly type: 'replicated'; readonly op: number; readonly isSo: boolean }
+  /** Nothing went wrong with the operation: no call of it failed, and no fault or lock held it up. */
+  | { readonly type: 'calm'; readonly op: number }
+  /** The store has led the Region since `since`, in this term. */
+  | {
+      readonly type: 'leads';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly term: number;
+      readonly since: Micros | null;
+    }
+  /** The Region had no leader in this stretch. With `isWorking`, it may have had one, which committed nothing. */
+  | {
+      readonly type: 'leaderless';
+      readonly region: RegionId;
+      readonly from: Micros;
+      readonly to: Micros;
+      readonly isWorking: boolean;
+    }
+  /** The command at this place in the journal is a reason for something that was under way in this stretch. */
+  | {
+      readonly type: 'caused';
+      readonly command: number;
+      readonly from: Micros;
+      readonly to: Micros;
+    }
+  /** The answer admits that the records give no reason, or are no longer kept. */
+  | { readonly type: 'cannot-tell'; readonly isKept: boolean };
