@@ -7,10 +7,9 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { peerName } from '../cluster/region.ts';
-import { duration, nameIn, nodeName, shown } from '../state/format.ts';
+import { duration, nameIn, nodeName } from '../state/format.ts';
 import { operatorOn } from '../state/pd.ts';
 import { linkKey } from '../state/world.ts';
-import { txnLabel } from '../transactions/txn-words.ts';
 import type { Cause, Root } from './cause.ts';
 import { gapEffect } from './delay-words.ts';
 import { ofKind } from './delays.ts';
@@ -22,7 +21,6 @@ import { outages } from './obstacles.ts';
 import { mentions } from './rule-causes.ts';
 import { present, type Asked, type Member } from '../journal/search.ts';
 import type { WhySubject } from './subject.ts';
-import { workAmong } from './suspects.ts';
 import type { Topic } from './topic.ts';
 
 type Roots = readonly [Root, ...Root[]];
@@ -63,10 +61,7 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
     question: t('What became of operation {op}?', { op }),
     answer,
   }),
-  key: ({ key }, asked, [answer]) => ({
-    ...keyTopic(asked, shown(key), answer),
-    concerns: (violation) => mentions(violation, ['key'], key),
-  }),
+  key: (_subject, _asked, [answer]) => ({ question: '', answer }),
   transaction: ({ name }, asked, [answer]) => transactionTopic(asked, name, answer),
   link: (way, asked, [answer]) => linkTopic(asked, way, answer),
   message: ({ sent }, asked, [answer]) => messageTopic(asked, sent, answer),
@@ -297,28 +292,6 @@ function groupTopic({ world }: Asked, answer: Root): Topic {
         effect: t('no other member has taken over'),
       }
     : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }), answer };
-}
-
-function keyTopic({ world }: Asked, key: string, answer: Root): Topic {
-  const causes = answer.because();
-  if (ofKind(causes, 'lost-entry').length > 0)
-    return { question: t('Why did the key {key} lose a write?', { key }), answer };
-  const event = answer.record?.event;
-  if (event?.type === 'mvcc/lock-written') {
-    const effect = t('transaction {txn} still holds its lock on {key}', {
-      txn: txnLabel(world, event.startTs),
-      key,
-    });
-    return { question: t('Why is the key {key} locked?', { key }), answer, effect };
-  }
-  const requests = workAmong(causes);
-  const effect = t('nothing has written that key since');
-  return {
-    question: t('Why does the key {key} have this value?', { key }),
-    answer,
-    causes: requests,
-    effect,
-  };
 }
 
 /** A transaction that has reached its commit, or has failed, is explained by its last operation instead. */

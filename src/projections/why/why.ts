@@ -14,6 +14,7 @@ import { chainOf, type Step } from './chain.ts';
 import { whyClient, whyOperation } from './client-answers.ts';
 import { whyEntry } from './entry-answers.ts';
 import { whyEvent, whyLink, whyMessage } from './event-answers.ts';
+import { whyKey } from './key.ts';
 import { operationBrief } from './operation-brief.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
 import { atNow, type Asked } from '../journal/search.ts';
@@ -23,7 +24,7 @@ import { whyRegion, whyStore, whyVote } from './store-answers.ts';
 import type { WhySubject } from './subject.ts';
 import { topicBrief } from './topic-brief.ts';
 import { topicOf } from './topics.ts';
-import { lastOperationOf, whyKey, whyRawKey, whyTransaction } from './txn-answers.ts';
+import { lastOperationOf, whyTransaction } from './txn-answers.ts';
 import { writtenAnswers } from './written-rules.ts';
 
 export interface WhyAnswer {
@@ -51,12 +52,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   route: (subject, asked) => layered(asked, subject, whyRoute(asked, subject.region)),
   member: (subject, asked) => layered(asked, subject, whyMember(asked, subject.member)),
 
-  key: (subject, asked) =>
-    layered(
-      asked,
-      subject,
-      subject.space === 'raw' ? [whyRawKey(asked, subject.key)] : whyKey(asked, subject.key),
-    ),
+  key: ({ key, space }, asked) => whyKey(asked, key, space ?? 'txn'),
 
   client: (subject, asked) => layered(asked, subject, whyClient(asked, subject.client)),
   operation: (subject, asked) => layered(asked, subject, whyOperation(asked, subject.op)),
