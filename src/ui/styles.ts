@@ -19,6 +19,7 @@ import './screens/course/sketches.css';
 import './views/logs/log-table.css';
 import './views/logs/logs.css';
 import './panels/events/event-log.css';
+import './drawing/waterfall.css';
 import './panels/why/why-panel.css';
 import './views/cluster/bank.css';
 import './views/controls/picture-controls.css';

@@ -1,0 +1,117 @@
+// What a waterfall shows and where: its rows, the ticks of its axis, and the labels of its marks.
+
+import { scaleLinear, tickStep } from 'd3';
+import { textWidth } from '../../language/text-width.ts';
+import { t } from '../../language/translate.ts';
+import type { Cost, TraceSpan } from '../../projections/trace/trace.ts';
+import type { Micros } from '../../tikv/ids.ts';
+
+/** A span as it is drawn. `S` is the caller's own type, which may carry more. */
+export interface DrawnSpan<S> extends Pick<
+  TraceSpan,
+  'kind' | 'label' | 'where' | 'from' | 'to' | 'isOpen' | 'isDeciding'
+> {
+  /** Without it, a row's id is its place in the tree, such as `6.2`. */
+  readonly id?: string;
+  /** A wait has the color of its cost. */
+  readonly cost?: Cost | null;
+  readonly children: readonly S[];
+}
+
+export interface WaterfallMark {
+  readonly at: Micros;
+  readonly label: string;
+  readonly tone: 'fault' | 'election' | 'commit' | 'muted';
+}
+
+export type Domain = readonly [from: Micros, to: Micros];
+
+export interface WaterfallRow<S> {
+  readonly id: string;
+  readonly span: S;
+  readonly parent: string | null;
+  readonly depth: number;
+  readonly place: number;
+  readonly siblings: number;
+  /** It is undefined for a span without children. */
+  readonly isUnfolded: boolean | undefined;
+}
+
+/** The rows that are in sight, from top to bottom. */
+export function rowsOf<S extends DrawnSpan<S>>(
+  spans: readonly S[],
+  unfolds: (span: S, id: string) => boolean,
+  above: WaterfallRow<S> | null = null,
+): WaterfallRow<S>[] {
+  return spans.flatMap((span, place) => {
+    const id = span.id ?? (above === null ? `${place}` : `${above.id}.${place}`);
+    const row: WaterfallRow<S> = {
+      id,
+      span,
+      parent: above?.id ?? null,
+      depth: above === null ? 0 : above.depth + 1,
+      place,
+      siblings: spans.length,
+      isUnfolded: span.children.length === 0 ? undefined : unfolds(span, id),
+    };
+    return [row, ...(row.isUnfolded === true ? rowsOf(span.children, unfolds, row) : [])];
+  });
+}
+
+/** Gives an instant's place on the axis, from 0 to 1. */
+export const scaleOf = ([from, to]: Domain): ((at: Micros) => number) =>
+  scaleLinear([from, Math.max(to, from + 1)], [0, 1]).clamp(true);
+
+const TICK_ROOM = 110;
+
+/** Round times, counted from `zero`, for an axis that is `width` pixels long. */
+export function ticksOf(
+  [from, to]: Domain,
+  zero: Micros,
+  width: number,
+): { at: Micros; label: string }[] {
+  const count = Math.max(2, width / TICK_ROOM);
+  const step = Math.max(1000, tickStep(from - zero, Math.max(to, from + 1) - zero, count));
+  const digits = Math.max(0, 6 - Math.floor(Math.log10(step)));
+  const inSeconds = to - zero >= 1_000_000;
+  const ticks = [];
+  for (let time = Math.ceil((from - zero) / step) * step; time <= to - zero; time += step)
+    ticks.push({
+      at: zero + time,
+      label: inSeconds
+        ? t('{seconds} s', { seconds: (time / 1_000_000).toFixed(digits) })
+        : t('{ms} ms', { ms: `${time / 1000}` }),
+    });
+  return ticks;
+}
+
+/** More lines of labels would push the rows out of sight. */
+const MOST_LANES = 3;
+const LABEL_GAP = 12;
+
+export interface PlacedMark extends WaterfallMark {
+  /** The label's start, in pixels along the axis. */
+  readonly left: number;
+  /** The label's line, counted upward, or null if no line has room for it. */
+  readonly lane: number | null;
+}
+
+/** Centers each label on its mark as far as the axis allows, in the lowest line where it covers no other. */
+export function placeMarks(
+  marks: readonly WaterfallMark[],
+  domain: Domain,
+  width: number,
+): PlacedMark[] {
+  const place = scaleOf(domain);
+  const ends: number[] = Array.from({ length: MOST_LANES }, () => -Infinity);
+  return marks
+    .filter(({ at }) => at >= domain[0] && at <= domain[1])
+    .toSorted((a, b) => a.at - b.at)
+    .map((mark) => {
+      const length = textWidth(mark.label, 12, true);
+      const left = Math.max(0, Math.min(place(mark.at) * width - length / 2, width - length));
+      const lane = ends.findIndex((end) => end + LABEL_GAP <= left);
+      if (lane >= 0) ends[lane] = left + length;
+      return { ...mark, left, lane: lane < 0 ? null : lane };
+    });
+}

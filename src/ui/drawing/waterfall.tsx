@@ -1,0 +1,254 @@
+// Spans of time as a tree of rows on one axis, and their totals as a single bar in the same colors.
+
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
+import { duration, series } from '../../projections/state/format.ts';
+import type { Cost, SpanKind, TracePart } from '../../projections/trace/trace.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { Icon } from '../components/icon.tsx';
+import { typeScale, useSize } from '../components/use-size.ts';
+import { useFrameAndLayout } from '../state/cluster/live.ts';
+import { placeMarks, rowsOf, scaleOf, ticksOf } from './waterfall-layout.ts';
+import type { Domain, DrawnSpan, WaterfallMark, WaterfallRow } from './waterfall-layout.ts';
+
+export type { Domain, DrawnSpan, WaterfallMark };
+
+const COLORS: Partial<Record<SpanKind | Cost, string>> = {
+  failed: 'fault',
+  retries: 'fault',
+  rollback: 'fault',
+  answer: 'fault',
+  route: 'fault',
+  full: 'fault',
+  lock: 'lock',
+  resolve: 'lock',
+  latch: 'lock',
+  conflict: 'lock',
+  write: 'commit',
+  commit: 'commit',
+  confirm: 'election',
+  leader: 'election',
+  recovery: 'election',
+  replicate: 'replication',
+  majority: 'replication',
+  snapshot: 'replication',
+  apply: 'replication',
+  disk: 'disk',
+};
+
+const isWait = (cost: Cost | null | undefined): cost is Cost =>
+  cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk';
+
+const percent = (share: number): string => `${100 * share}%`;
+
+export interface WaterfallProps<S> {
+  /** The tree's accessible name. */
+  readonly label: string;
+  readonly spans: readonly S[];
+  /** A span outside it has a row, but no bar. */
+  readonly domain: Domain;
+  /** The axis counts from here. It is the start of the domain by default, and 0 gives the cluster's clock. */
+  readonly zero?: Micros;
+  readonly marks?: readonly WaterfallMark[];
+  /** A line follows the moment that is on the screen. */
+  readonly hasPlayhead?: boolean;
+  /** The id of the selected row. */
+  readonly selected?: string | null;
+  readonly onSelect?: (span: S, id: string) => void;
+  /** Whether a row is unfolded until the reader folds or unfolds it. */
+  readonly startsUnfolded?: (span: S, id: string) => boolean;
+  /** What follows a row's label, such as a call's answer. */
+  readonly trailing?: (span: S) => ReactNode;
+}
+
+/** It scrolls by itself, so its parent only has to limit its height. */
+export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
+  const { label, spans, domain, zero = domain[0], marks = [], selected = null } = props;
+  const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
+  const [focused, setFocused] = useState<string | null>(null);
+  const tree = useRef<HTMLDivElement>(null);
+  const [axis, size] = useSize<HTMLDivElement>();
+  const width = (size?.width ?? 0) / typeScale();
+  const rows = rowsOf(
+    spans,
+    (span, id) => toggled[id] ?? props.startsUnfolded?.(span, id) ?? false,
+  );
+  const withId = (id: string | null) => rows.find((row) => row.id === id);
+  const tabbed = withId(focused) ?? withId(selected) ?? rows[0];
+  const place = scaleOf(domain);
+  const ticks = ticksOf(domain, zero, width);
+  const placed = placeMarks(marks, domain, width);
+  const lanes = Math.max(0, ...placed.map(({ lane }) => (lane ?? 0) + 1));
+  useLayoutEffect(() => {
+    if (selected === null) return;
+    tree.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, [selected]);
+
+  const fold = ({ id }: WaterfallRow<S>, isUnfolded: boolean): void =>
+    setToggled({ ...toggled, [id]: isUnfolded });
+  /** Choosing a row unfolds it, and choosing it again folds it. */
+  const choose = (row: WaterfallRow<S>): void => {
+    const isAgain = row.id === selected || props.onSelect === undefined;
+    if (row.isUnfolded !== undefined) fold(row, !(isAgain && row.isUnfolded));
+    props.onSelect?.(row.span, row.id);
+  };
+  const onKey = (event: KeyboardEvent, row: WaterfallRow<S>, i: number): void => {
+    const focus = (to: number) => (tree.current?.children[to] as HTMLElement | undefined)?.focus();
+    const action = {
+      ArrowDown: () => focus(i + 1),
+      ArrowUp: () => focus(i - 1),
+      Home: () => focus(0),
+      End: () => focus(rows.length - 1),
+      ArrowRight: () =>
+        row.isUnfolded === false ? fold(row, true) : row.isUnfolded && focus(i + 1),
+      ArrowLeft: () =>
+        row.isUnfolded ? fold(row, false) : focus(rows.findIndex(({ id }) => id === row.parent)),
+      Enter: () => choose(row),
+      ' ': () => choose(row),
+    }[event.key];
+    if (action === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    action();
+    event.preventDefault();
+    // The page has its own use for these keys.
+    event.stopPropagation();
+  };
+
+  return (
+    <div className="waterfall" style={{ '--lanes': lanes } as CSSProperties}>
+      <div className="waterfall-head">
+        <div className="waterfall-track" ref={axis}>
+          {ticks.map(({ at, label: time }) => (
+            <span key={at} aria-hidden style={{ left: percent(place(at)) }}>
+              {time}
+            </span>
+          ))}
+          {placed.map(({ at, label: words, tone, left, lane }, i) => (
+            <b
+              key={i}
+              className={lane === null ? 'unseen' : undefined}
+              data-color={tone}
+              style={{ '--left': left, '--lane': lane } as CSSProperties}
+            >
+              {words}
+              <span className="unseen"> {duration(at - zero)}</span>
+            </b>
+          ))}
+        </div>
+      </div>
+      <div className="waterfall-body">
+        <div role="tree" aria-label={label} ref={tree}>
+          {rows.map((row, i) => (
+            <div
+              key={row.id}
+              role="treeitem"
+              className="waterfall-row"
+              aria-level={row.depth + 1}
+              aria-posinset={row.place + 1}
+              aria-setsize={row.siblings}
+              aria-expanded={row.isUnfolded}
+              aria-selected={props.onSelect && row.id === selected}
+              data-kind={row.span.kind}
+              data-aside={!row.span.isDeciding || undefined}
+              style={{ '--depth': row.depth } as CSSProperties}
+              tabIndex={row === tabbed ? 0 : -1}
+              onFocus={() => setFocused(row.id)}
+              onKeyDown={(event) => onKey(event, row, i)}
+              onClick={({ target }) =>
+                row.isUnfolded !== undefined && (target as Element).closest('.waterfall-arrow')
+                  ? fold(row, !row.isUnfolded)
+                  : choose(row)
+              }
+            >
+              <span className="waterfall-name">
+                <span className="waterfall-arrow">
+                  {row.isUnfolded !== undefined && <Icon name="right" size={16} />}
+                </span>
+                <span className="waterfall-words">
+                  <span>{row.span.label}</span> <small>{row.span.where}</small>{' '}
+                  {props.trailing && <small>{props.trailing(row.span)}</small>}
+                </span>
+              </span>
+              <Bar span={row.span} domain={domain} />
+            </div>
+          ))}
+        </div>
+        <div className="waterfall-lines" aria-hidden>
+          <div className="waterfall-track">
+            {ticks.map(({ at }) => (
+              <i key={at} style={{ left: percent(place(at)) }} />
+            ))}
+            {placed.map(({ at, tone }, i) => (
+              <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
+            ))}
+            {props.hasPlayhead === true && <Playhead domain={domain} />}
+          </div>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function Bar({ span, domain }: { readonly span: DrawnSpan<unknown>; readonly domain: Domain }) {
+  const { kind, cost, from, to, isOpen } = span;
+  const place = scaleOf(domain);
+  const isDrawn = to >= domain[0] && from <= domain[1];
+  const time = duration(to - from);
+  const isWaiting = kind === 'wait' || kind === 'retries';
+  return (
+    <span className="waterfall-track">
+      <span style={{ width: percent(isDrawn ? place(from) : 1) }} />
+      {isDrawn && (
+        <i
+          className="span-bar"
+          data-color={COLORS[isWaiting && isWait(cost) ? cost : kind]}
+          data-wait={isWaiting || undefined}
+          data-open={isOpen || to > domain[1] || undefined}
+          style={{ width: percent(place(to) - place(from)) }}
+        />
+      )}
+      <span className="waterfall-time">
+        {isOpen ? t('{time} so far', { time }) : to > from && time}
+      </span>
+    </span>
+  );
+}
+
+function Playhead({ domain }: { readonly domain: Domain }) {
+  const line = useRef<HTMLElement>(null);
+  useFrameAndLayout((now) => {
+    if (line.current === null) return;
+    line.current.hidden = now < domain[0] || now > domain[1];
+    line.current.style.left = percent(scaleOf(domain)(now));
+  });
+  return <b ref={line} />;
+}
+
+/** A trace's `partsOf` as one bar with its legend. */
+export function TraceBar({ parts }: { readonly parts: readonly TracePart[] }) {
+  const looks = parts.map(({ cost }) => ({
+    className: 'span-bar',
+    'data-color': COLORS[cost],
+    'data-wait': isWait(cost) || undefined,
+  }));
+  const words = parts.map(({ label, time }) =>
+    t('{time} {label}', { time: duration(time), label }),
+  );
+  return (
+    <div className="trace-bar" role="img" aria-label={series(words)}>
+      <div className="trace-bar-parts">
+        {parts.map(({ cost, time }, i) => (
+          <i key={cost} {...looks[i]} style={{ flexGrow: time }} />
+        ))}
+      </div>
+      <div className="trace-bar-legend">
+        {parts.map(({ cost, label, time }, i) => (
+          <span key={cost}>
+            <i {...looks[i]} />
+            {label} <b>{duration(time)}</b>
+          </span>
+        ))}
+      </div>
+    </div>
+  );
+}
