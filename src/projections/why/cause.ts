@@ -34,6 +34,7 @@ export type CauseKind =
   | 'committed'
   | 'replaced'
   | 'behind'
+  | 'snapshot-wait'
   // Requests and transactions
   | 'waited'
   | 'no-answer'

@@ -64,6 +64,8 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
   replaced: ({ details: [index = 0] }, store) =>
     t('{store} could not commit entry {index} before another leader replaced it', { store, index }),
   behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),
+  'snapshot-wait': (cause, node) =>
+    t('{store} had to wait for a snapshot', { store: storeIn(cause, node) }),
   waited: (_, client) => t('{client} had to wait', { client }),
   'no-answer': (_, client) => t('{client} got no answer', { client }),
   refused: (_, store) => t('{store} turned the request away', { store }),

@@ -10,7 +10,7 @@ import { duration, nodeName, nodeNames } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
-import { noMajority, regionAt } from './majority.ts';
+import { messagesFor, noMajority, regionAt } from './majority.ts';
 import {
   clockTroubles,
   commandBehind,
@@ -19,6 +19,7 @@ import {
   FULL_DISK,
   linkTroubles,
   outages,
+  outagesThrough,
   SLOW_DISK,
 } from './obstacles.ts';
 import { whyOrdered, whySlow, whySplit } from './scheduling.ts';
@@ -266,9 +267,7 @@ function timedOut(asked: Asked, asking: Campaign): Cause {
       won === null ? [] : leaderLost(asked, won, isOwn ? { ...span, from: asking.at } : span);
     return [
       ...(lastWord === null ? [] : [lastHeartbeat(lastWord)]),
-      ...(lost.length > 0 || leader === undefined
-        ? lost
-        : unheard(asked, { from: leader, to: member.store }, span)),
+      ...(lost.length > 0 || leader === undefined ? lost : unheard(asked, leader, member, span)),
       ...slowElection(asked, asking, span),
       ...splitVotes(asked, asking, span),
       ...whyFirst(asked, asking, since),
@@ -307,8 +306,9 @@ function lastHeard(
 }
 
 /** Why a store heard nothing from a leader that was still leading. */
-function unheard(asked: Asked, way: { from: NodeId; to: NodeId }, span: Span): Cause[] {
-  const link = linkTroubles(asked, way, span);
+function unheard(asked: Asked, leader: NodeId, { store, region }: Member, span: Span): Cause[] {
+  const way = { from: leader, to: store };
+  const link = linkTroubles(asked, way, { ...span, awaited: messagesFor(region, 'answers') });
   return link.length > 0
     ? link
     : [
@@ -325,7 +325,7 @@ function slowElection(asked: Asked, asking: Campaign, span: Span): Cause[] {
   const [first] = during(asked, asking.event.type, span, isOf(member));
   return first === undefined || first.n >= asking.n
     ? []
-    : noMajority(asked, member, { from: first.at, to: asking.at });
+    : noMajority(asked, member, { from: first.at, to: asking.at }, 'votes');
 }
 
 /** Earlier terms of this vacancy in which several stores asked for votes. None of them won, or the vacancy would have ended. */
@@ -386,7 +386,10 @@ export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
     .filter(({ n }) => n > won.n)
     .toSorted((a, b) => a.n - b.n)[0];
   const until = Math.min(span.to, ended?.at ?? span.to);
-  const stopped = outages(asked, member.store, { from: Math.min(span.from, until), to: until });
+  const stopped = outagesThrough(asked, member.store, {
+    from: Math.min(span.from, until),
+    to: until,
+  });
   if (ended?.event.type !== 'raft/became-follower') return stopped;
   return [...stopped, stepDown(asked, ended as RecordOf<'raft/became-follower'>)];
 }
@@ -421,7 +424,10 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
       );
   }
   const span = { from: record.at - electionTimeout(asked), to: record.at };
-  const alone = [...outages(asked, member.store, span), ...noMajority(asked, member, span)];
+  const alone = [
+    ...outages(asked, member.store, span),
+    ...noMajority(asked, member, span, 'answers'),
+  ];
   if (alone.length > 0)
     return cause(
       'stepped-down',
@@ -459,7 +465,7 @@ export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] 
   );
   const recovery = recoveryOf(asked, region, { from: at, to: at });
   if (asking === null) return [...lost, ...recovery];
-  const failing = noMajority(asked, memberOf(asking), { from: asking.at, to: at });
+  const failing = noMajority(asked, memberOf(asking), { from: asking.at, to: at }, 'votes');
   return [...(won === null ? [campaign(asked, asking)] : lost), ...failing, ...recovery];
 }
 

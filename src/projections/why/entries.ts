@@ -67,7 +67,7 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
   const won = lastElection(asked, region, appended.at);
   const delays = (): Cause[] => [
-    ...noMajority(asked, { store: appended.id.node, region }, span),
+    ...noMajority(asked, { store: appended.id.node, region }, span, { index }),
     ...(won === null ? [] : leaderLost(asked, won, span)),
   ];
   if (isReplaced) {

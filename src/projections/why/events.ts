@@ -2,11 +2,12 @@
 
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { type Micros } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../cluster/region.ts';
 import { rpcName } from '../network/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
 import { whyMergeStep } from './merges.ts';
+import { whyBehind } from './catching-up.ts';
 import { cause, type Cause } from './cause.ts';
 import {
   campaign,
@@ -20,16 +21,7 @@ import {
 import { diskWaits, operatorWaits } from './disk-waits.ts';
 import { commitOf, sourceOf, type Entry } from './entries.ts';
 import { regionAt } from './majority.ts';
-import {
-  commandBehind,
-  commandCause,
-  diskTroubles,
-  linkTroubles,
-  outages,
-  silence,
-  SLOW_DISK,
-  whyStopped,
-} from './obstacles.ts';
+import { commandBehind, commandCause, linkTroubles, outages, whyStopped } from './obstacles.ts';
 import { operation, refusal } from './operations.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
@@ -123,7 +115,7 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raft/append-rejected':
       return [
         ...leadership(asked, what.region, at),
-        ...whyBehind(asked, { store: id.node, region: what.region }, at),
+        ...behind(asked, { store: id.node, region: what.region }, at),
       ];
     case 'raft/snapshot-sent':
     case 'raftstore/snapshot-generating':
@@ -133,17 +125,14 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
         regionAt(asked, { store: id.node, region: what.region }, at),
         what.to,
       );
-      return store === null ? [] : whyBehind(asked, { store, region: what.region }, at);
+      return store === null ? [] : behind(asked, { store, region: what.region }, at);
     }
     case 'raft/snapshot-restored':
     case 'raftstore/snapshot-receiving':
     case 'raftstore/snapshot-installing':
     case 'raftstore/snapshot-installed': {
       const member = { store: id.node, region: what.region };
-      return [
-        ...whyBehind(asked, member, at),
-        ...diskWaits(asked, member, { from: at - 1, to: at }),
-      ];
+      return [...behind(asked, member, at), ...diskWaits(asked, member, { from: at - 1, to: at })];
     }
     case 'raftstore/request-refused':
       return [refusal(asked, [as(record, what)])];
@@ -200,7 +189,7 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
   const { from, to, message: content } = sent.event;
   if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
   if (content.type === 'snapshot-chunk')
-    return whyBehind(asked, { store: to, region: content.regionId }, sent.at);
+    return behind(asked, { store: to, region: content.regionId }, sent.at);
   if (content.type !== 'raft') {
     const op = operationOfMessage(asked, sent);
     if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operation(asked, op);
@@ -275,46 +264,5 @@ function fate(
   });
 }
 
-/** Why a replica lacked entries: it is new, or it missed them. */
-function whyBehind(asked: Asked, member: Member, at: Micros): Cause[] {
-  const { store, region } = member;
-  const had = last(
-    asked,
-    'raft/appended',
-    at - 1,
-    ({ id, event: what }) => id.node === store && what.region === region,
-  );
-  const added = last(
-    asked,
-    'raftstore/region-changed',
-    at,
-    ({ event: what }) =>
-      what.region === region && what.to.peers.some(({ storeId }) => storeNode(storeId) === store),
-  );
-  const leader = lastElection(asked, region, at)?.id.node;
-  const span = { from: had?.at ?? 0, to: at };
-  const missed =
-    leader === undefined || leader === store
-      ? []
-      : [...silence(asked, leader, store, span), ...diskTroubles(asked, store, span, SLOW_DISK)];
-  if (had === null && added !== null)
-    return [
-      cause(
-        ['behind', store],
-        added,
-        t('{store} had just been given a replica, which starts empty.', { store: nodeName(store) }),
-        () => whyOrdered(asked, region, added),
-      ),
-    ];
-  const [first] = missed;
-  return first === undefined
-    ? []
-    : [
-        cause(
-          ['behind', store],
-          first.record,
-          t('{store} had fallen behind.', { store: nodeName(store) }),
-          () => missed,
-        ),
-      ];
-}
+const behind = (asked: Asked, member: Member, at: Micros): Cause[] =>
+  whyBehind(asked, member, lastElection(asked, member.region, at)?.id.node ?? null, at);

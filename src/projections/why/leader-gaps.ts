@@ -90,7 +90,7 @@ function disablers(asked: Asked, won: Won, end: Micros, causes: readonly Cause[]
   const inForce = disturbances(
     suspectsIn([
       ...outages(asked, member.store, { ...before, from: before.to }),
-      ...noMajority(asked, member, before),
+      ...noMajority(asked, member, before, 'answers'),
     ]),
   );
   const blamed = new Set(suspectsIn(causes).map(({ cause }) => cause.record));

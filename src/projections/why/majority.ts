@@ -1,13 +1,22 @@
 // Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
 
 import { t } from '../../language/translate.ts';
-import { storeNode, type Micros } from '../../tikv/ids.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
+import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
+import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
+import { catchingUp, lastIndexAt } from './catching-up.ts';
 import { cause, type Cause } from './cause.ts';
-import { diskTroubles, FULL_DISK, silence, SLOW_DISK } from './obstacles.ts';
+import { diskTroubles, FULL_DISK, silence, SLOW_DISK, type Awaited } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
-import { last, latest, type Asked, type Member, type Span } from '../journal/search.ts';
+import {
+  during,
+  isOf,
+  last,
+  latest,
+  type Asked,
+  type Member,
+  type Span,
+} from '../journal/search.ts';
 
 /** The Region as this store knew it then; as it is now, if those records are gone. */
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
@@ -26,20 +35,93 @@ export function regionAt(asked: Asked, { store, region }: Member, at: Micros): R
   return known?.event.to ?? asked.world.regions[region]?.region;
 }
 
-/** The stores that a leader or candidate waited for in vain, each with what kept it. Empty if a majority was in reach. */
-export function noMajority(asked: Asked, member: Member, span: Span): Cause[] {
+/** What a store needs from a majority: that it has the log up to an index, that it answers at all, or its votes. */
+export type Need = { readonly index: number } | 'answers' | 'votes';
+
+/** The Raft messages of a Region that serve this need, in either direction. */
+export const messagesFor =
+  (region: RegionId, need: Need): Awaited =>
+  ({ event: { message } }) => {
+    if (message.type !== 'raft' || message.regionId !== region || message.extra !== undefined)
+      return false;
+    const { msgType } = message.message;
+    if (need === 'votes') return msgType.includes('Vote');
+    return msgType.startsWith('MsgAppend') || (need === 'answers' && msgType.includes('Heartbeat'));
+  };
+
+/** What a store was waiting for at the end of this time, by its own records. */
+function needOf(asked: Asked, member: Member, span: Span): Need {
+  const isOurs = isOf(member);
+  const before = Math.max(span.from, span.to - 1);
+  const role = latest(ROLES.map((type) => last(asked, type, before, isOurs)));
+  if (role?.event.type.endsWith('candidate')) return 'votes';
+  const instant = { from: span.to, to: span.to };
+  if (during(asked, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
+  const committed = last(asked, 'raft/committed', span.to, isOurs);
+  if (committed?.at === span.to && span.from < span.to) return { index: committed.event.index };
+  const index = lastIndexAt(asked, member, span.to);
+  return index > (committed?.event.index ?? Infinity) ? { index } : 'answers';
+}
+
+const ROLES = [
+  'raft/became-leader',
+  'raft/became-follower',
+  'raft/became-candidate',
+  'raft/became-pre-candidate',
+] as const;
+
+type Needing = Span & { readonly need: Need };
+
+/** What kept one voter from giving a store what it needed. Nothing that began after it had given it counts. */
+function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[] {
+  const { store, region } = member;
+  const { need } = span;
+  const other = storeNode(peer.storeId);
+  const to = givenAt(asked, member, peer, span) ?? span.to;
+  if (to <= span.from && span.from < span.to) return [];
+  const wait = { from: span.from, to, whole: span, awaited: messagesFor(region, need) };
+  const disk = diskTroubles(asked, other, wait, SLOW_DISK);
+  if (other === store) return disk;
+  const silent = silence(asked, store, other, wait);
+  const behind = typeof need === 'object' ? catchingUp(asked, member, peer, wait) : [];
+  return [...behind, ...silent, ...disk];
+}
+
+/** When a voter acknowledged the needed entry, if it did in this time. */
+function givenAt(asked: Asked, member: Member, peer: Peer, span: Needing): Micros | null {
+  const { need } = span;
+  if (typeof need !== 'object') return null;
+  const acks =
+    storeNode(peer.storeId) === member.store
+      ? during(asked, 'raft/persisted', span, ({ event }) => event.index >= need.index)
+      : during(
+          asked,
+          'raft/progress-changed',
+          span,
+          ({ event }) => event.peer === peer.id && event.matched >= need.index,
+        );
+  return acks.find(isOf(member))?.at ?? null;
+}
+
+/**
+ * The stores that a leader or candidate waited for in vain, each with what kept it. Empty if a majority was in reach.
+ * A caller that knows what the store needed should say so.
+ */
+export function noMajority(
+  asked: Asked,
+  member: Member,
+  span: Span,
+  need: Need = needOf(asked, member, span),
+): Cause[] {
   const { store } = member;
   const order = forceOrder(asked, member, span.to);
   if (order !== null) return noSurvivors(asked, member, order, span);
   const peers = regionAt(asked, member, span.to)?.peers ?? [];
-  const troubled = peers.map((peer) => {
-    const other = storeNode(peer.storeId);
-    const causes = [
-      ...(other === store ? [] : silence(asked, store, other, span)),
-      ...diskTroubles(asked, other, span, SLOW_DISK),
-    ];
-    return { other, role: peer.role, causes };
-  });
+  const troubled = peers.map((peer) => ({
+    other: storeNode(peer.storeId),
+    role: peer.role,
+    causes: keptBy(asked, member, peer, { ...span, need }),
+  }));
   // In a joint configuration both the old and the new voters must agree.
   const blocking = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
     const voters = troubled.filter(({ role }) => role === 'Voter' || role === side);

@@ -1,12 +1,14 @@
-// What kept a node, a link or a disk from working during some time, and the action or the chance behind it. Only a fault that
-// was in force during that time, on that node or link, is a reason.
+// What kept a node, a link or a disk from working during some time, and the action or the chance behind it. A fault is a
+// reason only if it was in force during that time, on that node or link, and touched what was awaited.
 
 import { t } from '../../language/translate.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { kindOf } from '../../sim/network.ts';
+import type { LossReason } from '../../sim/event.ts';
+import { isHeldBy, kindOf } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Message } from '../../tikv/node/message.ts';
 import { givenAlone } from '../commands/given.ts';
 import { LONE_PD, nodeName, type WithPds } from '../state/format.ts';
 import { acted, cause, type Cause } from './cause.ts';
@@ -38,8 +40,17 @@ export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>
 
 export type Stop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | 'node/panicked'>;
 
+/** A fault that begins as a wait ends has cost it nothing. A question about one instant counts every fault in force. */
+const isInTime = ({ at }: JournalRecord, { from, to }: Span): boolean => at < to || from === to;
+
 /** Why a node did not run at some point in this time. */
 export const outages = (asked: Asked, node: NodeId, span: Span): Cause[] =>
+  stopsOf(asked, node, span)
+    .filter((record) => isInTime(record, span))
+    .flatMap((record) => whyStopped(asked, record, node));
+
+/** The same, with a stop at the very end, for a time that ends because the node stopped. */
+export const outagesThrough = (asked: Asked, node: NodeId, span: Span): Cause[] =>
   stopsOf(asked, node, span).flatMap((record) => whyStopped(asked, record, node));
 
 /** What stopped a node during this time, or had stopped it before, oldest first. */
@@ -94,67 +105,141 @@ const isOn =
   ({ event }: { event: Way }): boolean =>
     event.from === way.from && event.to === way.to;
 
-/** What stopped, lost or delayed messages on one direction of a link during this time. */
-export function linkTroubles(asked: Asked, way: Way, span: Span): Cause[] {
+type Sent = RecordOf<'network/sent'>;
+
+/** Whether somebody waited for this message. */
+export type Awaited = (sent: Sent) => boolean;
+
+/** A time of waiting, and what else is known of the wait. */
+export interface Waiting extends Span {
+  /** By default, every message is awaited. */
+  readonly awaited?: Awaited;
+  /** If this is only part of a wait, a delay is measured against the whole. */
+  readonly whole?: Span;
+}
+
+/** What stopped, lost or delayed the awaited messages on one direction of a link during this time. */
+export function linkTroubles(asked: Asked, way: Way, span: Waiting): Cause[] {
   return [cuts, meddling, losses, slowness].flatMap((find) => find(asked, way, span));
 }
 
 /** Why `other` did not answer `node`: it did not run, or the link failed in either direction. */
-export const silence = (asked: Asked, node: NodeId, other: NodeId, span: Span): Cause[] => [
+export const silence = (asked: Asked, node: NodeId, other: NodeId, span: Waiting): Cause[] => [
   ...outages(asked, other, span),
   ...linkTroubles(asked, { from: node, to: other }, span),
   ...linkTroubles(asked, { from: other, to: node }, span),
 ];
 
 /** A delay explains a wait only if it is at least a tenth as long. */
-const matters = (delay: Micros, { from, to }: Span): boolean => 10 * delay >= to - from;
+function matters(delay: Micros, span: Waiting): boolean {
+  const { from, to } = span.whole ?? span;
+  return 10 * delay >= to - from;
+}
 
-function cuts(asked: Asked, way: Way, span: Span): Cause[] {
-  const healed = last(asked, 'network/healed', span.from, isOn(way));
-  return during(asked, 'network/cut', { from: healed?.at ?? 0, to: span.to }, isOn(way))
-    .filter(({ n }) => n > (healed?.n ?? -1))
+/** A cut counts if it lasted all this time, or if a message ran into it. */
+export function cuts(asked: Asked, way: Way, span: Span): Cause[] {
+  const before = last(asked, 'network/healed', span.from, isOn(way));
+  return during(asked, 'network/cut', { from: before?.at ?? 0, to: span.to }, isOn(way))
+    .filter((cut) => cut.n > (before?.n ?? -1) && isInTime(cut, span))
+    .filter((cut) => {
+      const since = { from: Math.max(cut.at, span.from), to: span.to };
+      const healed = during(asked, 'network/healed', since, isOn(way)).find(({ n }) => n > cut.n);
+      if (cut.at <= span.from && healed === undefined) return true;
+      return during(asked, 'network/lost', since, carried(way)).some(
+        ({ event }) => event.reason === 'cut',
+      );
+    })
     .flatMap((cut) => commandBehind(asked, cut));
 }
 
+type Fate = RecordOf<'network/held' | 'network/rescheduled' | 'network/lost'>;
+
 const carried =
   (way: Way) =>
-  ({ event }: { event: { sent: { node: NodeId }; to: NodeId } }): boolean =>
+  ({ event }: Fate): boolean =>
     event.sent.node === way.from && event.to === way.to;
 
-/** Null stands for any kind. A message that is no longer on record may have been of any kind. */
-function isOfKind(asked: Asked, held: RecordOf<'network/held'>, kind: string | null): boolean {
-  const sent = withId(asked, 'network/sent', held, held.event.sent);
-  return kind === null || sent === null || kindOf(sent.event.message) === kind;
+const sentOf = (asked: Asked, fate: Fate): Sent | null =>
+  withId(asked, 'network/sent', fate, fate.event.sent);
+
+/** A message that is no longer on record may have been of any kind. */
+function isAwaited(asked: Asked, fate: Fate, { awaited }: Waiting): boolean {
+  const sent = awaited && sentOf(asked, fate);
+  return !sent || awaited(sent);
 }
 
-/** Single messages that a person dropped, held or delayed. */
-function meddling(asked: Asked, way: Way, span: Span): Cause[] {
-  const dropped = during(asked, 'network/lost', span, carried(way))
-    .filter(({ event }) => event.reason === 'dropped')
-    .map((lost) => lastCommand(asked, lost, ({ type }) => type.startsWith('drop')));
-  const held = during(asked, 'network/held', span, carried(way)).map(
-    (record) =>
-      withId(asked, 'command/given', record, record.cause) ??
-      lastCommand(
-        asked,
-        record,
-        (command) =>
-          command.type === 'hold-kind' &&
-          isOfKind(asked, record, command.kind) &&
-          (command.from ?? way.from) === way.from &&
-          (command.to ?? way.to) === way.to,
-      ),
+const lostBy = (asked: Asked, way: Way, span: Waiting, reason: LossReason): Fate[] =>
+  during(asked, 'network/lost', span, carried(way)).filter(
+    (lost) => lost.event.reason === reason && isInTime(lost, span) && isAwaited(asked, lost, span),
   );
-  const delayed = during(asked, 'network/rescheduled', span, carried(way))
-    .map((record) => withId(asked, 'command/given', record, record.cause))
-    .filter((given) => given?.event.command.type === 'delay');
-  return [...new Set([...dropped, ...held, ...delayed])].flatMap(commandCause);
+
+/** The messages that a person dropped during this time, or that were held or delayed for some of it. */
+function meddling(asked: Asked, way: Way, span: Waiting): Cause[] {
+  const dropped = lostBy(asked, way, span, 'dropped').map((lost) =>
+    lastCommand(asked, lost, ({ type }) => type.startsWith('drop')),
+  );
+  const stalls = stallsOn(asked, way, span).filter((stall) => isAwaited(asked, stall, span));
+  // Nobody waits any longer for an old message if a newer one of its kind got through.
+  const earlier = stalls.findLast(({ at }) => at < span.from);
+  const isStale = earlier !== undefined && isOvertaken(asked, earlier, span.to);
+  const stalled = stalls
+    .filter(({ at }) => at >= span.from || !isStale)
+    .map((stall) => stallerOf(asked, stall));
+  return [...new Set([...dropped, ...stalled])].flatMap(commandCause);
 }
 
-function losses(asked: Asked, way: Way, span: Span): Cause[] {
-  const lost = during(asked, 'network/lost', span, carried(way)).filter(
-    ({ event }) => event.reason === 'chance',
+/** The holds and delays that kept a message back during this time, whenever they began. */
+function stallsOn(asked: Asked, way: Way, span: Span): Fate[] {
+  const ever = { from: 0, to: span.to };
+  const moved = during(asked, 'network/rescheduled', ever, carried(way));
+  const stalls = [
+    ...during(asked, 'network/held', ever, carried(way)),
+    ...moved.filter((each) => stallerOf(asked, each)?.event.command.type === 'delay'),
+  ].filter((stall) => isInTime(stall, span));
+  if (stalls.length === 0) return [];
+  // The newest word on each message before this time says whether it was still under way.
+  const before = { from: 0, to: span.from };
+  const ends = new Map<number, { n: number; at: Micros }>();
+  for (const { n, at, event } of moved)
+    if (at <= span.from) ends.set(event.sent.n, { n, at: event.arrivesAt ?? event.lostAt ?? at });
+  for (const { n, at, event } of during(asked, 'network/lost', before, carried(way)))
+    ends.set(event.sent.n, { n, at });
+  return stalls.filter(({ n, event }) => {
+    const end = ends.get(event.sent.n);
+    return end === undefined || end.n < n || (end.n === n && end.at > span.from);
+  });
+}
+
+function isOvertaken(asked: Asked, stall: Fate, at: Micros): boolean {
+  const old = sentOf(asked, stall);
+  if (old === null) return false;
+  const { message } = old.event;
+  return during(asked, 'network/sent', { from: stall.at, to: at }, isOn(old.event)).some(
+    ({ n, event }) =>
+      n > stall.n &&
+      (event.arrivesAt ?? Infinity) <= at &&
+      kindOf(event.message) === kindOf(message) &&
+      regionOf(event.message) === regionOf(message),
   );
+}
+
+export const regionOf = (message: Message): RegionId | null =>
+  'regionId' in message ? message.regionId : null;
+
+/** The command that held or delayed a message: one for this very message, or a hold of its kind. */
+function stallerOf(asked: Asked, stall: Fate): RecordOf<'command/given'> | null {
+  const own = withId(asked, 'command/given', stall, stall.cause);
+  if (own !== null) return own;
+  const sent = sentOf(asked, stall);
+  return lastCommand(
+    asked,
+    stall,
+    (command) => command.type === 'hold-kind' && (sent === null || isHeldBy(command, sent.event)),
+  );
+}
+
+function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
+  const lost = lostBy(asked, way, span, 'chance');
   const [first] = lost;
   if (first === undefined) return [];
   const sentence = t(
@@ -178,7 +263,7 @@ export function lossiness(asked: Asked, way: Way): Cause[] {
 /** A link counts as slow from this multiple of the cluster's latency on. */
 const SLOW = 2;
 
-function slowness(asked: Asked, way: Way, span: Span): Cause[] {
+function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
   const usual = microsOf(asked.world.settings['network.latency']);
   const moments = [
     span.from,
@@ -186,7 +271,10 @@ function slowness(asked: Asked, way: Way, span: Span): Cause[] {
   ];
   const sets = new Set(moments.map((at) => settingOf(asked, way, at, 'latency')));
   return [...sets].flatMap((set) =>
-    set !== null && set.event.latency >= SLOW * usual && matters(set.event.latency, span)
+    set !== null &&
+    isInTime(set, span) &&
+    set.event.latency >= SLOW * usual &&
+    matters(set.event.latency, span)
       ? commandBehind(asked, set)
       : [],
   );
@@ -211,15 +299,16 @@ export const FULL_DISK: readonly DiskFault['type'][] = ['almost-full', 'full'];
 export function diskTroubles(
   asked: Asked,
   node: NodeId,
-  span: Span,
+  span: Waiting,
   kinds: readonly DiskFault['type'][],
 ): Cause[] {
   const isOurs = ({ event }: RecordOf<'disk/fault-set'>): boolean => event.node === node;
   return [
     last(asked, 'disk/fault-set', span.from, isOurs),
-    ...during(asked, 'disk/fault-set', span, isOurs),
+    ...during(asked, 'disk/fault-set', { ...span, from: span.from + 1 }, isOurs),
   ].flatMap((set) =>
     set !== null &&
+    isInTime(set, span) &&
     kinds.includes(set.event.fault.type) &&
     (set.event.fault.type !== 'slow' || matters(set.event.fault.by, span))
       ? commandBehind(asked, set)

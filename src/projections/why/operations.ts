@@ -24,6 +24,7 @@ import {
   FULL_DISK,
   linkTroubles,
   outages,
+  outagesThrough,
   silence,
   SLOW_DISK,
   whileAlive,
@@ -85,7 +86,7 @@ export function operationCauses(asked: Asked, course: Course): Cause[] {
     ...(waits.some(({ event }) => event.error.type === 'pd-refused')
       ? routeGaps(asked, client, span)
       : []),
-    ...outages(asked, client, span),
+    ...outagesThrough(asked, client, span),
     ...waitsForPd(asked, client, span, waits),
     ...visitsOf(asked, course).flatMap((visit) => whyVisit(asked, visit, waits)),
     ...locksMet(asked, op, span),

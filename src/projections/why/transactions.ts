@@ -8,7 +8,7 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { cause, type Cause } from './cause.ts';
-import { commandCause, outages, silence, whileAlive } from './obstacles.ts';
+import { commandCause, outagesThrough, silence, whileAlive } from './obstacles.ts';
 import { requestOf } from './requests.ts';
 import {
   during,
@@ -66,7 +66,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
     ({ event }) => event.op === locking.event.op,
   );
   const kept = [
-    ...outages(asked, client, since),
+    ...outagesThrough(asked, client, since),
     ...[pdNode(asked.world), ...new Set(stores.map(({ event }) => event.to))].flatMap((other) =>
       silence(asked, client, other, since),
     ),
