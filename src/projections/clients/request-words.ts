@@ -95,7 +95,7 @@ export function firstFew<Item>(
 /** A sentence lists this many keys. It only counts a longer list. */
 const KEYS_LISTED = 4;
 
-const keysOrCount = (keys: readonly Bytes[]): string =>
+export const keysOrCount = (keys: readonly Bytes[]): string =>
   keys.length > KEYS_LISTED
     ? t('{count, plural, one {# key} other {# keys}}', { count: keys.length })
     : keysWord(keys);

@@ -18,6 +18,8 @@ export type Wait =
   | 'route'
   /** A store did not answer. */
   | 'answer'
+  /** A store held the request or turned it away for now, and its records do not say what it was doing. */
+  | 'store'
   | 'pd'
   | 'majority'
   /** The majority included a replica that first needed a snapshot. */
@@ -32,7 +34,7 @@ export type Wait =
   | 'full'
   | 'merge'
   | 'recovery'
-  /** A store said that it was busy, or the client's protocol has a pause here. */
+  /** The client's protocol has a pause here. */
   | 'backoff'
   /** The records do not tell, or are no longer kept. */
   | 'unknown';
@@ -69,6 +71,8 @@ export interface TraceSpan {
   readonly label: string;
   /** `S3 to S4`, or empty. */
   readonly where: string;
+  /** A sentence about how real TiKV differs here. */
+  readonly note?: string;
   readonly from: Micros;
   /** For an open span, this is the moment of the trace. */
   readonly to: Micros;
@@ -95,7 +99,7 @@ export interface SpanFacts {
   readonly lock?: { readonly key: Bytes; readonly startTs: number };
   /** The error with which a call failed or a backoff began, under TiKV's name, or `timed-out` or `unreachable`. */
   readonly error?: string;
-  /** The place in the journal of the record that decided it: a refusal, a lost message, or the sign of a lock. */
+  /** The place in the journal of the message that travels or the call that failed, or of the first sign of a lock. */
   readonly record?: number;
 }
 
@@ -107,7 +111,7 @@ export interface TraceMark {
 }
 
 export interface Trace {
-  /** `c1 moves 30 from ann to zoe` */
+  /** `c1: move 30 from ann to zoe` */
   readonly title: string;
   /** The operation, or for a transaction its newest one. */
   readonly op: number;

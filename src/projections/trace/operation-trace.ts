@@ -1,0 +1,200 @@
+// The trace of one operation: a span for each call and sleep on its deciding path, and its other calls beside them.
+
+import { t } from '../../language/translate.ts';
+import { microsOf } from '../../tikv/config.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { commandMark } from '../commands/all.ts';
+import { givenAlone } from '../commands/given.ts';
+import { atNow, during, type Asked, type Span } from '../journal/search.ts';
+import { nodeName, series } from '../state/format.ts';
+import { callSpan, pauseAt } from './call-span.ts';
+import { fateOf, type Call } from './calls.ts';
+import { pausedSpan } from './hops.ts';
+import { recordsIn } from './inputs.ts';
+import { courseOf, failureIn, pathOf, type Course, type Leg, type Path } from './path.ts';
+import { callLabel, requestType } from './span-words.ts';
+import { aside, spanOf, waitSpan, type Moment } from './spans.ts';
+import type { Trace, TraceMark, TraceSpan } from './trace.ts';
+import { withWaits, type Row } from './waits.ts';
+
+/** A trace shows at most this many calls that are not on its deciding path. */
+const OTHERS_MAX = 24;
+
+/** Null if the operation's start is not on record. */
+export function traceOperation(question: Asked, op: number): Trace | null {
+  const asked = atNow(question);
+  const course = courseOf(asked, op);
+  return course && traceOf(asked, course);
+}
+
+export function traceOf(asked: Asked, course: Course): Trace {
+  const { op, client, started, ended, death, to } = course;
+  const path = pathOf(asked, course);
+  const queued = queueSpans(course, path);
+  const begun = queued.at(-1)?.to ?? started.at;
+  const lost = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
+    wait: 'unknown',
+    nodes: [client],
+    name: nodeName(client),
+  });
+  const others = new Set(path.others.slice(0, OTHERS_MAX));
+  const rows = path.legs.flatMap((leg) => rowsOf(asked, course, leg, others));
+  const isOpen = ended === null && death === null;
+  const deciding = [...queued, lost, ...withWaits(asked, rows)].filter(
+    (span) => span.to > span.from,
+  );
+  const span = { from: started.at, to };
+  return {
+    title: t('{client}: {operation}', {
+      client: nodeName(client),
+      operation: requestWords(started.event.request),
+    }),
+    op,
+    client,
+    ...span,
+    end: ended !== null ? 'ended' : isOpen ? 'open' : 'abandoned',
+    spans: [
+      ...deciding.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
+      ...[...others].map((call) => otherSpan(asked, course, call)),
+    ].toSorted((a, b) => a.from - b.from),
+    marks: marksIn(asked, span),
+  };
+}
+
+export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
+  during(asked, 'command/given', span, ({ event }) => commandMark(event.command).kind === 'fault')
+    // A fault at the instant of the answer came after it.
+    .filter(({ at }) => at < span.to || span.to === asked.world.at)
+    .map(({ at, n, event }) => ({ at, n, given: givenAlone(event.command, asked.world) }));
+
+function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
+  let at = started.at;
+  return queue.map(({ op, to: until }) => {
+    const waiting = {
+      wait: 'queue',
+      nodes: [client],
+      name: nodeName(client),
+      facts: { op },
+    } as const;
+    const span = waitSpan({ at, n: started.n }, until ?? to, waiting);
+    at = span.to;
+    return { ...span, where: t('operation {op}', { op }) };
+  });
+}
+
+/** A leg's own span, and the time after it in which its client was paused or slept. */
+function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[] {
+  const { op, client } = course;
+  const [first] = leg.start;
+  const to = leg.end?.[0].at ?? course.to;
+  const isOpen = leg.end === null && course.death === null;
+  const pause = pauseAt(asked, client, to);
+  const error = leg.type === 'call' ? failureIn(leg.end, op)?.type : undefined;
+  const due = dueOf(asked, leg, to);
+  // A paused client takes in what is due only when it resumes.
+  const end =
+    pause === null
+      ? leg.type === 'call' && error === undefined
+        ? (due ?? to)
+        : to
+      : Math.max(first.at, pause.at, due ?? 0);
+  const after: Moment = { at: end, n: pause?.n ?? first.n };
+  const name = nodeName(client);
+  const rest = (since: Moment, until: Micros): TraceSpan =>
+    waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
+  const tail = pause === null ? rest(after, to) : pausedSpan(asked, client, after, to);
+  const tails = end < to ? [{ span: tail, met: null, backoff: null }] : [];
+  if (leg.type === 'rest') return [{ span: rest(first, end), met: null, backoff: null }, ...tails];
+  if (leg.type === 'backoff') {
+    const { kind, error: from } = leg.backoff.event;
+    const facts = {
+      error: from.type === 'refused' ? from.error : from.type,
+      record: leg.backoff.n,
+    };
+    const label = t('Back off');
+    const span = spanOf(leg.backoff, end, {
+      kind: 'wait',
+      label,
+      where: name,
+      cost: 'backoff',
+      isOpen,
+      nodes: [client],
+      facts,
+    });
+    const isLock = ['txnLock', 'txnLockFast', 'txnNotFound'].includes(kind);
+    return [
+      { span, met: null, backoff: kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error' },
+      ...tails,
+    ];
+  }
+  const own = callSpan(asked, leg.call, { to: end, isOpen: isOpen && end === to, error });
+  const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
+  const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
+  const span = withSiblings(asked, course, { ...leg, span: named(own, leg) }, others);
+  return [{ span, met: lock ?? null, backoff: null }, ...tails];
+}
+
+/** When a call's answer arrived or a backoff was over, if that was by `to`. */
+function dueOf(asked: Asked, leg: Leg, to: Micros): Micros | null {
+  if (leg.type === 'backoff')
+    return Math.min(to, leg.backoff.at + microsOf(leg.backoff.event.waitMs));
+  const fate =
+    leg.type === 'call' && leg.call.reply !== null ? fateOf(asked, leg.call.reply, to) : null;
+  return fate?.event.type === 'network/delivered' ? fate.at : null;
+}
+
+/** What the client did with a timestamp tells which one it was. */
+function named(span: TraceSpan, { end }: Leg): TraceSpan {
+  if (span.kind !== 'timestamp') return span;
+  if (recordsIn(end, 'client/txn-begun').length > 0)
+    return { ...span, label: t('Get a start timestamp') };
+  const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
+  return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
+}
+
+/** Calls of one kind that went out together share a row, which opens to the one that decided. They leave `others`. */
+function withSiblings(
+  asked: Asked,
+  course: Course,
+  { call, span }: { readonly call: Call; readonly span: TraceSpan },
+  others: Set<Call>,
+): TraceSpan {
+  const { message } = call.sent.event;
+  const siblings = [...others].filter(
+    ({ sent }) =>
+      sent.at === call.sent.at && requestType(sent.event.message) === requestType(message),
+  );
+  if (siblings.length === 0 || span.kind === 'failed') return span;
+  for (const sibling of siblings) others.delete(sibling);
+  const stores = [call, ...siblings]
+    .toSorted((a, b) => a.sent.n - b.sent.n)
+    .map(({ sent }) => sent.event.to);
+  return {
+    ...span,
+    label: callLabel(
+      message,
+      siblings.map(({ sent }) => sent.event.message),
+    ),
+    where: series([...new Set(stores)].map(nodeName)),
+    children: [...span.children, ...siblings.map((each) => otherSpan(asked, course, each))],
+  };
+}
+
+function otherSpan(asked: Asked, { ended, death }: Course, call: Call): TraceSpan {
+  const { world } = asked;
+  const { sent, reply } = call;
+  const limit = Math.min(
+    death?.at ?? world.at,
+    sent.at + microsOf(world.settings['client.rpc-timeout']),
+  );
+  const fate = fateOf(asked, reply ?? sent, limit);
+  const isOver = fate !== null && (reply !== null || fate.event.type === 'network/lost');
+  const isOpen = !isOver && limit === world.at;
+  const span = aside(callSpan(asked, call, { to: isOver ? fate.at : limit, isOpen }));
+  if (ended === null || sent.at < ended.at) return span;
+  const label = isOpen
+    ? t('{call}: in the background, still waiting', { call: span.label })
+    : t('{call}: in the background', { call: span.label });
+  return { ...span, label };
+}

@@ -1,0 +1,238 @@
+// The deciding path of an operation at its client: the calls and sleeps that followed each other from its start to its end.
+// Each of the client's inputs names the answer, the failure or the timer that triggered it, so the path is read backward.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import { microsOf } from '../../tikv/config.ts';
+import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { during, last, newest, type Asked, type RecordOf } from '../journal/search.ts';
+import { pauseAt } from './call-span.ts';
+import { callId, callsOf, fateOf, routeOf, type Call } from './calls.ts';
+import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
+import { requestType } from './span-words.ts';
+
+type Ended = RecordOf<'client/op-ended'>;
+type BackedOff = RecordOf<'client/backed-off'>;
+
+/** One call or sleep, from the input that began it to the input that ended it. */
+export type Leg = { readonly start: Input; readonly end: Input | null } & (
+  | { readonly type: 'call'; readonly call: Call }
+  | { readonly type: 'backoff'; readonly backoff: BackedOff }
+  /** The client sleeps without a record. */
+  | { readonly type: 'rest' }
+);
+
+export interface Course {
+  readonly op: number;
+  readonly client: NodeId;
+  readonly started: RecordOf<'client/op-started'>;
+  readonly ended: Ended | null;
+  /** The record of the client's death, if that ended the operation. */
+  readonly death: JournalRecord | null;
+  readonly to: Micros;
+}
+
+/** Null if the operation's start is not on record. */
+export function courseOf(asked: Asked, op: number): Course | null {
+  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const started = newest(asked, 'client/op-started', isOurs);
+  if (started === null) return null;
+  const client = started.id.node;
+  const since = { from: started.at, to: asked.world.at };
+  const [ended = null] = during(asked, 'client/op-ended', since, isOurs);
+  const [death = null] = (['node/killed', 'node/destroyed', 'node/panicked'] as const)
+    .flatMap((type) => during(asked, type, since, ({ event }) => event.node === client))
+    .filter(({ n }) => ended === null && n > started.n)
+    .toSorted((a, b) => a.n - b.n);
+  return { op, client, started, ended, death, to: (ended ?? death)?.at ?? since.to };
+}
+
+export interface Path {
+  /** The ends of the earlier requests that it waited for in the client's queue. A null end has not come. */
+  readonly queue: readonly { readonly op: number; readonly to: Micros | null }[];
+  readonly legs: readonly Leg[];
+  /** Its other calls to stores: those beside the path, and those that it began in the background as it ended. */
+  readonly others: readonly Call[];
+}
+
+export function pathOf(asked: Asked, course: Course): Path {
+  const { op, client, started, ended, to } = course;
+  const patience = microsOf(asked.world.settings['client.rpc-timeout']);
+  const heard = { from: started.at, to: Math.min(asked.world.at, to + patience) };
+  const calls = callsOf(asked, client, heard).filter(
+    ({ sent }) => sent.at <= to && !isRoutine(sent),
+  );
+  const own = calls.filter(({ sent }) => routeOf(asked, sent)?.event.op === op);
+  const queue = queueOf(asked, course);
+  const begun = queue.length === 0 ? started.at : queue.at(-1)?.to;
+  if (begun === null || begun === undefined) return { queue, legs: [], others: [] };
+
+  const walk = { asked, op, begun, calls, own };
+  const open = ended === null ? openLeg(walk, course) : null;
+  const legs = open === null ? [] : [open];
+  let input = open?.start ?? (ended && inputOf(asked, ended));
+  while (input !== null && input[0].at > begun) {
+    const leg = legBefore(walk, input);
+    if (leg !== null) legs.unshift(leg);
+    input = leg?.start ?? null;
+  }
+  const others = own.filter(
+    (call) => !legs.some((leg) => leg.type === 'call' && leg.call === call),
+  );
+  return { queue, legs, others };
+}
+
+/** No operation ever waits for these calls. */
+const isRoutine = ({ event }: Call['sent']): boolean =>
+  ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
+
+const isTagged = ({ event }: JournalRecord, op: number): boolean =>
+  'op' in event && event.op === op;
+
+/** A client runs the steps of its transactions one after the other, and every later request waits behind them. */
+function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue'] {
+  const isBusy = (record: JournalRecord): boolean =>
+    record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
+  if (inputOf(asked, started).some(isBusy)) return [];
+  const booted = last(asked, 'node/booted', started, ({ event }) => event.node === client);
+  const isEarlier = ({ id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
+    id.node === client && event.op !== op && !isRaw(event.request) && event.request.type !== 'gc';
+  const life = { from: booted?.at ?? 0, to };
+  const ends = new Map(
+    during(asked, 'client/op-ended', life, isEarlier).map((end) => [end.event.op, end]),
+  );
+  const [active] = (['client/routed', 'client/backed-off', 'client/txn-begun'] as const)
+    .flatMap((type) => during(asked, type, { from: started.at, to }, (each) => isTagged(each, op)))
+    .toSorted((a, b) => a.n - b.n);
+  return (
+    during(asked, 'client/op-started', life, isEarlier)
+      .filter(({ n }) => n < started.n)
+      .map(({ event }) => ({ op: event.op, end: ends.get(event.op) }))
+      // A read outside a transaction runs beside the queue, and may outlast the wait.
+      .filter(
+        ({ end }) =>
+          (end?.n ?? Infinity) > started.n && (end?.n ?? Infinity) <= (active?.n ?? Infinity),
+      )
+      .map(({ op: earlier, end }) => ({ op: earlier, to: end?.at ?? null }))
+      .toSorted((a, b) => (a.to ?? to + 1) - (b.to ?? to + 1))
+  );
+}
+
+interface Walk {
+  readonly asked: Asked;
+  readonly op: number;
+  /** When the operation left the queue. */
+  readonly begun: Micros;
+  /** All calls of the client, and those among them that this operation sent to stores. */
+  readonly calls: readonly Call[];
+  readonly own: readonly Call[];
+}
+
+/** Null if the trigger is no longer kept. */
+function legBefore(walk: Walk, end: Input): Leg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const trigger = triggerOf(asked, end, begun);
+  if (trigger === null) return null;
+  const callLeg = (call: Call): Leg => ({
+    type: 'call',
+    call,
+    start: inputOf(asked, call.sent),
+    end,
+  });
+  if (trigger.event.type === 'network/sent') {
+    const id = callId({ ...trigger, event: trigger.event });
+    const call = calls.find(({ sent }) => callId(sent) === id);
+    if (call !== undefined) return callLeg(call);
+  }
+  if (trigger.id.node !== end[0].id.node) return null;
+  // A timer names the first record of the input that set it.
+  const start = inputOf(asked, trigger);
+  const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
+  if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
+  const silent = calls.filter(
+    (call) =>
+      start.some(({ n }) => n === call.sent.n) &&
+      (own.includes(call) || isPdNode(call.sent.event.to)) &&
+      (!isHeard(asked, call, end[0].at) || pauseAt(asked, trigger.id.node, end[0].at) !== null),
+  );
+  const node = failureIn(end, op)?.node;
+  const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
+  return call === undefined ? { type: 'rest', start, end } : callLeg(call);
+}
+
+const isHeard = (asked: Asked, { reply }: Call, by: Micros): boolean =>
+  reply !== null && fateOf(asked, reply, by)?.event.type === 'network/delivered';
+
+/** The call that this input gave up for lack of an answer, as the operation's next record tells it. */
+export function failureIn(input: Input | null, op: number) {
+  const errors = (input ?? []).flatMap(({ event }) => {
+    if (event.type === 'client/backed-off' && event.op === op) return [event.error];
+    if (event.type !== 'client/op-ended' || event.op !== op || event.outcome.status === 'ok')
+      return [];
+    const { why } = event.outcome;
+    return [why.type === 'gave-up' ? why.last : why];
+  });
+  return errors.find((each) => each.type === 'timed-out' || each.type === 'unreachable');
+}
+
+const CLEANUP: readonly string[] = [
+  'rollback',
+  'pessimistic-rollback',
+  'resolve-lock',
+  'resolve-lock-lite',
+];
+
+/** Of all that an open operation waits for, the oldest. Cleanups come last, because most run in the background. */
+function openLeg(walk: Walk, { client, to }: Course): Leg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const now = pauseAt(asked, client, to)?.at ?? to;
+  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, (each) =>
+    isTagged(each, op),
+  );
+  const givenUp = new Set(
+    backoffs.flatMap((backoff) => {
+      const leg = legBefore(walk, inputOf(asked, backoff));
+      return leg?.type === 'call' ? [leg.call] : [];
+    }),
+  );
+  const ours = calls.filter((call) => own.includes(call) || isAskedFor(walk, call));
+  const waiting: Leg[] = [
+    ...ours
+      .filter((call) => !givenUp.has(call) && !isHeard(asked, call, now))
+      .map(
+        (call) => ({ type: 'call', call, start: inputOf(asked, call.sent), end: null }) as const,
+      ),
+    ...backoffs
+      .filter(({ at, event }) => at + microsOf(event.waitMs) > now)
+      .map(
+        (backoff) =>
+          ({ type: 'backoff', backoff, start: inputOf(asked, backoff), end: null }) as const,
+      ),
+  ].toSorted((a, b) => a.start[0].n - b.start[0].n);
+  const isCleanup = (leg: Leg): boolean =>
+    leg.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
+  const found = waiting.find((leg) => !isCleanup(leg)) ?? waiting[0];
+  // With nothing outstanding, the client sleeps after its newest call or backoff.
+  const call = ours.at(-1);
+  const backoff = backoffs.at(-1);
+  if (found !== undefined) return found;
+  if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1))
+    return { type: 'backoff', backoff, start: inputOf(asked, backoff), end: null };
+  return call === undefined
+    ? null
+    : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
+}
+
+/** A call to PD names no operation. It belongs to the operation of the nearest input before it that names one. */
+function isAskedFor(walk: Walk, { sent }: Call): boolean {
+  if (!isPdNode(sent.event.to)) return false;
+  for (let input: Input | undefined = inputOf(walk.asked, sent); input !== undefined;) {
+    const named = input.filter(({ event }) => 'op' in event);
+    if (named.some((each) => isTagged(each, walk.op))) return true;
+    if (input[0].at === walk.begun)
+      return named.some(({ event }) => event.type === 'client/op-ended');
+    if (named.length > 0) return false;
+    input = legBefore(walk, input)?.start;
+  }
+  return false;
+}

@@ -1,0 +1,199 @@
+// Finds the waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a transfer.
+// Their messages and disk writes then count as that wait, and their rows are grouped.
+
+import { t } from '../../language/translate.ts';
+import { isPdNode, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { during, isOf, last, type Asked, type Span } from '../journal/search.ts';
+import { shown } from '../state/format.ts';
+import { txnName } from '../transactions/txn-words.ts';
+import { awaitedWords } from './span-words.ts';
+import { groupOf } from './spans.ts';
+import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
+
+/** A span on the deciding path, with what its client made of it. */
+export interface Row {
+  readonly span: TraceSpan;
+  /** The lock that the client found in the call's answer. */
+  readonly met: SpanFacts | null;
+  /** For a backoff, what the client backs off from. */
+  readonly backoff: 'error' | 'lock' | 'restart' | null;
+}
+
+const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
+
+/** The same span, in which ordinary work counts as this wait. A wait of its own stays what it is. */
+function counted(span: TraceSpan, cost: Wait, facts: SpanFacts, also?: Cost): TraceSpan {
+  if (span.cost === null)
+    return { ...span, children: span.children.map((each) => counted(each, cost, facts, also)) };
+  return PLAIN.includes(span.cost) || span.cost === also ? { ...span, cost, facts } : span;
+}
+
+/** Runs of neighbors with the same key. A null key stands alone. */
+function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | null): Item[][] {
+  const runs: Item[][] = [];
+  let previous = null;
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== null && key === previous) runs.at(-1)?.push(item);
+    else runs.push([item]);
+    previous = key;
+  }
+  return runs;
+}
+
+export function withWaits(asked: Asked, rows: readonly Row[]): TraceSpan[] {
+  const grouped = withLocks(asked, withRetries(asked, rows));
+  const attempts: TraceSpan[] = [];
+  let current: TraceSpan[] = [];
+  for (const { span, backoff } of grouped) {
+    current.push(span);
+    if (backoff !== 'restart') continue;
+    const { facts } = span;
+    const label = t('Attempt {number}, discarded', { number: attempts.length + 1 });
+    const children = current.map((each) => counted(each, 'conflict', facts));
+    attempts.push(groupOf(children, { kind: 'attempt', label, where: facts.error ?? '', facts }));
+    current = [];
+  }
+  return [...attempts, ...current];
+}
+
+const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
+  DiskFull: 'full',
+  RecoveryInProgress: 'recovery',
+  ProposalInMergingMode: 'merge',
+  ServerIsBusy: 'store',
+  ReadIndexNotReady: 'store',
+  RegionNotInitialized: 'store',
+  'pd-refused': 'pd',
+};
+
+const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
+const LEADERLESS: readonly string[] = [
+  ...UNANSWERED,
+  'NotLeader',
+  'StaleCommand',
+  'UndeterminedResult',
+];
+
+const isRetry = ({ span, backoff }: Row): boolean => span.kind === 'failed' || backoff === 'error';
+
+function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
+  const keys = new Map<Row, string | null>();
+  for (const [i, row] of rows.entries()) {
+    const isBetween = row.span.kind === 'lookup' && i > 0 && keys.get(rows[i - 1]!) !== null;
+    keys.set(row, isRetry(row) || isBetween ? 'retry' : null);
+  }
+  return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
+    // A store that only sends the client elsewhere costs a round trip, and no wait.
+    const hasWaited = run.some(
+      ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
+    );
+    if (!hasWaited) return run;
+    let reason: { wait: Wait; facts: SpanFacts } | null = null;
+    const waits: Wait[] = [];
+    const children = run.map(({ span }) => {
+      if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
+      const { wait, facts } = reason ?? { wait: 'backoff', facts: span.facts };
+      waits.push(wait);
+      return counted(span, wait, facts, 'answer');
+    });
+    const [only] = children;
+    if (only !== undefined && children.length === 1)
+      return [{ span: only, met: null, backoff: null }];
+    const wait = waits.includes('leader') ? 'leader' : (waits[0] ?? 'backoff');
+    const label = t('Retry, waiting for {awaited}', { awaited: awaitedWords(wait) });
+    const count = run.filter(({ span }) => span.kind === 'failed').length;
+    const where = t('{count, plural, one {# failed call} other {# failed calls}}', { count });
+    return [
+      { span: groupOf(children, { kind: 'retries', label, where }), met: null, backoff: null },
+    ];
+  });
+}
+
+/** What a failed call, and the backoff after it, count as. */
+function reasonFor(
+  asked: Asked,
+  call: TraceSpan,
+  previous: { wait: Wait; facts: SpanFacts } | null,
+): { wait: Wait; facts: SpanFacts } {
+  const { facts, nodes } = call;
+  const { error = '', region } = facts;
+  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, call))
+    return { wait: 'leader', facts };
+  if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
+  // After a store has not answered, the client tries the others, which send it back.
+  if (error === 'NotLeader' && previous?.wait === 'answer') return previous;
+  return { wait: BY_ERROR[error] ?? 'route', facts };
+}
+
+/** Whether the Region was without a leader, or elected one, in this time. */
+function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
+  const won = last(asked, 'raft/became-leader', to, ({ event }) => event.region === region);
+  if (won === null) return !isLedAt(asked, region, to);
+  const store = won.id.node;
+  const term = { from: won.at, to };
+  const ends = [
+    ...during(asked, 'raft/became-follower', term, isOf({ store, region })),
+    ...(['node/killed', 'node/destroyed', 'node/panicked'] as const).flatMap((type) =>
+      during(asked, type, term, ({ event }) => event.node === store),
+    ),
+  ];
+  return won.at >= from || ends.some(({ n }) => n > won.n);
+}
+
+/** An election may be too old to be kept, and then the leader's commits still show it. */
+const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
+  last(
+    asked,
+    'raft/committed',
+    at,
+    ({ event }) => event.region === region && event.by === 'quorum',
+  ) !== null;
+
+const lockIn = ({ children }: TraceSpan): number =>
+  children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
+
+/** A wait for a lock lasts from the first sign of it, through asking about it and trying again, to the last. */
+function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
+  let held: SpanFacts | null = null;
+  const marked = rows.map((row) => {
+    const { span, met, backoff } = row;
+    const place = lockIn(span);
+    const sign = span.children[place]?.facts ?? met;
+    const before = held;
+    const isAsking =
+      backoff === 'lock' ||
+      ['timestamp', 'lookup', 'resolve', 'rollback', 'retries'].includes(span.kind);
+    if (sign === null) {
+      held = isAsking ? before : null;
+      return held === null
+        ? { row, lock: null }
+        : { row: { ...row, span: counted(span, 'lock', held) }, lock: held };
+    }
+    const isSame = before?.lock?.startTs === sign.lock?.startTs;
+    const lock = before !== null && isSame ? before : sign;
+    held = met === null ? null : { ...lock, lock: met.lock ?? lock.lock! };
+    const children = span.children.map((child, i) => {
+      if (i === place) return { ...child, facts: lock };
+      if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);
+      return before === null ? child : counted(child, 'lock', before);
+    });
+    return { row: { ...row, span: { ...span, children } }, lock };
+  });
+  return runsOf(marked, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap(
+    (run) => {
+      const lock = run[0]?.lock?.lock;
+      if (lock === undefined || run.length === 1) return run.map(({ row }) => row);
+      const span = groupOf(
+        run.map(({ row }) => row.span),
+        {
+          kind: 'retries',
+          label: t('Wait for the lock on {key}', { key: shown(lock.key) }),
+          where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
+          facts: { lock },
+        },
+      );
+      return [{ span, met: null, backoff: null }];
+    },
+  );
+}
