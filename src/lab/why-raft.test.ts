@@ -49,3 +49,9 @@ test('a fault that begins as a wait ends is no reason for it', async () => {
   );
   expect(await told(lab, 'why entry 7')).not.toContain('You killed');
 });
+
+test('a node that was paused and then killed is down because of the kill alone', async () => {
+  const answer = await told(await after('pause s2; wait 1s; kill s2; wait 1s'), 'why s2');
+  expect(answer).toMatch(/^You killed S2, and it has been down for 1.0 s/);
+  expect(answer).not.toContain('paused');
+});

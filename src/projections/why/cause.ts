@@ -5,7 +5,8 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Act } from '../state/acts.ts';
 import { asSentence } from '../wording/line.ts';
 import { verdictWords, type AnyVerdict } from '../rules/rule-words.ts';
-import { t } from '../../language/translate.ts';
+import type { Asked } from '../journal/search.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { actWords } from './acts.ts';
 import type { Claim } from './claims.ts';
 
@@ -113,6 +114,18 @@ export const answer = (
   sentence: string,
   because: Cause['because'] = NONE,
 ): Root => cause('answer', record, sentence, because);
+
+/** An answer that says what is known, and admits that the records give no reason for it. */
+export function unexplained(asked: Asked, known: string | null): Root {
+  const isKept = isWhole(asked);
+  const limit = isKept
+    ? t('The records give no reason, so Loom cannot tell more.')
+    : t('The older records are no longer kept, so Loom cannot tell more.');
+  return { ...answer(null, paragraph([known, limit])), claims: [{ type: 'cannot-tell', isKept }] };
+}
+
+/** Whether the records reach back to the start of the cluster. */
+export const isWhole = ({ records }: Asked): boolean => records.ofType('world/started').length > 0;
 
 /** An answer that ends with what a rule found. `statement` has no final period. */
 export function decided(

@@ -2,7 +2,7 @@
 // a duration or an order of events must come with its claim.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Wait } from '../trace/trace.ts';
 
 export type Claim =
@@ -62,6 +62,34 @@ export type Claim =
       readonly from: Micros;
       readonly to: Micros;
       readonly isWorking: boolean;
+    }
+  /** The node has had this status since `since`, and has not run since then. */
+  | {
+      readonly type: 'down';
+      readonly node: NodeId;
+      readonly status: 'down' | 'paused' | 'destroyed';
+      readonly since: Micros;
+    }
+  /**
+   * At `at`, `store` was the first leader whose commit index, by its own decision, reached this entry. If both are null, no
+   * replica has committed the entry yet.
+   */
+  | {
+      readonly type: 'committed';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly store: NodeId | null;
+      readonly at: Micros | null;
+    }
+  /** At `at`, the store answered or ignored this peer's request for a vote or pre-vote, and it has had no such request since. */
+  | {
+      readonly type: 'voted';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly candidate: PeerId;
+      readonly term: number;
+      readonly isGranted: boolean;
+      readonly at: Micros;
     }
   /** The command at this place in the journal is a reason for something that was under way in this stretch. */
   | {

@@ -16,7 +16,7 @@ import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { answer, decided, explained, type Root } from './cause.ts';
 import { entryProgress } from './entry-answers.ts';
-import { whyNotUp } from './node-answers.ts';
+import { whyNotUp } from './why-down.ts';
 import { courseOf, operationCauses, type Course } from './operations.ts';
 import { isOfNewestCall } from './requests.ts';
 import { last, newest, type Asked, type RecordOf } from '../journal/search.ts';

@@ -12,7 +12,7 @@ import { answer, decided, decisive, explained, type Root } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
 import { decisionOn, type Entry } from './entries.ts';
 import { entry as entryCauses } from './events.ts';
-import { silenceWords } from './node-answers.ts';
+import { silenceWords } from './why-down.ts';
 import { whyEntryLost } from './recovery.ts';
 import { isOf, newest, present, type Asked } from '../journal/search.ts';
 

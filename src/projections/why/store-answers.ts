@@ -15,7 +15,7 @@ import { diskWaits, regionWaits } from './disk-waits.ts';
 import { election, lastCampaign, leadership, votesFor } from './elections.ts';
 import { event, message } from './events.ts';
 import { noMajority, regionAt } from './majority.ts';
-import { silenceWords, whyNotUp } from './node-answers.ts';
+import { silenceWords, whyNotUp } from './why-down.ts';
 import { linkTroubles } from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forceOrder } from './recovery.ts';

@@ -7,6 +7,7 @@ import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
 import type { CauseKind } from './cause.ts';
 import { effectAlong } from './effects.ts';
+import type { Explanation } from './explanation.ts';
 import {
   culpritFor,
   harmStep,
@@ -28,6 +29,16 @@ const TIMELESS: readonly CauseKind[] = [
   'held-up',
   'waited',
 ];
+
+/** The brief and the details of one finding. */
+export function explain(asked: Asked, topic: Topic): Explanation {
+  const brief = topicBrief(asked, topic);
+  const { root } = brief.reason;
+  const claims = [...(topic.claims ?? [])];
+  if (root.kind === 'command')
+    claims.push({ type: 'caused', command: root.n, from: root.at, to: asked.world.at });
+  return { brief, roots: topic.roots ?? [topic.answer], claims };
+}
 
 export function topicBrief(asked: Asked, topic: Topic): Brief {
   const { question, answer, region = null } = topic;

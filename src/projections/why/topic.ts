@@ -3,11 +3,16 @@
 import type { Violation } from '../../sim/judges/judge.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { Cause, Root } from './cause.ts';
+import type { Claim } from './claims.ts';
 
 export interface Topic {
   readonly question: string;
   /** The root whose sentence is the answer if no cause can be blamed. */
   readonly answer: Root;
+  /** The details. By default they are the answer alone. */
+  readonly roots?: readonly Root[];
+  /** What the brief asserts, besides which command it blames. */
+  readonly claims?: readonly Claim[];
   /** The causes that answer this very question. By default they are all of the answer's. */
   readonly causes?: readonly Cause[];
   /** What the root led to. By default the causes say it. */

@@ -7,7 +7,7 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { peerName } from '../cluster/region.ts';
-import { duration, nameIn, nodeName } from '../state/format.ts';
+import { nameIn, nodeName } from '../state/format.ts';
 import { operatorOn } from '../state/pd.ts';
 import { linkKey } from '../state/world.ts';
 import type { Cause, Root } from './cause.ts';
@@ -29,11 +29,10 @@ export const topicOf = (asked: Asked, subject: WhySubject, roots: Roots): Topic 
   byType(TOPICS, subject, asked, roots);
 
 const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
-  store: (member, asked, [answer]) =>
-    downTopic(asked, member.store, answer) ?? {
-      ...storeTopic(asked, member, answer),
-      concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
-    },
+  store: (member, asked, [answer]) => ({
+    ...storeTopic(asked, member, answer),
+    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
+  }),
   vote: (member, asked, [answer]) => voteTopic(asked, member, answer),
   entry: ({ region, index }, asked, [answer]) => ({
     ...entryTopic(asked, region, index, answer),
@@ -47,16 +46,14 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
     concerns: (violation) => mentions(violation, ['region', 'regions'], region),
   }),
   route: ({ region }, asked, roots) => routeTopic(asked, region, roots.at(-1) ?? roots[0]),
-  member: ({ member }, asked, [own, group = own]) =>
-    downTopic(asked, member, own) ?? {
-      ...groupTopic(asked, group),
-      concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
-    },
-  client: ({ client }, asked, [answer]) =>
-    downTopic(asked, client, answer) ?? {
-      question: t('Why is {client} idle?', { client: nodeName(client) }),
-      answer,
-    },
+  member: ({ member }, asked, [own, group = own]) => ({
+    ...groupTopic(asked, group),
+    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
+  }),
+  client: ({ client }, _, [answer]) => ({
+    question: t('Why is {client} idle?', { client: nodeName(client) }),
+    answer,
+  }),
   operation: ({ op }, _, [answer]) => ({
     question: t('What became of operation {op}?', { op }),
     answer,
@@ -67,25 +64,6 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
   message: ({ sent }, asked, [answer]) => messageTopic(asked, sent, answer),
   event: ({ n }, asked, [answer]) => eventTopic(asked, n, answer),
 };
-
-/** Null while the node runs. */
-function downTopic(asked: Asked, id: NodeId, answer: Root): Topic | null {
-  const { world } = asked;
-  const status = world.nodes[id]?.status ?? 'up';
-  if (status === 'up') return null;
-  const node = nameIn(world, id);
-  const causes = outages(asked, id, present(asked)).slice(-1);
-  const time = duration(world.at - (causes[0]?.record.at ?? 0));
-  if (status === 'paused') {
-    const effect = t('it has handled nothing for {time}', { time });
-    return { question: t('Why is {node} paused?', { node }), answer, causes, effect };
-  }
-  const effect =
-    status === 'destroyed'
-      ? t('its disk is gone for good')
-      : t('it has been down for {time}', { time });
-  return { question: t('Why is {node} down?', { node }), answer, causes, effect };
-}
 
 const HOLD_UPS = ['disk-wait', 'frozen', 'recovery-wait', 'recovery-stage'] as const;
 

@@ -25,6 +25,7 @@ import type { WhySubject } from './subject.ts';
 import { topicBrief } from './topic-brief.ts';
 import { topicOf } from './topics.ts';
 import { lastOperationOf, whyTransaction } from './txn-answers.ts';
+import { whyDown } from './why-down.ts';
 import { writtenAnswers } from './written-rules.ts';
 
 export interface WhyAnswer {
@@ -41,7 +42,8 @@ export interface WhyAnswer {
 }
 
 const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
-  store: (subject, asked) => layered(asked, subject, whyStore(asked, subject)),
+  store: (subject, asked) =>
+    whyDown(asked, subject.store) ?? layered(asked, subject, whyStore(asked, subject)),
   vote: (subject, asked) => layered(asked, subject, [whyVote(asked, subject)]),
   entry: (subject, asked) => layered(asked, subject, [whyEntry(asked, subject)]),
   region: (subject, asked) => layered(asked, subject, [whyRegion(asked, subject.region)]),
@@ -50,11 +52,13 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   event: (subject, asked) => layered(asked, subject, [whyEvent(asked, subject.n)]),
 
   route: (subject, asked) => layered(asked, subject, whyRoute(asked, subject.region)),
-  member: (subject, asked) => layered(asked, subject, whyMember(asked, subject.member)),
+  member: (subject, asked) =>
+    whyDown(asked, subject.member) ?? layered(asked, subject, whyMember(asked, subject.member)),
 
   key: ({ key, space }, asked) => whyKey(asked, key, space ?? 'txn'),
 
-  client: (subject, asked) => layered(asked, subject, whyClient(asked, subject.client)),
+  client: (subject, asked) =>
+    whyDown(asked, subject.client) ?? layered(asked, subject, whyClient(asked, subject.client)),
   operation: (subject, asked) => layered(asked, subject, whyOperation(asked, subject.op)),
   transaction: (subject, asked) => layered(asked, subject, whyTransaction(asked, subject.name)),
 };

@@ -1,32 +1,58 @@
-// Answers why a node does not run, and why it does not answer another one.
+// Answers why a node does not run.
 
 import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { isAlive } from '../cluster/questions.ts';
-import { clock, nodeName } from '../state/format.ts';
+import { clock, duration, nameIn, nodeName } from '../state/format.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
-import { answer, type Root } from './cause.ts';
+import { answer, unexplained, type Root } from './cause.ts';
+import type { Explanation } from './explanation.ts';
 import { stopsOf, whyStopped, type Stop } from './obstacles.ts';
+import { explain } from './topic-brief.ts';
 import { newest, present, type Asked } from '../journal/search.ts';
 
+/** Null while the node runs, or if there is none. It may be a store, a client or a member of PD. */
+export function whyDown(asked: Asked, id: NodeId): Explanation | null {
+  const { world } = asked;
+  const state = world.nodes[id];
+  if (state === undefined || state.status === 'up') return null;
+  const { status, since } = state;
+  const node = nameIn(world, id);
+  const time = duration(world.at - since);
+  const effect =
+    status === 'paused'
+      ? t('it has handled nothing for {time}', { time })
+      : status === 'destroyed'
+        ? t('its disk is gone for good')
+        : t('it has been down for {time}', { time });
+  return explain(asked, {
+    question:
+      status === 'paused'
+        ? t('Why is {node} paused?', { node })
+        : t('Why is {node} down?', { node }),
+    answer: whyNotUp(asked, id),
+    effect,
+    claims: [{ type: 'down', node: id, status, since }],
+  });
+}
+
+/** Only the newest stop gave the node its present status. */
 export function whyNotUp(asked: Asked, id: NodeId): Root {
-  const status = asked.world.nodes[id]?.status;
-  const type = status === 'paused' || status === 'destroyed' ? `node/${status}` : 'node/killed';
-  const stops = stopsOf(asked, id, present(asked));
-  const because = () => stops.flatMap((each) => whyStopped(asked, each, id));
-  const stop = stops.findLast(({ event }) => event.type === type);
-  if (stop !== undefined) return answer(stop, stopWords(asked, stop), because);
-  const node = nodeName(id);
-  return answer(
-    null,
-    status === 'paused' ? t('{node} is paused.', { node }) : t('{node} is down.', { node }),
-    because,
+  const stop = stopsOf(asked, id, present(asked)).at(-1);
+  if (stop !== undefined)
+    return answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id));
+  const node = nameIn(asked.world, id);
+  return unexplained(
+    asked,
+    asked.world.nodes[id]?.status === 'paused'
+      ? t('{node} is paused.', { node })
+      : t('{node} is down.', { node }),
   );
 }
 
 function stopWords(asked: Asked, { event, at, cause }: Stop): string {
-  const node = nodeName(event.node);
+  const node = nameIn(asked.world, event.node);
   const time = clock(at);
   if (event.type === 'node/paused')
     return t('{node} was paused at {time}, and handles nothing until you resume it.', {
@@ -35,7 +61,9 @@ function stopWords(asked: Asked, { event, at, cause }: Stop): string {
     });
   if (event.type === 'node/destroyed')
     return t('{node} lost its power and its disk at {time}.', { node, time });
-  if (event.type === 'node/killed' && event.why !== 'command')
+  if (event.type === 'node/panicked' || event.why === 'crash')
+    return t('{node} crashed at {time}.', { node, time });
+  if (event.why === 'power-cut')
     return t('{node} lost its power when this cluster was closed at {time}.', { node, time });
   const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
   return trap === null || cause?.n !== trap.id.n
