@@ -1,0 +1,45 @@
+// Asks Why about everything in random runs, and has the oracle check each answer. LOOM_WHY_RUNS sets the number of runs, and
+// LOOM_WHY_SEED the first seed. If LOOM_WHY_SCRIPTS names a folder, it gets a script for each false answer.
+
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { reasonSentence } from '../projections/why/brief.ts';
+import { why } from '../projections/why/why.ts';
+import { flawsOf } from '../testing/harness/why-oracle.ts';
+import { Truth } from '../testing/harness/why-oracle-truth.ts';
+import { subjectsOf, whyRun } from '../testing/harness/why-runs.ts';
+import { askedOf } from './why-asked.ts';
+
+const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 24);
+const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
+const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
+
+test('no answer is false, and few say that Loom cannot tell', async () => {
+  const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
+  const wrong: string[] = [];
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+    const truth = new Truth();
+    let askedAt = 0;
+    for await (const { lab, records, script, isOver } of whyRun(seed)) {
+      const { now } = lab.conductor;
+      const asked = askedOf(lab.world, lab.journal, now);
+      truth.follow(records);
+      for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
+        const answer = why(asked, subject);
+        const flaws = flawsOf(subject, answer, truth, now);
+        counts.answers += 1;
+        counts.claims += answer.claims.length;
+        if (answer.claims.some(({ type }) => type === 'cannot-tell')) counts.cannotTell += 1;
+        if (flaws.length === 0) continue;
+        counts.false += 1;
+        const sentence = reasonSentence(answer.brief.reason);
+        wrong.push([`Seed ${seed} at ${now}, ${line}: ${sentence}`, ...flaws].join('\n  '));
+        if (SCRIPTS) writeFileSync(`${SCRIPTS}/${seed}-${now}.loom`, `${script.join('\n')}\n`);
+      }
+      askedAt = now;
+    }
+  }
+  if (process.env['LOOM_WHY_RUNS']) console.log(counts);
+  expect(wrong.join('\n')).toBe('');
+  expect(counts.cannotTell).toBeLessThanOrEqual(counts.answers * 0.02);
+}, 3_600_000);

@@ -1,0 +1,237 @@
+// Confirms an answer of Why from the complete journal: its claims, its steps and its trace. It takes only types from
+// `projections`. An answer that lacks a claim which its question calls for is wrong too.
+
+import { byType, type ByType } from '../../base/by-type.ts';
+import type { Trace } from '../../projections/trace/trace.ts';
+import type { Claim } from '../../projections/why/claims.ts';
+import type { WhySubject } from '../../projections/why/subject.ts';
+import type { WhyAnswer } from '../../projections/why/why.ts';
+import { overlap, within, type Operation, type Truth } from './why-oracle-truth.ts';
+import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
+
+/** With the default settings, a message takes at most 40 ms, and a store's work on a call a few messages more. */
+const SLOWEST_HOP = 40_000;
+const SLOWEST_CALL = 600_000;
+
+/** The calls that were sent before the operation ended. Later ones clean up in the background. */
+const callsOf = ({ calls, to }: Operation) => calls.filter(({ from }) => from < to);
+
+function calmChecks(op: Operation, truth: Truth, now: number): Checks {
+  const end = Math.min(op.to, now);
+  const heard = callsOf(op).filter(({ to }) => to <= end);
+  const faults = [...truth.outages.values()].flat();
+  const isSlow = ({ from, to }: { from: number; to: number }, most: number) =>
+    Math.min(to, end) - from > most && faults.some((fault) => overlap(fault, { from, to }));
+  return {
+    'a call failed':
+      heard.every(({ error }) => error === null) && op.backoffs.every(({ from }) => from >= end),
+    'it waited for a lock': callsOf(op).every(({ blocks }) => blocks.every((b) => b.from >= end)),
+    'its client was paused': !truth.outages
+      .get(`pause ${op.client}`)
+      ?.some((pause) => overlap(pause, op) && pause.from < end),
+    'a fault slowed a call': !callsOf(op).some(
+      (call) =>
+        isSlow(call, SLOWEST_CALL) ||
+        [call.request, call.answer].some((hop) => hop !== null && isSlow(hop, 3 * SLOWEST_HOP)),
+    ),
+  };
+}
+
+/** Runs the checks on the operation that a claim names. */
+const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks): Checks => {
+  const found = truth.operations.get(op);
+  return found === undefined ? { 'there is no such operation': false } : check(found);
+};
+
+const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
+  wrote: (claim, truth) => {
+    const writes = truth.writesOf(claim.space, claim.key);
+    // A range that is deleted again changes nothing, so it is not the writer.
+    const last = writes.findLast(({ isChange }) => isChange);
+    if (last === undefined) return { 'nothing wrote the key': false };
+    return {
+      [`another entry wrote last (${last.index} of Region ${last.region})`]:
+        last.region === claim.region && last.index === claim.index,
+      [`the value is another (${last.value})`]: last.value === claim.value,
+      [`another operation wrote (${last.op})`]: (claim.op ?? last.op) === last.op,
+      'another transaction wrote': (claim.startTs ?? last.startTs) === last.startTs,
+    };
+  },
+  unwritten: ({ space, key }, truth) => ({
+    'it was written': !truth.writesOf(space, key).some(({ isChange }) => isChange),
+  }),
+  holds: ({ key, startTs, op, at }, truth) => {
+    const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
+    if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
+    const own = tenures.find((tenure) => tenure.startTs === startTs);
+    return {
+      'that transaction had no lock then': own !== undefined,
+      'another operation asked for the lock':
+        op === null || own === undefined || own.ops.some((by) => by.op === op && by.at <= at),
+    };
+  },
+  took: (claim, truth, now) =>
+    onOperation(truth, claim.op, ({ from, to }) => ({
+      [`it took another time (${from} to ${to})`]:
+        claim.from === from && claim.to === Math.min(to, now),
+    })),
+  waited: (claim, truth) =>
+    onOperation(truth, claim.op, (op) =>
+      Object.fromEntries(
+        flawsOfWait({ ...claim, op, lockTs: null }, truth).map((flaw) => [flaw, false]),
+      ),
+    ),
+  replicated: ({ op, isSo }, truth) =>
+    onOperation(truth, op, (found) => ({
+      [isSo ? 'it proposed no entry' : 'it proposed an entry']:
+        callsOf(found).some(({ proposedAt }) => (proposedAt ?? Infinity) < found.to) === isSo,
+    })),
+  calm: ({ op }, truth, now) => onOperation(truth, op, (found) => calmChecks(found, truth, now)),
+  leads: ({ region, store, term, since }, truth) => {
+    const reign = truth.reigns.get(region)?.find((each) => each.term === term);
+    return {
+      'that store does not lead that term': reign?.store === store && reign.to === Infinity,
+      'it was elected at another time': (since ?? reign?.from) === reign?.from,
+    };
+  },
+  leaderless: (claim, truth) => {
+    const isInside = ({ at, event }: { at: number; event: { region: number } }) =>
+      event.region === claim.region && claim.from < at && at < claim.to;
+    // A leader that is paused or cut off keeps its role for a while, without being one for anybody else.
+    const isHindered = (store: string) =>
+      [...truth.outages].some(
+        ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
+      ) || [...truth.outages.keys()].some((on) => on.startsWith('hold '));
+    const reigns = (truth.reigns.get(claim.region) ?? []).filter((reign) => overlap(reign, claim));
+    return {
+      'it ends before it begins': claim.from <= claim.to,
+      'a leader committed entries': !truth
+        .all('raft/committed')
+        .some((record) => record.event.by === 'quorum' && isInside(record) && claim.isWorking),
+      'it had a leader':
+        claim.isWorking ||
+        reigns.every(({ store, from }) => from <= claim.from && isHindered(store)),
+    };
+  },
+  caused: (claim, truth) => {
+    const record = truth.records[claim.command];
+    const faults = truth.faults.get(claim.command) ?? [];
+    return {
+      'it is no command': record?.event.type === 'command/given',
+      'the command came afterward': (record?.at ?? 0) <= claim.to,
+      'the fault was repaired before':
+        faults.length === 0 || faults.some((f) => f.to >= claim.from),
+    };
+  },
+  'cannot-tell': () => ({}),
+};
+
+/** What is false about one claim, at the moment `now`. */
+export const flawsOfClaim = (claim: Claim, truth: Truth, now: number): string[] =>
+  failed(byType(CLAIMS, claim, truth, now)).map(
+    (flaw) => `${claim.type}: ${flaw} (${JSON.stringify(claim)})`,
+  );
+
+/** The parts of an answer that assert something. */
+export interface Asserted {
+  readonly claims: readonly Claim[];
+  /** The places of the commands that the sentence, its steps and its chain give as reasons. */
+  readonly blamed: readonly number[];
+}
+
+/** The operations that an answer is about. */
+function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
+  if (subject.type === 'operation') return [truth.operations.get(subject.op) ?? []].flat();
+  if (subject.type !== 'transaction') return [];
+  const begun = truth.all('client/txn-begun').findLast(({ event }) => event.name === subject.name);
+  return [...truth.operations.values()].filter(({ transactions }) =>
+    transactions.has(begun?.event.startTs),
+  );
+}
+
+/** An answer may not be silent about what its question is for, or claim only a part of a wait. */
+function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth): Checks {
+  const has = (...types: Claim['type'][]) =>
+    claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
+  if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
+  if (subject.type === 'transaction') return { 'it claims nothing': claims.length > 0 };
+  if (subject.type === 'key') {
+    const isLocked =
+      subject.space !== 'raw' && truth.locks.get(subject.key)?.at(-1)?.to === Infinity;
+    return isLocked
+      ? { 'it claims no holder': has('holds') }
+      : { 'it claims no writer': has('wrote', 'unwritten') };
+  }
+  const [op] = operationsOf(subject, truth);
+  if (op === undefined) return {};
+  const waits = claims.flatMap((claim) =>
+    claim.type === 'waited' && claim.op === op.op && claim.wait === 'lock' ? [claim] : [],
+  );
+  const queued = callsOf(op)
+    .flatMap(({ blocks }) => blocks)
+    .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
+  return {
+    'it claims no duration': has('took'),
+    'it leaves out a part of the wait for a lock': queued.every((block) =>
+      waits.some((wait) => within({ from: block.from, to: block.from }, wait)),
+    ),
+  };
+}
+
+/** A command cannot have held up what had ended. Only a transaction's locks outlast its operations. */
+function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: Truth): boolean {
+  const ops = operationsOf(subject, truth);
+  const isOver = ({ transactions }: Operation) =>
+    subject.type === 'operation' ||
+    truth.all('client/txn-ended').some(({ event }) => transactions.has(event.startTs));
+  if (ops.length === 0 || !ops.every(isOver)) return true;
+  const end = Math.max(...ops.map(({ to }) => to));
+  const ended = truth.all('client/op-ended').findLast(({ event }) => event.op === ops.at(-1)?.op);
+  const isLate = (n: number) => (ended ? n > ended.n : (truth.records[n]?.at ?? 0) > end);
+  return !blamed.some(isLate);
+}
+
+export const flawsOfAsserted = (
+  subject: WhySubject,
+  asserted: Asserted,
+  truth: Truth,
+  now: number,
+): string[] => [
+  ...asserted.claims.flatMap((claim) => flawsOfClaim(claim, truth, now)),
+  ...failed({
+    ...subjectChecks(subject, asserted, truth),
+    'it blames a command that came after the end': isBlameInTime(subject, asserted, truth),
+  }),
+];
+
+export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number[] {
+  const acts = [...steps, ...chain].filter(({ act }) => act?.type === 'command');
+  return [...(reason.root.kind === 'command' ? [reason.root] : []), ...acts].map(({ n }) => n);
+}
+
+/** Everything that is false about an answer, or missing from it. */
+export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, now: number) {
+  const { brief, chain, claims } = answer;
+  const { root } = brief.reason;
+  const { trace = null } = brief as { trace?: Trace | null };
+  const [op] = subject.type === 'operation' ? operationsOf(subject, truth) : [];
+  const checks = {
+    'its steps are out of order': brief.steps.every(
+      ({ at }, i) => (brief.steps[i - 1]?.at ?? 0) <= at,
+    ),
+    // A step about the present has no record of its own.
+    'a step cites no record of its time': [...brief.steps, ...chain].every(
+      ({ n, at }) => truth.records[n]?.at === at || (n <= truth.records.length && at === now),
+    ),
+    'its sentence blames a fault without a claim':
+      root.kind !== 'command' ||
+      !truth.faults.has(root.n) ||
+      claims.some((claim) => claim.type === 'caused' && claim.command === root.n),
+    'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
+  };
+  return [
+    ...failed(checks),
+    ...flawsOfAsserted(subject, { claims, blamed: blamedIn(answer) }, truth, now),
+    ...(trace === null ? [] : flawsOfTrace(trace, subject.type === 'operation', truth, now)),
+  ];
+}
