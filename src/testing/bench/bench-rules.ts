@@ -4,12 +4,7 @@ import { assert, must } from '../../base/assert.ts';
 import { builtInExercises, findExercise } from '../../exercises/catalog.ts';
 import { judgeRule } from '../../exercises/referee.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
-import { percentile, type Figure } from './figures.ts';
-
-const processorMs = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
-};
+import { percentile, processorMs, type Figure } from './figures.ts';
 
 /** Processor time until the first report of a case that differs, and until the verdict. */
 async function judge(name: string, text: string) {

@@ -19,6 +19,7 @@ import { measurePlayground } from './bench-playground.ts';
 import { soakPlayground } from './bench-soak.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
 import { measureRules } from './bench-rules.ts';
+import { measureWhy } from './bench-why.ts';
 import type { Figure } from './figures.ts';
 import { runProgram, say, wholeNumber } from '../../cli/program.ts';
 import { ExitError } from '../../cli/exit-error.ts';
@@ -42,6 +43,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   histories: measureHistories,
   forks: measureHistoriesInPage,
   rules: measureRules,
+  why: measureWhy,
   experiments: measureExperiments,
   class: measureClass,
   playground: measurePlayground,
@@ -71,6 +73,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node
   forks      the same actions in Chromium on IndexedDB
   rules      the referee of the rule exercises on right and wrong answers, in one round
+  why        an answer of Why in random runs, and after ten busy minutes, as the console and as the page asks
   experiments
              short runs in turns with the checkout in LOOM_BASELINE; then each experiment and the odds in Chromium, once
   class      grading twelve tasks of 300 students, or of LOOM_STUDENTS, with faults planted; once

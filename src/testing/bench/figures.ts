@@ -46,3 +46,9 @@ export async function timed(
   const { user, system } = process.cpuUsage(used);
   return { wall: performance.now() - began, thread: (user + system) / 1000 };
 }
+
+/** The processor time of this process so far, which a busy machine disturbs less than the wall clock. */
+export function processorMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}

@@ -1,0 +1,77 @@
+// The processor time of an answer of Why: about everything in random runs, and about what is recent after ten busy minutes.
+
+import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { askedOf } from '../../lab/why-asked.ts';
+import { recordsOf } from '../../projections/journal/search.ts';
+import type { WhySubject } from '../../projections/why/subject.ts';
+import { why } from '../../projections/why/why.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { labOf, runAll } from '../harness/lab-of.ts';
+import { subjectsOf, whyRun } from '../harness/why-runs.ts';
+import { percentile, processorMs, type Figure } from './figures.ts';
+
+/** Twenty writes a second, and transfers that meet. In every minute, the leader is down for ten seconds. */
+const TRANSFERS = ['c2: move 1 amy tom pessimistic', 'c3: move 1 tom amy', 'wait 2s'];
+const SETUP = ['begin', 'put amy 500', 'put tom 500', 'commit', 'wait 5s', 'load hot 20/s'];
+const minute = (victim: string): string[] =>
+  Array.from({ length: 30 }, (_, i) => [
+    ...(i === 22 ? [`kill ${victim}`] : i === 27 ? [`restart ${victim}`] : []),
+    ...TRANSFERS,
+  ]).flat();
+
+type Times = Record<'console' | 'page', number[]>;
+
+/** The page sorts the records that it keeps by type for each question, and that time counts. */
+function ask(lab: Lab, kept: readonly JournalRecord[], subject: WhySubject, times: Times): void {
+  const { world, journal, conductor } = lab;
+  const began = processorMs();
+  why(askedOf(world, journal, conductor.now), subject);
+  const between = processorMs();
+  why({ world, records: recordsOf(kept.slice()), now: conductor.now, violations: [] }, subject);
+  times.console.push(between - began);
+  times.page.push(processorMs() - between);
+}
+
+const spread = (name: string, times: Times): Figure[] =>
+  Object.entries(times).flatMap(([asker, list]) =>
+    [50, 95, 99].map((p) => ({
+      name: `${name} (${list.length}), ${asker}, p${p}`,
+      value: percentile(list, p),
+      unit: 'ms',
+    })),
+  );
+
+async function inRandomRuns(runs: number): Promise<Figure[]> {
+  const times: Times = { console: [], page: [] };
+  for (let seed = 1; seed <= runs; seed++)
+    for await (const { lab, records, isOver } of whyRun(seed))
+      for (const [, subject] of isOver ? subjectsOf(lab, 0) : []) ask(lab, records, subject, times);
+  return spread('every subject of random runs', times);
+}
+
+async function afterBusyMinutes(): Promise<Figure[]> {
+  let kept: JournalRecord[] = [];
+  const lab = await labOf(7, { clients: 3 }, (records) => {
+    if (kept.length > RECORDS_KEPT * 1.25) kept = kept.slice(-RECORDS_KEPT);
+    kept.push(...records);
+  });
+  await runAll(lab, SETUP);
+  for (let i = 0; i < 10; i++) {
+    const { value } = lab.evaluate("leader('r1')") as { value: unknown };
+    await runAll(lab, minute(String(value)));
+  }
+  const recent: Times = { console: [], page: [] };
+  const others: Times = { console: [], page: [] };
+  for (const [, subject] of subjectsOf(lab, lab.conductor.now - 20_000_000))
+    ask(lab, kept, subject, subject.type === 'operation' ? recent : others);
+  return [
+    ...spread('after ten busy minutes, operations of the last 20 s', recent),
+    ...spread('after ten busy minutes, other subjects', others),
+  ];
+}
+
+export const measureWhy = async (rounds: number): Promise<Figure[]> => [
+  ...(await inRandomRuns(4 * rounds)),
+  ...(await afterBusyMinutes()),
+];
