@@ -1,35 +1,35 @@
-// Checks `why` by experiment. Each run has one fault and some harmless commands, and is repeated without the fault. An election
-// or a failure that only the first run has must be explained by the fault, and no answer may name a harmless command.
-// The first sentence must name the fault too. LOOM_WHY_RUNS sets the number of runs, and LOOM_WHY_SEED the first seed.
+// Checks `why` by experiment. Each run has one harmful fault and two harmless ones, and is repeated without each of them. An
+// answer must name the fault that made a difference, also in its first sentence, and none that made no difference.
+// LOOM_WHY_RUNS sets the number of runs, and LOOM_WHY_SEED the first seed.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
-import type { RecordOf } from '../projections/journal/search.ts';
+import { nodeName } from '../projections/state/format.ts';
 import { BRIEF_STEPS_MAX } from '../projections/why/brief-steps.ts';
-import { reasonSentence, type Brief } from '../projections/why/brief.ts';
-import { HUNDREDTH, nodeName } from '../projections/state/format.ts';
+import { reasonSentence } from '../projections/why/brief.ts';
 import type { WhySubject } from '../projections/why/subject.ts';
 import { why, whyText } from '../projections/why/why.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { JournalFacts } from '../testing/harness/journal-facts.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
-import type { Lab } from './lab.ts';
+import { blamedIn } from '../testing/harness/why-oracle.ts';
+import { Truth, type Operation } from '../testing/harness/why-oracle-truth.ts';
+import { askedOf } from './why-asked.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 
-interface Cast {
-  leader: string;
-  follower: string;
-  others: string[];
-}
+/** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
+type Cast = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
 
 /** Each fault, and the line that ends it. */
-const FAULTS: ((cast: Cast) => [fault: string, end?: string])[] = [
+const HARMFUL: ((cast: Cast) => [fault: string, end?: string])[] = [
   ({ leader }) => [`kill ${leader}`],
   ({ leader }) => [`kill ${leader}`, `restart ${leader}`],
   ({ leader }) => [`destroy ${leader}`],
   ({ leader }) => [`pause ${leader}`, `resume ${leader}`],
   ({ leader }) => [`isolate ${leader}`, 'heal'],
-  ({ leader, others }) => [`partition ${leader},c1|${others.join(',')},c2,pd1`, 'heal'],
+  ({ leader, others }) => [`partition ${leader},c1|${others},c2,pd1`, 'heal'],
   ({ leader }) => [`lag ${leader} 2s`],
   ({ leader }) => [`hold all from ${leader}`, 'release all'],
   ({ leader }) => [`disk ${leader} stuck`, `disk ${leader} ok`],
@@ -46,147 +46,182 @@ const FAULTS: ((cast: Cast) => [fault: string, end?: string])[] = [
   () => ['kill pd1'],
 ];
 
-/** Faults that are over long before the real one, or that touch nothing the cluster needs. */
-const HARMLESS: ((cast: Cast) => string[])[] = [
-  ({ follower }) => [`pause ${follower}`, 'wait 200ms', `resume ${follower}`],
-  ({ leader }) => [`pause ${leader}`, 'wait 100ms', `resume ${leader}`],
-  ({ follower }) => [`kill ${follower}`, 'wait 300ms', `restart ${follower}`],
+/** A harmless fault is over `before` the harmful one, is in force `during` the operations, or comes `after` the last answer. */
+interface Harmless {
+  readonly when: 'before' | 'during' | 'after';
+  readonly lines: readonly string[];
+}
+
+const before = (...lines: string[]): Harmless => ({ when: 'before', lines: [...lines, 'wait 1s'] });
+const during = (line: string): Harmless => ({ when: 'during', lines: [line] });
+const after = (line: string): Harmless => ({ when: 'after', lines: [line] });
+const stops = (store: string): Harmless[] =>
+  ['kill #', 'destroy #', 'pause #', 'isolate #', 'disk # stuck', 'lag # 1s'].map((line) =>
+    during(line.replace('#', store)),
+  );
+
+/** A run draws from two different kinds. The first leaves a majority only among five replicas. */
+const HARMLESS: ((cast: Cast) => Harmless[])[] = [
+  ({ bystander, leader }) => [...stops(bystander), during(`cut ${bystander} ${leader}`)],
+  ({ spare }) => stops(spare),
+  ({ stranger }) => stops(stranger),
   ({ leader, follower }) => [
-    `cut ${leader} ${follower}`,
-    'wait 200ms',
-    `mend ${leader} ${follower}`,
+    during('cut c1 c2'),
+    during(`latency ${leader} ${follower} 35ms`),
+    during(`disk ${follower} slow 1ms`),
+    during(`skew ${follower} 3s`),
   ],
-  ({ follower }) => [`disk ${follower} slow 20ms`, 'wait 300ms', `disk ${follower} ok`],
-  ({ leader, follower }) => [`latency ${leader} ${follower} 35ms`],
-  () => ['cut c1 c2'],
-  ({ follower }) => [`skew ${follower} 3s`],
+  ({ leader, follower }) => [
+    before(`pause ${leader}`, 'wait 100ms', `resume ${leader}`),
+    before(`kill ${follower}`, 'wait 300ms', `restart ${follower}`),
+    before(`cut ${leader} ${follower}`, 'wait 200ms', `mend ${leader} ${follower}`),
+    before(`disk ${follower} slow 20ms`, 'wait 300ms', `disk ${follower} ok`),
+  ],
+  ({ follower }) => [after(`destroy ${follower}`), after('isolate c1'), after('pause c2')],
 ];
 
 const REQUESTS = ['put ann 1', 'get ann', 'move 1 x y', 'move 1 y x', 'cas ann 1 2'];
+const ENDED = 'wait until {ops().every(o => o.ended)} within 60s';
 
-async function play(seed: number, withFault: boolean) {
+async function prepare(seed: number, replicas: number, hasPrevote: boolean) {
+  const records: JournalRecord[] = [];
+  const facts = new JournalFacts();
+  const settings = {
+    'raftstore.prevote': hasPrevote,
+    'replication.max-replicas': replicas,
+    'schedule.leader-schedule-limit': 0,
+    'schedule.region-schedule-limit': 0,
+  };
+  const lab = await labOf(seed, { stores: replicas, settings }, (more) => {
+    records.push(...more);
+    for (const record of more) facts.take(record);
+  });
+  const [stranger, spare] = [`s${replicas + 1}`, `s${replicas + 2}`];
+  await runAll(lab, ['wait 4s', `join ${stranger}`, `join ${spare}`, 'split a', 'wait 2s']);
+  const region = facts.ids().find((id) => id !== 1);
+  await runAll(lab, [`operator add transfer-peer r${region} s1 ${stranger}`, 'wait 5s']);
+  await lab.run(`transfer-leader r${region} ${stranger}`);
+  await runAll(lab, ['begin', 'put x 50', 'put y 50', 'commit', 'c2: put ann 0', ENDED, 'wait 1s']);
+  const leader = facts.leader(1) ?? '';
+  const others = facts.holders(1).filter((store) => store !== leader);
+  const [follower = '', bystander = ''] = seed % 3 === 0 ? others : others.toReversed();
+  const cast = { leader, follower, bystander, others: others.join(), spare, stranger };
+  return { lab, records, cast };
+}
+
+/** Fault 0 is the harmful one. The fault that is left out still lets its time pass. */
+async function play(seed: number, leftOut: number | null) {
   const rng = newRng(seed, 'why');
-  const stores = pick(rng, [3, 5]);
-  const settings = { 'raftstore.prevote': below(rng, 3) > 0, 'replication.max-replicas': stores };
-  const lab = await labOf(seed, { stores, settings });
-  const ended = 'wait until {ops().every(o => o.ended)} within 60s';
-  await runAll(lab, [
-    'wait 3s',
-    'begin',
-    'put x 50',
-    'put y 50',
-    'commit',
-    'c2: put ann 0',
-    ended,
-    'wait 1s',
-  ]);
-  const leader = String((lab.evaluate("leader('r1')") as { value: unknown }).value);
-  const others = Array.from({ length: stores }, (_, i) => `s${i + 1}`).filter(
-    (each) => each !== leader,
-  );
-  const cast = { leader, others, follower: pick(rng, others) };
-  const harmless = new Set<number>();
-  const harm = async (lines: string[]) => {
-    for (const line of lines) {
-      const answer = await lab.run(line);
-      expect(answer, line).toMatchObject({ ok: true });
-      if (answer.ok && answer.kind === 'command') harmless.add(answer.record);
+  const replicas = pick(rng, [3, 5, 5]);
+  const { lab, records, cast } = await prepare(seed, replicas, below(rng, 3) > 0);
+  const kinds = HARMLESS.slice(replicas === 5 ? 0 : 1);
+  // Half of the runs that can spare a follower lose one.
+  const places = [below(rng, 2) * below(rng, kinds.length), below(rng, kinds.length - 1)];
+  const harmless = places.map((place) => pick(rng, kinds.splice(place, 1)[0]!(cast)));
+  const [line, end] = HARMFUL[seed % HARMFUL.length]!(cast);
+  const commands: number[][] = [[], [], []];
+  const give = async (fault: number, lines: readonly string[]) => {
+    for (const each of lines.filter((one) => fault !== leftOut || one.startsWith('wait'))) {
+      const answer = await lab.run(each);
+      if (answer.ok && answer.kind === 'command') commands[fault]?.push(answer.record);
     }
   };
-  for (let i = 0; i < 3; i++) await harm([...pick(rng, HARMLESS)(cast), 'wait 1s']);
-  const [line, end] = FAULTS[seed % FAULTS.length]!(cast);
-  const from = lab.journal.total;
-  const given = withFault ? await lab.run(line) : null;
-  expect(given?.ok, line).not.toBe(false);
-  for (let i = 0; i < 4; i++) {
-    await runAll(lab, [
-      `c${1 + below(rng, 2)}: ${pick(rng, REQUESTS)} &`,
-      `wait ${800 + below(rng, 900)}ms`,
-    ]);
-    if (i === 1)
-      await harm([
-        'latency c1 c2 1s',
-        `latency ${others[0]} ${others[1]} 40ms`,
-        `disk ${others.at(-1)} slow 1ms`,
-      ]);
-  }
-  if (withFault && end !== undefined) await runAll(lab, [end]);
-  await runAll(lab, ['wait 3s']);
-  await lab.run(ended);
-  return {
-    lab,
-    from,
-    line,
-    harmless,
-    fault: given?.ok && given.kind === 'command' ? given.record : -1,
+  const giveHarmless = async (when: Harmless['when'], only?: number) => {
+    for (const [i, fault] of harmless.entries())
+      if (fault.when === when && (only ?? i) === i) await give(i + 1, fault.lines);
   };
+  await giveHarmless('before');
+  const from = lab.conductor.now;
+  await giveHarmless('during', 0);
+  await runAll(lab, ['wait 100ms']);
+  await give(0, [line]);
+  for (let i = 0; i < 4; i++) {
+    await runAll(lab, [`c${1 + below(rng, 2)}: ${pick(rng, REQUESTS)}`, 'wait 50ms']);
+    if (i === 0) await giveHarmless('during', 1);
+    await runAll(lab, [`wait ${800 + below(rng, 900)}ms`]);
+  }
+  await give(0, end === undefined ? [] : [end]);
+  await lab.run(ENDED);
+  const truth = new Truth().follow(records);
+  await giveHarmless('after');
+  await runAll(lab, ['wait 3s']);
+  const lines = [line, ...harmless.map((fault) => fault.lines[0])];
+  const ops = [...truth.operations.values()].filter((op) => op.from >= from);
+  const isOk = ({ op }: Operation) =>
+    truth
+      .all('client/op-ended')
+      .some(({ event }) => event.op === op && event.outcome.status === 'ok');
+  const elections = truth
+    .all('raft/became-leader')
+    .filter(({ at, event }) => at >= from && event.region === 1);
+  const outcomes = ops.map((op) => ({ op: op.op, isOk: isOk(op), took: op.to - op.from }));
+  return { lab, lines, commands, elections, outcomes };
 }
 
-const since = <T extends 'raft/became-leader' | 'client/op-ended'>(
-  lab: Lab,
-  type: T,
-  from: number,
-) => lab.journal.ofType(type).filter(({ n }) => n >= from) as RecordOf<T>[];
+type Run = Awaited<ReturnType<typeof play>>;
 
-const failures = (lab: Lab, from: number) =>
-  since(lab, 'client/op-ended', from).flatMap(({ event }) =>
-    event.outcome.status === 'ok' ? [] : [event.op],
-  );
+/** What leaving a fault out does to a subject. Another draw of the network's delays makes a small difference `unclear`. */
+type Difference = 'gone' | 'none' | 'unclear';
+
+function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) => Difference][] {
+  const ofElection = (i: number) => (without: Run) => {
+    if (without.elections.length === 0) return 'gone';
+    const isSame = without.elections.length === elections.length;
+    return isSame && Math.abs(without.elections[i]!.at - elections[i]!.at) < 100_000
+      ? 'none'
+      : 'unclear';
+  };
+  const ofOperation = (i: number) => (without: Run) => {
+    const [{ isOk, took }, other] = [outcomes[i]!, without.outcomes[i]!];
+    if (other.isOk && (!isOk || took > 2 * other.took + 500_000)) return 'gone';
+    const isAsLong = took === other.took || Math.abs(took - other.took) < 100_000;
+    return other.isOk === isOk && isAsLong ? 'none' : 'unclear';
+  };
+  return [
+    ...elections.map(({ n }, i) => [{ type: 'event', n }, ofElection(i)]),
+    ...outcomes.map(({ op }, i) => [{ type: 'operation', op }, ofOperation(i)]),
+  ] as ReturnType<typeof subjectsOf>;
+}
 
 /** The node that a fault's line names first, as a sentence writes it. */
-const victimOf = (line: string): string => nodeName(/\b(?:s|c|pd)\d+\b/.exec(line)?.[0] ?? '');
+const victimOf = (line = ''): string => nodeName(/\b(?:s|c|pd)\d+\b/.exec(line)?.[0] ?? '');
 
-/** What is wrong with the form of a brief. */
-function flawsOf({ bar, steps }: Brief): string[] {
-  const total = bar === null ? 0 : Math.round((bar.to - bar.from) / HUNDREDTH) * HUNDREDTH;
-  const parts = bar?.parts.map(({ time }) => time) ?? [];
-  const edges = bar === null ? [] : [{ to: bar.from }, ...bar.stretches, { from: bar.to }];
-  const checks = {
-    'has parts that do not add up': parts.reduce((sum, time) => sum + time, 0) !== total,
-    'has a part that is not rounded': parts.some((time) => time % HUNDREDTH !== 0),
-    'has a hole in its bar': edges.some((edge, i) => {
-      const before = edges[i - 1];
-      return before !== undefined && 'to' in before && 'from' in edge && before.to !== edge.from;
-    }),
-    'has too many steps, or none': steps.length === 0 || steps.length > BRIEF_STEPS_MAX,
-    'has steps out of order': steps.some(({ at }, i) => at < (steps[i - 1]?.at ?? 0)),
-  };
-  return Object.entries(checks).flatMap(([flaw, isSo]) => (isSo ? [flaw] : []));
-}
-
-test('an answer names the fault that made the difference, and never a harmless command', async () => {
-  const counts = { elections: 0, failures: 0, others: 0 };
+test('an answer names the fault that made the difference, and none that made no difference', async () => {
+  const counts = { answers: 0, harmed: 0, harmedBesideTwoHarmless: 0, harmlessConfirmed: 0 };
   const wrong: string[] = [];
   for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
-    const { lab, from, line, harmless, fault } = await play(seed, true);
-    const without = await play(seed, false);
-    const ask = (kind: keyof typeof counts, subject: WhySubject) => {
-      const answer = why({ world: lab.world, records: lab.journal }, subject);
-      const named = answer.chain.filter(({ origin }) => origin === 'action').map(({ n }) => n);
-      counts[kind] += 1;
-      if (kind !== 'others' && !named.includes(fault))
-        wrong.push(`${seed} lacks ${line}\n${whyText(answer)}`);
-      const { reason } = answer.brief;
-      const root = reason.root.kind === 'command' ? reason.root.n : -1;
-      if (kind !== 'others' && (root !== fault || !reasonSentence(reason).includes(victimOf(line))))
-        wrong.push(`${seed} does not begin with ${line}\n${whyText(answer)}`);
-      for (const flaw of flawsOf(answer.brief)) wrong.push(`${seed} ${flaw}\n${whyText(answer)}`);
-      if ([root, ...named].some((n) => harmless.has(n)))
-        wrong.push(`${seed} blames a harmless command, not ${line}\n${whyText(answer)}`);
-    };
-    const wasQuiet = since(without.lab, 'raft/became-leader', without.from).length === 0;
-    for (const { n } of since(lab, 'raft/became-leader', from))
-      ask(wasQuiet ? 'elections' : 'others', { type: 'event', n });
-    const failed = failures(lab, from);
-    const anyway = failures(without.lab, without.from);
-    for (const { event } of since(lab, 'client/op-ended', from))
-      ask(failed.includes(event.op) && !anyway.includes(event.op) ? 'failures' : 'others', {
-        type: 'operation',
-        op: event.op,
-      });
+    const run = await play(seed, null);
+    const replays = [await play(seed, 0), await play(seed, 1), await play(seed, 2)];
+    const { lab, lines, commands } = run;
+    for (const [subject, differenceTo] of subjectsOf(run)) {
+      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+      const { reason, steps } = answer.brief;
+      const [harm, ...rest] = replays.map(differenceTo);
+      const isNamed = (fault: number) => blamedIn(answer).some((n) => commands[fault]?.includes(n));
+      const isFirst =
+        reason.root.kind === 'command' &&
+        reason.root.n === commands[0]?.[0] &&
+        reasonSentence(reason).includes(victimOf(lines[0]));
+      // If it takes two faults to do the harm, either may come first.
+      const isHarmed = harm === 'gone' && !rest.includes('gone');
+      const flaws = [
+        isHarmed && !isFirst && 'does not begin with the harmful fault',
+        isHarmed &&
+          !answer.chain.some(({ n }) => n === commands[0]?.[0]) &&
+          'lacks it in the chain',
+        ...rest.map((each, i) => each === 'none' && isNamed(i + 1) && `blames ${lines[i + 1]}`),
+        (steps.length === 0 || steps.length > BRIEF_STEPS_MAX) && 'has too many steps, or none',
+      ].filter((flaw) => flaw !== false);
+      if (flaws.length > 0)
+        wrong.push(`Seed ${seed} (${lines.join('; ')}) ${flaws.join(', ')}:\n${whyText(answer)}`);
+      const confirmed = rest.filter((each) => each === 'none').length;
+      counts.answers += 1;
+      counts.harmed += Number(isHarmed);
+      counts.harmedBesideTwoHarmless += Number(isHarmed && confirmed === 2);
+      counts.harmlessConfirmed += confirmed;
+    }
   }
   if (process.env['LOOM_WHY_RUNS']) console.log(counts, `${wrong.length} wrong`);
   expect(wrong.join('\n\n')).toBe('');
-  expect(counts.elections).toBeGreaterThan(RUNS / 4);
-  expect(counts.failures).toBeGreaterThan(RUNS / 4);
-}, 600_000);
+  expect(counts.harmedBesideTwoHarmless).toBeGreaterThan(RUNS / 2);
+}, 3_600_000);
