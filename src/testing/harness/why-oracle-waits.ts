@@ -104,6 +104,11 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     'every call was answered at once':
       callsIn(waited).length > 0 || waited.op.backoffs.some((each) => overlap(each, waited)),
   }),
+  store: (waited) => ({
+    'no store had its request, or had turned it away':
+      atStore(waited).length > 0 ||
+      waited.op.calls.some(({ from, error }) => from < waited.to && error !== null),
+  }),
   pd: (waited, { hops }) => ({
     'the client had not asked PD': [...hops.values()].some(
       ({ from, sent }) =>

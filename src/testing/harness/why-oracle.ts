@@ -113,6 +113,40 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
         reigns.every(({ store, from }) => from <= claim.from && isHindered(store)),
     };
   },
+  down: ({ node, status, since }, truth) => {
+    const last = (['booted', 'killed', 'destroyed', 'paused', 'resumed', 'panicked'] as const)
+      .flatMap((type) => [...truth.all(`node/${type}`)])
+      .filter(({ event }) => event.node === node)
+      .toSorted((a, b) => a.n - b.n)
+      .at(-1);
+    const type = last?.event.type === 'node/panicked' ? 'node/killed' : last?.event.type;
+    return {
+      'its status is another': type === `node/${status === 'down' ? 'killed' : status}`,
+      'it has had that status since another time': last?.at === since,
+    };
+  },
+  committed: ({ region, index, store, at }, truth) => {
+    const commits = truth
+      .all('raft/committed')
+      .filter(({ event }) => event.region === region && event.index >= index);
+    if (store === null && at === null) return { 'it is committed': commits.length === 0 };
+    const first = commits.find(({ event }) => event.by === 'quorum' || event.by === 'force');
+    return { 'it was committed otherwise': first?.id.node === store && first.at === at };
+  },
+  voted: (claim, truth) => {
+    const last = [...truth.all('raft/voted'), ...truth.all('raft/vote-ignored')]
+      .filter(({ id, event }) => id.node === claim.store && event.region === claim.region)
+      .toSorted((a, b) => a.n - b.n)
+      .at(-1);
+    return {
+      'its last request was another':
+        last?.at === claim.at &&
+        last.event.candidate === claim.candidate &&
+        last.event.term === claim.term,
+      'it answered otherwise':
+        (last?.event.type === 'raft/voted' && last.event.granted) === claim.isGranted,
+    };
+  },
   caused: (claim, truth) => {
     const record = truth.records[claim.command];
     const faults = truth.faults.get(claim.command) ?? [];

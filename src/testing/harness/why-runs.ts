@@ -253,7 +253,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   yield { lab, records, script, isOver: true };
 }
 
-/** Every key, Region and node, and the operations and transactions that had not ended by `since`, each with its console line. */
+/** Every key, Region and node, the newest entries and votes, and the operations and transactions that had not ended by `since`, each with its console line. */
 export function subjectsOf({ journal, world }: Lab, since: number): [string, WhySubject][] {
   const all = <Type extends LoomEvent['type']>(type: Type, until = Infinity) =>
     journal.ofType(type).flatMap(({ at, event }) => (at < until ? [event as EventOf<Type>] : []));
@@ -261,6 +261,11 @@ export function subjectsOf({ journal, world }: Lab, since: number): [string, Why
   const endedTxns = new Set(all('client/txn-ended', since).map(({ startTs }) => startTs));
   const ops = all('client/op-started').filter(({ op }) => !endedOps.has(op));
   const txns = all('client/txn-begun').filter(({ startTs }) => !endedTxns.has(startTs));
+  const entries = all('raftstore/proposed').slice(-3);
+  const votes = journal
+    .ofType('raft/voted')
+    .slice(-2)
+    .map(({ id, event }) => ({ ...(event as EventOf<'raft/voted'>), id }));
   const each = <T>(list: readonly T[], ask: (one: T) => [string, WhySubject]) => list.map(ask);
   const regions = Object.keys(world.regions).map(Number);
   const nodes = (kind: string) => Object.keys(world.nodes).filter((id) => id.startsWith(kind));
@@ -272,6 +277,18 @@ export function subjectsOf({ journal, world }: Lab, since: number): [string, Why
     ...each(nodes('c'), (client) => [`why ${client}`, { type: 'client', client }]),
     ...each(regions, (region) => [`why r${region}`, { type: 'region', region }]),
     ...each(regions, (region) => [`why pd r${region}`, { type: 'route', region }]),
+    ...each(entries, ({ region, index }) => [
+      `why entry ${index} r${region}`,
+      { type: 'entry', region, index },
+    ]),
+    ...each(votes, ({ id: { node: store }, region }) => [
+      `why vote ${store} r${region}`,
+      { type: 'vote', store, region },
+    ]),
+    ...each(nodes('pd').length > 1 ? nodes('pd') : [], (member) => [
+      `why ${member}`,
+      { type: 'member', member },
+    ]),
     ...regions.flatMap((region) =>
       each(nodes('s'), (store) => [`why ${store} r${region}`, { type: 'store', store, region }]),
     ),
