@@ -23,3 +23,10 @@ export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
     time: timeOf(leaves.filter((leaf) => leaf.cost === cost)),
   }));
 }
+
+/** The calls on the deciding path, oldest first. Only a call and a message have two nodes, and only a call has children. */
+export const callsIn = ({ spans }: Pick<Trace, 'spans'>): TraceSpan[] =>
+  spans.flatMap((span) => {
+    if (!span.isDeciding || span.cost !== null) return [];
+    return span.nodes.length === 2 ? [span] : callsIn({ spans: span.children });
+  });

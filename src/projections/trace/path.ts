@@ -7,7 +7,7 @@ import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { during, last, newest, type Asked, type RecordOf } from '../journal/search.ts';
 import { pauseAt } from './call-span.ts';
-import { callId, callsOf, fateOf, routeOf, type Call } from './calls.ts';
+import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from './calls.ts';
 import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
 import { requestType } from './span-words.ts';
 
@@ -235,4 +235,24 @@ function isAskedFor(walk: Walk, { sent }: Call): boolean {
     input = legBefore(walk, input)?.start;
   }
   return false;
+}
+
+/** The operation that a call to PD was made for, or null if that is not on record. */
+export function operationOfLookup(asked: Asked, sent: Sent): number | null {
+  for (let input = inputOf(asked, sent); ;) {
+    const named = input.findLast(({ event }) => 'op' in event)?.event;
+    // An operation that begins as another one ends has no record of its own in that input.
+    if (named !== undefined)
+      return 'op' in named && named.type !== 'client/op-ended' ? named.op : null;
+    const patience = microsOf(asked.world.settings['client.rpc-timeout']);
+    const trigger = triggerOf(asked, input, input[0].at - 2 * patience);
+    if (trigger === null) return null;
+    const id =
+      trigger.event.type === 'network/sent' ? callId({ ...trigger, event: trigger.event }) : null;
+    const isCall = (each: Sent): boolean => each.id.node === sent.id.node && callId(each) === id;
+    const earlier =
+      trigger.id.node === sent.id.node ? trigger : last(asked, 'network/sent', trigger, isCall);
+    if (earlier === null) return null;
+    input = inputOf(asked, earlier);
+  }
 }

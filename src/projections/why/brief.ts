@@ -9,11 +9,11 @@ import { brokenName } from '../rules/mutation-words.ts';
 import { yesOrNo } from '../rules/written-words.ts';
 import type { Act, GivenCommand } from '../state/acts.ts';
 import { namesIn } from '../state/format.ts';
+import type { Trace } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
 import { actWords } from './acts.ts';
 import { deedWords, ruleOffWords, withStanding } from './deed-words.ts';
-import type { TimeBar } from './time-parts.ts';
 
 export interface Deed {
   readonly given: GivenCommand;
@@ -69,7 +69,9 @@ export interface Brief {
   readonly question: string;
   readonly reason: Reason;
   /** Null for a question without a duration. */
-  readonly bar: TimeBar | null;
+  readonly trace: Trace | null;
+  /** Sentences that follow the reason. */
+  readonly remarks: readonly string[];
   /** Oldest first. */
   readonly steps: readonly BriefStep[];
   /** The index of the first symptom, if a step shows one. */

@@ -151,3 +151,6 @@ export const explained = (root: Root, more: Cause['because']): Root => ({
   ...root,
   because: () => [...root.because(), ...more()],
 });
+
+export const ofKind = (causes: readonly Cause[], ...kinds: readonly CauseKind[]): Cause[] =>
+  causes.filter(({ kind }) => kinds.includes(kind));

@@ -1,6 +1,7 @@
 // Finds the wait that cost an operation the most, and the disturbance behind it.
 
 import type { Micros } from '../../tikv/ids.ts';
+import { lengthOf } from '../trace/spans.ts';
 import type { Delay } from './delays.ts';
 import {
   besides,
@@ -10,15 +11,6 @@ import {
   suspectsIn,
   type Suspect,
 } from './suspects.ts';
-import type { Slice } from './time-bar.ts';
-
-interface Dearest {
-  readonly delay: Delay;
-  /** Null if no disturbance is behind it. */
-  readonly suspect: Suspect | null;
-  /** The disturbances that cost less, the dearest first. */
-  readonly others: readonly Suspect[];
-}
 
 /** Time that was spent in one wait. */
 interface Charge {
@@ -26,56 +18,70 @@ interface Charge {
   readonly time: Micros;
 }
 
+export interface Dearest extends Charge {
+  /** Null if no disturbance is behind it. */
+  readonly suspect: Suspect | null;
+  /** The disturbances that cost less, the dearest first. */
+  readonly others: readonly Suspect[];
+}
+
 const sumOf = (charges: readonly Charge[]): Micros =>
   charges.reduce((sum, { time }) => sum + time, 0);
 
-/** The first wait of the kind that took the longest, with the time of that kind. */
-function longestOf(charges: readonly Charge[]): Charge | undefined {
+/** Waits that one sentence can add up. */
+const isAlike = (a: Delay, b: Delay): boolean =>
+  a.cost === b.cost &&
+  a.facts.lock?.key === b.facts.lock?.key &&
+  (!['answer', 'store', 'majority', 'apply'].includes(a.cost) || a.node === b.node) &&
+  (a.cost !== 'paused' || a.nodes[0] === b.nodes[0]);
+
+/** The longest wait of the kind that took the most time, with the time of that kind. */
+function longestOf(delays: readonly Delay[]): Charge | undefined {
+  const charges = delays
+    .map((delay) => ({ delay, time: lengthOf(delay) }))
+    .toSorted((a, b) => b.time - a.time);
   return charges
-    .filter(({ delay }, i) => charges.findIndex((each) => each.delay.kind === delay.kind) === i)
-    .map(({ delay }) => ({
-      delay,
-      time: sumOf(charges.filter((each) => each.delay.kind === delay.kind)),
-    }))
+    .map(({ delay }) => {
+      const alike = charges.filter((each) => isAlike(each.delay, delay));
+      return {
+        delay: { ...delay, isOpen: alike.some((each) => each.delay.isOpen) },
+        time: sumOf(alike),
+      };
+    })
     .toSorted((a, b) => b.time - a.time)[0];
 }
 
-function suspectsOf(delay: Delay): Suspect[] {
-  const all = disturbances(suspectsIn(delay.causes));
-  const first =
-    all.find(({ cause }) => nodesNamed(commandOf(cause)).some((node) => node === delay.slowest)) ??
-    all[0];
+/** Of several disturbances, the one on the slow hop's own node or link comes first. */
+function suspectsOf({ cause, cost, nodes }: Delay): Suspect[] {
+  const all = disturbances(suspectsIn([cause]));
+  const isOwn = ({ path, cause: action }: Suspect): boolean =>
+    path.length === 1 && nodesNamed(commandOf(action)).some((node) => nodes.includes(node));
+  const first = (cost === 'network' || cost === 'disk' ? all.find(isOwn) : undefined) ?? all[0];
   return first === undefined ? [] : [first, ...besides(first, all)];
 }
 
-/** A wait counts for each of its disturbances, from the moment of that one. The dearest comes first. */
-function billsOf(slices: readonly Slice[]): { suspect: Suspect; charges: Charge[] }[] {
+/** Null if the operation never waited. A wait counts for each of its disturbances, from the moment of that one. */
+export function dearestDelay(delays: readonly Delay[]): Dearest | null {
+  const longest = longestOf(delays);
+  if (longest === undefined) return null;
   const bills = new Map<number, { suspect: Suspect; charges: Charge[] }>();
-  const known = new Map<Delay, Suspect[]>();
-  for (const { from, to, delay } of slices) {
-    if (delay === null) continue;
-    const suspects = known.get(delay) ?? suspectsOf(delay);
-    known.set(delay, suspects);
-    for (const suspect of suspects.filter(({ cause }) => cause.record.at < to)) {
+  for (const delay of delays)
+    for (const suspect of suspectsOf(delay)) {
       const { n, at } = suspect.cause.record;
       const bill = bills.get(n) ?? { suspect, charges: [] };
-      bill.charges.push({ delay, time: to - Math.max(from, at) });
+      const isHop = delay.cost === 'network' || delay.cost === 'disk';
+      bill.charges.push({
+        delay,
+        time: delay.to - (isHop ? delay.from : Math.max(delay.from, at)),
+      });
       bills.set(n, bill);
     }
-  }
-  return [...bills.values()].toSorted((a, b) => sumOf(b.charges) - sumOf(a.charges));
-}
-
-/** Null if the operation never waited. */
-export function dearestDelay(slices: readonly Slice[]): Dearest | null {
-  const longest = longestOf(
-    slices.flatMap(({ from, to, delay }) => (delay === null ? [] : [{ delay, time: to - from }])),
+  const [bill, ...lesser] = [...bills.values()].toSorted(
+    (a, b) => sumOf(b.charges) - sumOf(a.charges),
   );
-  if (longest === undefined) return null;
-  const [bill, ...lesser] = billsOf(slices);
-  const main = bill && longestOf(bill.charges);
+  const main = bill && longestOf(bill.charges.map(({ delay }) => delay));
   // A disturbance that cost little is not the reason for a long wait that has another one.
   if (bill === undefined || main === undefined || 4 * sumOf(bill.charges) < longest.time)
-    return { delay: longest.delay, suspect: null, others: [] };
-  return { delay: main.delay, suspect: bill.suspect, others: lesser.map(({ suspect }) => suspect) };
+    return { ...longest, suspect: null, others: [] };
+  return { ...main, suspect: bill.suspect, others: lesser.map(({ suspect }) => suspect) };
 }

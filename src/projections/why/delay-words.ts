@@ -3,11 +3,12 @@
 import { t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { hasManyRegions } from '../cluster/questions.ts';
-import { duration, nameIn, nodeName, seconds, shown } from '../state/format.ts';
-import type { Delay, Journey } from './delays.ts';
+import { duration, nameIn, seconds, shown } from '../state/format.ts';
+import type { Delay } from './delays.ts';
 import type { LeaderGap } from './leader-gaps.ts';
 import type { Asked } from '../journal/search.ts';
-import { lengthOf } from './time-bar.ts';
+import { awaitedWords } from '../trace/span-words.ts';
+import { lengthOf } from '../trace/spans.ts';
 
 export const regionWords = ({ world }: Asked, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
@@ -29,63 +30,44 @@ export function gapEffect(asked: Asked, gap: LeaderGap): string {
   });
 }
 
-/** `spent` is the time of the bar's part. */
-export function delayEffect(asked: Asked, journey: Journey, delay: Delay, spent: Micros): string {
-  if (delay.gap !== undefined) return gapEffect(asked, delay.gap);
-  const client = nodeName(journey.client);
-  const node = nameIn(asked.world, delay.node ?? journey.client);
+/** `spent` is the time of all waits like this one. */
+export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): string {
+  const { cost, nodes, facts, isOpen } = delay;
+  const client = nameIn(world, delay.client);
+  const node = nameIn(world, delay.node ?? nodes[0] ?? delay.client);
   const time = seconds(spent);
-  const isOver = journey.ended !== null || journey.span.to < asked.world.at;
   const waited = (awaited: string): string =>
     t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
       client,
-      isOver,
+      isOver: !isOpen,
       time,
       awaited,
     });
-  switch (delay.kind) {
+  switch (cost) {
     case 'paused':
-      return t('it did nothing for {time}', { time });
-    case 'recovery':
-      return waited(t('an unsafe recovery'));
-    case 'pd':
-      return waited(t('PD'));
-    case 'leader':
-    case 'majority':
-      return waited(t('{store} to reach a majority', { store: node }));
-    case 'lock':
-      return waited(lockWords(delay));
+      return nodes[0] === delay.client
+        ? t('{client} did nothing for {time}', { client, time })
+        : waited(t('{node} to resume', { node }));
+    case 'network':
+      return waited(t('slow messages'));
     case 'disk':
       return waited(t('a disk write'));
-    case 'link':
+    case 'answer':
     case 'store':
       return waited(t('an answer from {node}', { node }));
-    case 'full':
-      return waited(t('disk space'));
-    case 'merge':
-      return waited(t('the merge to end'));
-    case 'region':
-      return t(
-        '{client} {isOver, select, true {spent} other {has spent}} {time} finding the key’s Region',
-        { client, isOver, time },
+    case 'majority':
+      return waited(t('{store} to reach a majority', { store: node }));
+    case 'apply':
+      return waited(t('{store} to apply its log', { store: node }));
+    case 'lock':
+      return waited(
+        facts.lock ? t('the lock on {key}', { key: shown(facts.lock.key) }) : t('a lock'),
       );
     case 'conflict':
-      return t('{client} had to start over after a conflict', { client });
-    case 'queue':
-      return waited(t('its earlier request to end'));
-    case 'network':
-      return t('{client} spent {time} on round trips', { client, time });
-    case 'retry':
-      return t(
-        '{client} {isOver, select, true {spent} other {has spent}} {time} finding the leader',
-        { client, isOver, time },
-      );
+      return t('{client} lost {time} in attempts that it had to discard', { client, time });
+    case 'backoff':
+      return t('{client} paused for {time}, as its protocol requires', { client, time });
+    default:
+      return waited(awaitedWords(cost));
   }
-}
-
-function lockWords({ causes: [locked] }: Delay): string {
-  const event = locked?.record.event;
-  return event !== undefined && 'key' in event
-    ? t('the lock on {key}', { key: shown(event.key) })
-    : t('a lock');
 }

@@ -1,305 +1,464 @@
-// What an operation waited for at each moment, and the causes behind each wait.
+// The reasons for a trace. Only a wait on the deciding path, or a hop that took longer than the settings allow, needs one,
+// and it is sought only within that span's own time and nodes.
 
-import type { JournalRecord } from '../../sim/record.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { pdNode } from '../cluster/pd-group.ts';
-import { storeOfPeer } from '../cluster/region.ts';
-import { hasFailed, type Call } from './calls.ts';
-import type { Cause, CauseKind } from './cause.ts';
+import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { during, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { duration, nameIn, nodeName, shown } from '../state/format.ts';
+import { callId, type Sent } from '../trace/calls.ts';
+import { traceOf } from '../trace/operation-trace.ts';
+import { callsIn, leavesOf, type Leaf } from '../trace/parts.ts';
+import { courseOf, type Course } from '../trace/path.ts';
+import { awaitedWords } from '../trace/span-words.ts';
+import { lengthOf, timeOf } from '../trace/spans.ts';
+import type { Trace, TraceSpan } from '../trace/trace.ts';
+import { operationsOf } from '../trace/transaction-trace.ts';
+import { txnLabel } from '../transactions/txn-words.ts';
+import { cause, type Cause } from './cause.ts';
+import type { Claim } from './claims.ts';
+import { cameFirst } from './conflicts.ts';
 import { regionWaits } from './disk-waits.ts';
+import { leadership } from './elections.ts';
+import { commitOf } from './entries.ts';
 import { leaderGaps, type LeaderGap } from './leader-gaps.ts';
-import { noMajority, regionAt } from './majority.ts';
+import { noMajority } from './majority.ts';
 import {
   diskTroubles,
   linkTroubles,
   outages,
+  silence,
   SLOW_DISK,
   stopsOf,
   whyStopped,
 } from './obstacles.ts';
-import { operation, type Course } from './operations.ts';
 import { pdOutages } from './pd-leadership.ts';
-import {
-  during,
-  isOf,
-  last,
-  type Asked,
-  type Member,
-  type RecordOf,
-  type Span,
-} from '../journal/search.ts';
-import { isRaised } from './settings.ts';
-import { commandOf, disturbances, suspectsIn } from './suspects.ts';
-import type { DelayKind } from './time-parts.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { refusal } from './refusals.ts';
+import { requestOf } from './requests.ts';
+import { routeGaps } from './routes.ts';
+import { settingAt } from './settings.ts';
 
-export interface Delay extends Span {
-  readonly kind: DelayKind;
-  readonly causes: readonly Cause[];
-  /** The node that did not answer. */
-  readonly node?: NodeId;
-  readonly gap?: LeaderGap;
-  /** Of several slow stores, the one whose answer completed the majority. */
-  readonly slowest?: NodeId | null;
-}
-
-/** An operation's records, with the top of its tree of causes. */
-export interface Journey extends Course {
+/** Neighboring spans that count as the same wait, or one slow hop. */
+interface Stretch extends Leaf {
+  readonly op: number;
   readonly client: NodeId;
-  readonly calls: readonly Call[];
+  /** The node that the client had called. */
+  readonly node: NodeId | null;
+}
+
+export interface Delay extends Stretch {
+  /** It says what the time was spent on, and leads to the reasons. */
+  readonly cause: Cause;
+  readonly gap: LeaderGap | null;
+}
+
+/** An operation with its time measured and explained. */
+export interface Journey extends Course {
+  readonly trace: Trace;
+  /** The calls on the deciding path. */
+  readonly calls: readonly TraceSpan[];
+  readonly delays: readonly Delay[];
   readonly causes: readonly Cause[];
 }
 
-export const ofKind = (causes: readonly Cause[], ...kinds: readonly CauseKind[]): Cause[] =>
-  causes.filter(({ kind }) => kinds.includes(kind));
+/** Operations that wait for each other ask about each other many times. */
+const known = new WeakMap<Asked, Map<number, Journey | null>>();
 
-/** The waits may overlap, and reach beyond the operation. */
-export function delaysOf(asked: Asked, journey: Journey): Delay[] {
-  const gaps = vacancies(asked, journey);
-  const others = [
-    ...pauses(asked, journey),
-    ...recoveries(asked, journey),
-    ...queueing(asked, journey),
-    ...lockWaits(asked, journey),
-    ...journey.calls.flatMap((call) => callDelays(asked, journey, call)),
-    ...journey.waits.map((wait) => backoff(asked, journey, wait)),
-    ...retries(journey),
-  ];
-  // A client that knocks at a dead store on its way to the new leader is only retrying.
-  const isKnocking = ({ kind, node }: Delay): boolean =>
-    kind === 'store' &&
-    gaps.length > 0 &&
-    !journey.calls.some((call) => call.node === node && call.isSlow);
-  return [...gaps, ...others.filter((delay) => !isKnocking(delay))];
+/** Null if the operation's start is not on record. */
+export function journeyOf(asked: Asked, op: number): Journey | null {
+  const journeys = known.get(asked) ?? new Map<number, Journey | null>();
+  known.set(asked, journeys);
+  if (!journeys.has(op)) {
+    const course = courseOf(asked, op);
+    journeys.set(op, course && explained(asked, course));
+  }
+  return journeys.get(op) ?? null;
 }
 
-function pauses(asked: Asked, { client, span }: Journey): Delay[] {
-  return stopsOf(asked, client, span)
-    .filter(({ event }) => event.type === 'node/paused')
-    .map((stop) => {
-      const after = { from: stop.at, to: span.to };
-      const [resumed] = during(asked, 'node/resumed', after, ({ event }) => event.node === client);
-      const causes = whyStopped(asked, stop, client);
-      return { kind: 'paused', from: stop.at, to: resumed?.at ?? span.to, causes };
-    });
-}
-
-/** A request waits until its client has finished an earlier step of a transaction. */
-function queueing(asked: Asked, { client, op, span, routes }: Journey): Delay[] {
-  const begun = routes[0]?.at ?? span.to;
-  const earlier = last(
-    asked,
-    'client/op-ended',
-    begun,
-    ({ id, event }) => id.node === client && event.op < op,
+function explained(asked: Asked, course: Course): Journey {
+  const { client, death } = course;
+  const trace = traceOf(asked, course);
+  const calls = callsIn(trace);
+  const delays = stretchesOf(course, trace, calls).flatMap(
+    (each) => delayOf(asked, each, calls) ?? [],
   );
-  if (earlier === null || earlier.at <= span.from || isRaw(earlier.event.request)) return [];
-  return [
-    { kind: 'queue', from: span.from, to: earlier.at, causes: operation(asked, earlier.event.op) },
-  ];
-}
-
-function recoveries(asked: Asked, { causes, span }: Journey): Delay[] {
-  return ofKind(causes, 'recovery-wait').map((cause) => {
-    const from = cause.record.at;
-    const [end] = during(asked, 'pd/recovery-stage', { from, to: span.to }, ({ event }) =>
-      ['Finished', 'Failed'].includes(event.stage),
-    );
-    return { kind: 'recovery', from, to: end?.at ?? span.to, causes: [cause] };
-  });
-}
-
-/** A gap costs time only from the first call to its Region that failed or hung. */
-function vacancies(asked: Asked, { calls, span, routes }: Journey): Delay[] {
-  return [...new Set(routes.map(({ event }) => event.regionId))].flatMap((region) => {
-    const ours = calls.filter((call) => call.region === region);
-    const hindered = ours.filter(
-      (call) => call.repliedAt === null || hasFailed(call) || call.isSlow,
-    );
-    const [first] = hindered;
-    const final = hindered.at(-1);
-    if (first === undefined || final === undefined) return [];
-    const from = first.from === routes[0]?.at ? span.from : first.from;
-    const after = ours.slice(ours.indexOf(final) + 1).find(({ repliedAt }) => repliedAt !== null);
-    const to = hasFailed(final) ? (after?.from ?? span.to) : final.to;
-    return leaderGaps(asked, region, { from: first.from, to }).map((gap): Delay => ({
-      kind: gap.kind === 'alone' ? 'majority' : 'leader',
-      from: Math.max(from, gap.from),
-      to: Math.min(to, gap.to),
-      causes: gap.causes,
-      gap,
-    }));
-  });
-}
-
-/** A wait for a lock lasts from meeting it until the last record of dealing with it. */
-function lockWaits(asked: Asked, { causes, op, span, waits }: Journey): Delay[] {
-  return ofKind(causes, 'locked').flatMap((cause): Delay[] => {
-    const { event, at: from } = cause.record;
-    const since = { from, to: span.to };
-    if (event.type === 'txn/lock-wait-started') {
-      const isOurs = ({ event: each }: { event: { startTs: unknown } }): boolean =>
-        each.startTs === event.startTs;
-      const started = during(asked, 'txn/lock-wait-started', since, isOurs);
-      const ended = during(asked, 'txn/lock-wait-ended', since, isOurs);
-      const to = ended.length < started.length ? span.to : (ended.at(-1)?.at ?? span.to);
-      return [{ kind: 'lock', from, to, causes: [cause] }];
-    }
-    if (event.type !== 'client/lock-met') return [];
-    const settled = during(
-      asked,
-      'client/lock-settled',
-      since,
-      (each) => each.event.op === op && each.event.lockTs === event.lockTs,
-    ).at(-1);
-    if (settled === undefined) return [{ kind: 'lock', ...since, causes: [cause] }];
-    const rest = waits.find(({ at }) => at === settled.at);
-    const isOver = rest === undefined || settled.event.status !== 'alive';
-    // A client that finds the lock alive backs off before it tries again.
-    const to = isOver ? settled.at : endOf(rest);
-    return [{ kind: 'lock', from, to, causes: [cause] }];
-  });
-}
-
-const endOf = ({ at, event }: RecordOf<'client/backed-off'>): Micros => at + microsOf(event.waitMs);
-
-/** What kept a node from answering during this time. Null if nothing is known to have. */
-function silenceOf(asked: Asked, client: NodeId, node: NodeId, span: Span): Delay | null {
-  const stopped = outages(asked, node, span);
-  if (stopped.length > 0) return { kind: 'store', ...span, node, causes: stopped };
-  const causes = bothWays(asked, client, node, span);
-  return causes.length === 0 ? null : { kind: 'link', ...span, node, causes };
-}
-
-const bothWays = (asked: Asked, client: NodeId, node: NodeId, span: Span): Cause[] => [
-  ...linkTroubles(asked, { from: client, to: node }, span),
-  ...linkTroubles(asked, { from: node, to: client }, span),
-];
-
-function pdDelay(asked: Asked, client: NodeId, node: NodeId, span: Span): Delay {
+  const redirects = calls
+    .filter(
+      ({ kind, from }) =>
+        kind === 'failed' && !delays.some((each) => each.from <= from && from < each.to),
+    )
+    .flatMap((call) => refusals(asked, [call]));
+  const [entry] = calls.slice(-1).flatMap((call) => handled(asked, call, 'raftstore/proposed'));
   const causes = [
-    ...pdOutages(asked, span),
-    ...bothWays(asked, client, node, span),
-    ...diskTroubles(asked, node, span, SLOW_DISK),
+    ...delays.map((delay) => delay.cause),
+    ...redirects,
+    ...locksRefused(asked, course, delays),
+    ...upTo(entry === undefined ? [] : commitOf(asked, entry.event, trace.to), trace.to),
+    ...(death === null ? [] : whyStopped(asked, death, client)),
   ];
-  return { kind: 'pd', ...span, node, causes };
+  return { ...course, trace, calls, delays, causes };
 }
 
-function callDelays(asked: Asked, { client }: Journey, call: Call): Delay[] {
-  const { from, to, node, region, arrivedAt, repliedAt } = call;
+function stretchesOf({ op, client }: Course, trace: Trace, calls: readonly TraceSpan[]): Stretch[] {
+  const stretches: Stretch[] = [];
+  let previous = null;
+  for (const leaf of leavesOf(trace)) {
+    const { cost, facts, from, to, isOpen } = leaf;
+    const call =
+      calls.find(({ n }) => n === facts.record) ?? calls.findLast((each) => each.from <= from);
+    const node = call?.nodes[1] ?? null;
+    const isHop = cost === 'network' || cost === 'disk';
+    const awaited = {
+      lock: facts.lock?.startTs,
+      queue: facts.op,
+      paused: leaf.nodes[0],
+      conflict: facts.record,
+      leader: facts.region,
+      route: facts.region,
+      pd: 0,
+    };
+    const key = isHop
+      ? null
+      : `${cost} ${cost in awaited ? awaited[cost as keyof typeof awaited] : node}`;
+    const before = key !== null && key === previous ? stretches.pop() : undefined;
+    stretches.push(
+      before === undefined ? { ...leaf, op, client, node } : { ...before, to, isOpen },
+    );
+    previous = key;
+  }
+  return stretches;
+}
+
+/** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
+export function longestUsual(asked: Asked, cost: 'network' | 'disk', at: Micros): Micros {
+  return microsOf(
+    cost === 'network'
+      ? settingAt(asked, 'network.latency', at) + settingAt(asked, 'network.jitter', at)
+      : settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at),
+  );
+}
+
+/** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */
+const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'store', 'pd', 'answer'];
+
+/** Null if the stretch is ordinary work. */
+function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): Delay | null {
+  const { cost, from, to, op, facts } = stretch;
+  const isHop = cost === 'network' || cost === 'disk';
+  if (isHop && lengthOf(stretch) <= longestUsual(asked, cost, from)) return null;
+  const own = calls.filter((call) => call.from < to && call.to > from);
+  const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
+  let found: readonly Cause[] | undefined;
+  const because = (): readonly Cause[] =>
+    (found ??= upTo(reasonsFor(asked, stretch, own, gap), to));
+  const roundTrip = 2 * (longestUsual(asked, 'network', from) + longestUsual(asked, 'disk', from));
+  const isShort =
+    ORDINARY.includes(cost) && lengthOf(stretch) <= roundTrip && facts.error === undefined;
+  // A healthy disk is late too, when a write has to wait for the one before it.
+  if ((isShort || cost === 'disk') && because().length === 0) return null;
+  const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
+  if (record === null) return null;
+  const claims: Claim[] = isHop
+    ? []
+    : [
+        {
+          type: 'waited',
+          op,
+          wait: cost,
+          from,
+          to,
+          region: facts.region ?? null,
+          key: facts.lock?.key ?? null,
+          behind: facts.op ?? null,
+        },
+      ];
+  const head =
+    facts.lock === undefined
+      ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
+      : lockCause(asked, record, facts.lock, because);
+  // A cause's record may be older than its stretch, as the start of a queued operation is.
+  return { ...stretch, gap, cause: { ...head, claims: [...claims, ...(head.claims ?? [])] } };
+}
+
+function stretchWords({ world }: Asked, stretch: Stretch): string {
+  const {
+    cost,
+    nodes: [first = '', second = ''],
+    isOpen,
+    facts,
+  } = stretch;
+  const time = duration(lengthOf(stretch));
+  const [client, node] = [nodeName(stretch.client), nameIn(world, first)];
+  switch (cost) {
+    case 'network':
+      return t(
+        'A message from {from} to {to} {isOpen, select, true {has been on its way for} other {took}} {time}.',
+        { from: node, to: nameIn(world, second), isOpen, time },
+      );
+    case 'disk':
+      return t('{node}’s disk took {time} for a write.', { node, time });
+    case 'paused':
+      return t('{node} was paused for {time} of this operation.', { node, time });
+    case 'queue':
+      return t('{client} was busy with operation {op} for {time}.', {
+        client,
+        op: facts.op ?? 0,
+        time,
+      });
+    case 'answer':
+      return t('{client} spent {time} without an answer from {node}.', {
+        client,
+        node: nameIn(world, stretch.node ?? second),
+        time,
+      });
+    case 'conflict':
+      return t('{client} spent {time} on an attempt that ended in {error}.', {
+        client,
+        time,
+        error: facts.error ?? '',
+      });
+    case 'backoff':
+      return t('{client} paused for {time}, as its protocol requires.', { client, time });
+    case 'unknown':
+      return t('The records of {time} of this operation are no longer kept.', { time });
+    default: {
+      const waiter = stretch.kind === 'wait' && facts.error === undefined ? node : client;
+      return t('{node} spent {time} waiting for {awaited}.', {
+        node: waiter,
+        time,
+        awaited: awaitedWords(cost),
+      });
+    }
+  }
+}
+
+function reasonsFor(
+  asked: Asked,
+  stretch: Stretch,
+  calls: readonly TraceSpan[],
+  gap: LeaderGap | null,
+): readonly Cause[] {
+  const {
+    cost,
+    client,
+    nodes: [first = client, second = client],
+    facts,
+    from,
+    to,
+  } = stretch;
+  const { region = 0, index, lock } = facts;
   const span = { from, to };
-  const flights = [
-    { from, to: arrivedAt ?? to },
-    { from: repliedAt ?? to, to },
-  ];
-  const atNode = { from: arrivedAt ?? to, to: repliedAt ?? to };
-  const isUsual = !call.isSlow && call.givenUp === null;
-  const usual = isUsual ? bySettings(asked, call, flights, atNode) : [];
-  if (isUsual && repliedAt !== null) return usual;
-  if (region === null) {
-    const pd = pdDelay(asked, client, node, span);
-    return isUsual && pd.causes.length === 0 ? usual : [pd];
+  const store = stretch.node ?? first;
+  const need = index === undefined ? 'answers' : { index };
+  // A slow hop between two stores matters only because no other majority was quicker.
+  const alternatives = (): Cause[] =>
+    facts.region === undefined || stretch.nodes.includes(client)
+      ? []
+      : noMajority(asked, { store, region }, span, need);
+  // The calls of a wait may have begun before it, as one that times out has.
+  const called = {
+    from: Math.min(from, calls[0]?.from ?? from),
+    to,
+    awaited: (sent: Sent) => isOfCalls(asked, sent, calls),
+  };
+  switch (cost) {
+    case 'network': {
+      const own = linkTroubles(
+        asked,
+        { from: first, to: second },
+        { ...span, awaited: ({ n }) => n === facts.record },
+      );
+      return own.length === 0 ? [] : [...own, ...alternatives()];
+    }
+    case 'disk': {
+      const own = diskTroubles(asked, first, span, SLOW_DISK);
+      return own.length === 0 ? [] : [...own, ...alternatives()];
+    }
+    case 'paused':
+      return outages(asked, first, span);
+    case 'queue':
+      return [...faultsOf(asked, [facts.op ?? 0], span), ...requestOf(asked, facts.op ?? 0)];
+    case 'lock':
+      return lock === undefined ? [] : whyLocked(asked, lock.startTs, span, lock.key);
+    case 'conflict':
+      return conflictOf(asked, stretch);
+    case 'leader':
+      return [
+        ...(gap !== null && gap.to <= to ? gap.causes : leadership(asked, region, to - 1)),
+        ...recoveryOf(asked, region, span),
+      ];
+    case 'answer':
+      return silence(asked, client, store, called);
+    case 'pd':
+      return [
+        ...pdOutages(asked, called),
+        ...[...new Set(calls.map(({ nodes }) => nodes[1] ?? store))]
+          .filter(isPdNode)
+          .flatMap((pd) => [
+            ...silence(asked, client, pd, called),
+            ...diskTroubles(asked, pd, called, SLOW_DISK),
+          ]),
+      ];
+    case 'majority':
+    case 'snapshot':
+      return noMajority(asked, { store: first, region }, span, need);
+    case 'apply':
+    case 'latch':
+    case 'store':
+      if (facts.error !== undefined) return refusals(asked, calls);
+      return [
+        ...regionWaits(asked, region, span),
+        ...diskTroubles(asked, first, span, SLOW_DISK),
+        ...noMajority(asked, { store: first, region }, span),
+      ];
+    case 'route':
+      return [
+        ...(calls.some((call) => call.facts.error === 'no-region')
+          ? routeGaps(asked, client, called)
+          : []),
+        ...refusals(asked, calls),
+      ];
+    default:
+      return refusals(asked, calls);
   }
-  const silent = silenceOf(asked, client, node, span);
-  const inside = storeDelay(asked, call, atNode);
-  if (silent === null && inside !== null) return [inside];
-  if (silent === null)
-    return call.givenUp === null ? usual : [{ kind: 'store', ...span, node, causes: [] }];
-  if (silent.kind === 'store' || repliedAt === null) return [silent];
-  return [...flights.map((flight) => ({ ...silent, ...flight })), ...(inside ? [inside] : [])];
 }
 
-/** An ordinary call is slow too if the settings make every message or every disk write slow. */
-function bySettings(asked: Asked, call: Call, flights: readonly Span[], atNode: Span): Delay[] {
-  const isFar = isRaised(asked, 'network.latency', call.from);
-  const isDiskSlow = isRaised(asked, 'disk.fsync', call.from) && call.region !== null;
-  const syncs = isDiskSlow
-    ? during(asked, 'raft/persisted', atNode, ({ id }) => id.node === call.node).slice(-1)
-    : [];
-  const disk = syncs.map(({ at }): Delay => ({ kind: 'disk', ...atNode, to: at, causes: [] }));
-  const network = [...flights, atNode].map((span): Delay => ({
-    kind: 'network',
-    ...span,
-    causes: [],
-  }));
-  return [...disk, ...(isFar ? network : [])];
+/** The same causes without any command that was given only when the wait had ended. */
+function upTo(causes: readonly Cause[], to: Micros): Cause[] {
+  return causes
+    .filter(({ kind, record }) => kind !== 'action' || record.at < to)
+    .map((each) => ({ ...each, because: () => upTo(each.because(), to) }));
 }
 
-/** What a store waited for while it had the call. */
-function storeDelay(asked: Asked, { node, region }: Call, span: Span): Delay | null {
-  if (region === null || span.from >= span.to) return null;
-  const others = noMajority(asked, { store: node, region }, span);
-  const causes =
-    others.length > 0
-      ? others
-      : [...regionWaits(asked, region, span), ...diskTroubles(asked, node, span, SLOW_DISK)];
-  const type = disturbances(suspectsIn(causes)).map(({ cause }) => commandOf(cause)?.type)[0];
-  if (type === undefined) return null;
-  const delay = { ...span, causes, slowest: lastAwaited(asked, { store: node, region }, span) };
-  if (type === 'disk') return { kind: 'disk', ...delay };
-  return { kind: others.length > 0 ? 'majority' : 'merge', ...delay, node };
-}
+const sentOf = ({ records }: Asked, call: TraceSpan): Sent | null =>
+  records.numbered(call.n) as Sent | null;
 
-/** The store whose disk write let a leader commit during this time. */
-function lastAwaited(asked: Asked, leader: Member, span: Span): NodeId | null {
-  const committed = during(asked, 'raft/committed', span, isOf(leader)).at(-1);
-  if (committed === undefined) return null;
-  const instant = { from: committed.at, to: committed.at };
-  const [ack] = during(asked, 'raft/progress-changed', instant, isOf(leader));
-  return ack === undefined
-    ? leader.store
-    : storeOfPeer(regionAt(asked, leader, ack.at), ack.event.peer);
-}
-
-const BY_ERROR: Readonly<Record<string, DelayKind>> = {
-  DiskFull: 'full',
-  RecoveryInProgress: 'recovery',
-  EpochNotMatch: 'region',
-  KeyNotInRegion: 'region',
-  RegionNotFound: 'region',
-  MismatchPeerId: 'region',
-  ProposalInMergingMode: 'merge',
-  KeyIsLocked: 'lock',
-  TxnNotFound: 'lock',
-};
-
-const isRefusalWith = ({ event }: JournalRecord, error: string): boolean =>
-  event.type === 'raftstore/request-refused' && event.error.type === error;
-
-/** Backing off counts for what made the call fail. */
-function backoff(asked: Asked, journey: Journey, wait: RecordOf<'client/backed-off'>): Delay {
-  const { client, calls, causes } = journey;
-  const { error, kind } = wait.event;
-  const call = calls.findLast(({ to, sent }) => sent.n < wait.n && to === wait.at);
-  const span = { from: wait.at, to: endOf(wait) };
-  const failed = { from: call?.from ?? wait.at, to: wait.at };
-  if (error.type === 'pd-refused') {
-    const gaps = ofKind(causes, 'no-route');
-    if (gaps.length > 0) return { kind: 'region', ...span, from: failed.from, causes: gaps };
-  }
-  if (kind === 'pdRPC' || error.type === 'pd-refused')
-    return { ...pdDelay(asked, client, call?.node ?? pdNode(asked.world), failed), to: span.to };
-  if (error.type !== 'refused') {
-    const silent = silenceOf(asked, client, error.node, failed);
-    return silent === null ? { kind: 'retry', ...span, causes: [] } : { ...silent, ...span };
-  }
-  if (kind === 'txnRestart')
-    return { kind: 'conflict', ...span, causes: ofKind(causes, 'conflict', 'rolled-back') };
-  return refusedWith(journey, error.error, span);
-}
-
-const refusedWith = ({ causes }: Journey, error: string, span: Span): Delay => ({
-  kind: BY_ERROR[error] ?? 'retry',
-  ...span,
-  causes: causes.filter(({ record }) => isRefusalWith(record, error)),
-});
-
-/** The time from a call that failed until the next one to a store gets the operation nowhere. */
-function retries(journey: Journey): Delay[] {
-  const calls = journey.calls.filter(({ region }) => region !== null);
-  return calls.filter(hasFailed).map(({ from, to, refusal }) => {
-    const span = { from, to: calls.find((next) => next.from >= to)?.from ?? journey.span.to };
-    return refusedWith(journey, refusal?.event.error.type ?? '', span);
+const isOfCalls = (asked: Asked, message: Sent, calls: readonly TraceSpan[]): boolean =>
+  calls.some((call) => {
+    const sent = sentOf(asked, call);
+    return sent !== null && callId(sent) === callId(message);
   });
+
+/** A store's records that name this call. */
+export function handled<
+  Type extends 'raftstore/proposed' | 'raftstore/read-served' | 'raftstore/request-refused',
+>(asked: Asked, call: TraceSpan, type: Type): RecordOf<Type>[] {
+  const sent = sentOf(asked, call);
+  return during(asked, type, call, (record) => {
+    const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
+    return sent !== null && client === sent.event.from && request === callId(sent);
+  });
+}
+
+/** One cause for each store and error. */
+function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
+  const all = calls.flatMap((call) => handled(asked, call, 'raftstore/request-refused'));
+  const keyOf = ({ id, event }: (typeof all)[number]): string => `${id.node} ${event.error.type}`;
+  return [...new Set(all.map(keyOf))].map((key) =>
+    refusal(
+      asked,
+      all.filter((each) => keyOf(each) === key),
+    ),
+  );
+}
+
+/** The error that made a transfer start over is in the last answer that refused it. */
+function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
+  const end = asked.records.numbered(facts.record ?? -1);
+  const errors = during(
+    asked,
+    'network/sent',
+    { from, to: end?.at ?? to },
+    ({ event }) => event.to === client,
+  ).flatMap(({ event: { message } }) =>
+    message.type === 'txn-response' &&
+    message.result.ok &&
+    message.result.response.type === 'refused'
+      ? message.result.response.errors
+      : [],
+  );
+  const error = errors.findLast(({ kind }) => kind === facts.error);
+  return error === undefined || end === null ? [] : cameFirst(asked, error, end);
+}
+
+type Lock = NonNullable<Leaf['facts']['lock']>;
+
+function lockCause(
+  asked: Asked,
+  record: Cause['record'],
+  { key, startTs }: Lock,
+  because: Cause['because'],
+): Cause {
+  const sentence = t('{key} was locked by transaction {txn}.', {
+    key: shown(key),
+    txn: txnLabel(asked.world, startTs),
+  });
+  return cause('locked', record, sentence, because);
+}
+
+/** A client that already knows what became of a lock's owner deals with the lock without waiting. */
+function locksRefused(
+  asked: Asked,
+  { op, started, to }: Course,
+  delays: readonly Delay[],
+): Cause[] {
+  const [met] = during(
+    asked,
+    'client/lock-met',
+    { from: started.at, to },
+    ({ event }) => event.op === op,
+  );
+  if (met === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
+  const { key, lockTs: startTs } = met.event;
+  return [
+    lockCause(asked, met, { key, startTs }, () =>
+      whyLocked(asked, startTs, { from: met.at, to: met.at }, key),
+    ),
+  ];
+}
+
+/** What killed a node during this time. */
+export const deathsOf = (asked: Asked, node: NodeId, span: Span): Cause[] =>
+  stopsOf(asked, node, span)
+    .filter(({ at, event }) => at >= span.from && event.type !== 'node/paused')
+    .flatMap((stop) => whyStopped(asked, stop, node));
+
+/** The delays of other operations, if they filled at least a quarter of a wait for those operations. */
+function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
+  const delays = ops
+    .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
+    .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
+  const shared = delays.map(({ from, to }) => ({
+    from: Math.max(from, span.from),
+    to: Math.min(to, span.to),
+  }));
+  return 4 * timeOf(shared) < lengthOf(span) ? [] : delays.map((delay) => delay.cause);
+}
+
+/**
+ * Why a transaction held its locks during this time: the request that took them, and what kept it from finishing. With a
+ * `key`, it is about the request that locked that key.
+ */
+export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
+  const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
+    event.startTs === startTs && (key === undefined || event.keys.includes(key));
+  // A prewrite only replaces a pessimistic lock that the transaction already has.
+  const locking =
+    last(asked, 'client/txn-locking', span.from, isOfKey) ??
+    last(asked, 'client/txn-prewriting', span.from, isOfKey);
+  if (locking === null || startTs === 'max') return [];
+  const client = locking.id.node;
+  const ops = operationsOf(asked, startTs).map(({ op }) => op);
+  const [death] = deathsOf(asked, client, { from: locking.at, to: span.to });
+  const kept =
+    death === undefined
+      ? [...outages(asked, client, span), ...faultsOf(asked, ops, span)]
+      : [death];
+  const sentence = t('{client} took the lock, and was then held up.', { client: nodeName(client) });
+  return [
+    ...(kept.length === 0 ? [] : [cause('held-up', locking, sentence, () => kept)]),
+    ...requestOf(asked, locking.event.op),
+  ];
 }

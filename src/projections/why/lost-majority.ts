@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import type { Blame } from './blame.ts';
 import { regionWords } from './delay-words.ts';
-import { repairOf } from './fault-spans.ts';
+import { repairOf } from './repairs.ts';
 import { regionAt } from './majority.ts';
 import type { Asked } from '../journal/search.ts';
 import { commandOf, nodesNamed } from './suspects.ts';

@@ -1,12 +1,10 @@
 // Harm that came to one operation: a write that was confirmed and then lost, an old value, or a judge's finding.
 
 import { t } from '../../language/translate.ts';
-import type { JournalRecord } from '../../sim/record.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { nodeName, shown } from '../state/format.ts';
-import type { Journey } from './delays.ts';
-import { callId, isOfNewestCall, startOf } from './requests.ts';
+import { handled, type Journey } from './delays.ts';
 import { isOverturned, judgedHarm, mentions, overwriteOf, type Harm } from './rule-causes.ts';
 import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 
@@ -18,18 +16,18 @@ interface OperationHarm extends Harm {
 
 export function harmTo(asked: Asked, journey: Journey): OperationHarm | null {
   const { ended } = journey;
-  const own = ended === null ? null : (lostWrite(asked, ended) ?? oldValue(asked, journey, ended));
+  const own =
+    ended === null ? null : (lostWrite(asked, journey, ended) ?? oldValue(asked, journey, ended));
   if (own !== null) return own;
   const judged = judgedFor(asked, journey) ?? servedWrongly(asked, journey);
   return judged && { ...judged, question: null };
 }
 
-function lostWrite(asked: Asked, ended: Ended): OperationHarm | null {
-  const { op, outcome, request } = ended.event;
+function lostWrite(asked: Asked, { calls }: Journey, ended: Ended): OperationHarm | null {
+  const { outcome, request } = ended.event;
   if (outcome.status !== 'ok' || !isRawWrite(request)) return null;
-  const isOurs = isOfNewestCall(asked, { op, client: ended.id.node });
-  const proposed = last(asked, 'raftstore/proposed', ended, isOurs);
-  const record = proposed && overwriteOf(asked, proposed);
+  const proposed = calls.flatMap((call) => handled(asked, call, 'raftstore/proposed')).at(-1);
+  const record = proposed === undefined ? null : overwriteOf(asked, proposed);
   if (record === null) return null;
   const effect = t('{store} overwrote this confirmed write', { store: nodeName(record.id.node) });
   return { question: t('Why was this write lost?'), effect, record };
@@ -39,7 +37,7 @@ const isRawWrite = ({ type }: ClientRequest): boolean =>
   ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
 
 /** A raw read that missed the last confirmed write of its key, although no other write could have come after that. */
-function oldValue(asked: Asked, { span }: Journey, ended: Ended): OperationHarm | null {
+function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): OperationHarm | null {
   const { request, outcome } = ended.event;
   if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')
     return null;
@@ -50,7 +48,9 @@ function oldValue(asked: Asked, { span }: Journey, ended: Ended): OperationHarm 
   const put = written?.event.request;
   if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
   if (put.value === outcome.result.value) return null;
-  const since = startOf(asked, written.event.op)?.at ?? 0;
+  const since =
+    last(asked, 'client/op-started', written, ({ event }) => event.op === written.event.op)?.at ??
+    0;
   const isOver = (op: number): boolean =>
     last(asked, 'client/op-ended', since, ({ event }) => event.op === op)?.event.outcome.status ===
     'ok';
@@ -73,24 +73,14 @@ function oldValue(asked: Asked, { span }: Journey, ended: Ended): OperationHarm 
   };
 }
 
-/** The stores' records that name one of the operation's calls. */
-function handled<Type extends 'raftstore/proposed' | 'raftstore/read-served'>(
-  asked: Asked,
-  { calls, client, span }: Journey,
-  type: Type,
-): RecordOf<Type>[] {
-  const ids = new Set(calls.map(({ sent }) => callId(sent)));
-  return during(asked, type, span, (record: JournalRecord) => {
-    const { event } = record as RecordOf<'raftstore/proposed'>;
-    return event.client === client && ids.has(event.request);
-  });
-}
+const readsOf = (asked: Asked, { calls }: Journey): RecordOf<'raftstore/read-served'>[] =>
+  calls.flatMap((call) => handled(asked, call, 'raftstore/read-served'));
 
 function judgedFor(asked: Asked, journey: Journey): Harm | null {
   if (asked.violations === undefined || asked.violations.length === 0) return null;
-  const { op, client, span, ended } = journey;
-  const entries = handled(asked, journey, 'raftstore/proposed');
-  const records = [ended, ...entries, ...handled(asked, journey, 'raftstore/read-served')];
+  const { op, client, trace: span, ended, calls } = journey;
+  const entries = calls.flatMap((call) => handled(asked, call, 'raftstore/proposed'));
+  const records = [ended, ...entries, ...readsOf(asked, journey)];
   const startTs = transactionOf(asked, journey);
   return judgedHarm(asked, (violation) => {
     const event = asked.records.numbered(violation.record)?.event;
@@ -108,15 +98,15 @@ function judgedFor(asked: Asked, journey: Journey): Harm | null {
   });
 }
 
-function transactionOf(asked: Asked, { op, client, span, started }: Journey): number | null {
+function transactionOf(asked: Asked, { op, client, trace: span, started }: Journey): number | null {
   const begun = last(asked, 'client/txn-begun', span.to, ({ id }) => id.node === client);
-  const type = started?.event.request.type ?? '';
+  const type = started.event.request.type;
   const isInside = /^(?:txn-|commit|lock|insert)/.test(type);
   return begun !== null && (begun.event.op === op || isInside) ? begun.event.startTs : null;
 }
 
 function servedWrongly(asked: Asked, journey: Journey): Harm | null {
-  const record = handled(asked, journey, 'raftstore/read-served').find(isOverturned);
+  const record = readsOf(asked, journey).find(isOverturned);
   if (record === undefined) return null;
   const store = nodeName(record.id.node);
   return { record, effect: t('{store} answered a read that it should have refused', { store }) };

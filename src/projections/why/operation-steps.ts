@@ -1,20 +1,18 @@
 // The steps of a brief about an operation: its first symptom, its turning points and its end.
 
 import { t } from '../../language/translate.ts';
-import type { RegionError } from '../../tikv/raftstore/message.ts';
 import { endedHeadline } from '../clients/outcome-words.ts';
+import { during, type Asked } from '../journal/search.ts';
 import { nameIn, nodeName } from '../state/format.ts';
+import type { TraceSpan } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { stepAt, stepNow, stepOf } from './brief-steps.ts';
 import type { BriefStep, Exchange } from './brief.ts';
-import { hasFailed, type Call } from './calls.ts';
 import type { CauseKind } from './cause.ts';
-import type { Delay, Journey } from './delays.ts';
-import { during, last, type Asked } from '../journal/search.ts';
+import { handled, type Delay, type Journey } from './delays.ts';
 import { suspectsIn } from './suspects.ts';
-import type { OperationKind } from './time-parts.ts';
 
-const REPLIES: Readonly<Partial<Record<RegionError['type'], () => string>>> = {
+const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),
   RegionNotFound: () => t('“I do not have that Region.”'),
   EpochNotMatch: () => t('“That Region has changed.”'),
@@ -27,60 +25,51 @@ const REPLIES: Readonly<Partial<Record<RegionError['type'], () => string>>> = {
   RaftEntryTooLarge: () => t('“That is too large.”'),
 };
 
-function exchangeOf({ sent, node, refusal, repliedAt }: Call): Exchange {
-  const ends = { from: sent.event.from, to: node };
-  if (refusal !== null) {
-    const words = REPLIES[refusal.event.error.type]?.() ?? t('“Not now.”');
-    return { ...ends, isAnswered: true, isRefused: true, words };
-  }
-  // The step shows the moment of the call, when even a late answer had not left.
-  const words = repliedAt === null ? t('No answer (context: from a store)') : t('No answer yet');
-  return { ...ends, isAnswered: false, isRefused: repliedAt === null, words };
-}
-
 /** The first sign that the operation was held up by this wait. */
 export function symptomOf(
   asked: Asked,
-  journey: Journey,
+  { calls, client }: Journey,
   delay: Delay,
-  operation: OperationKind,
 ): BriefStep | null {
-  const [met] = delay.kind === 'lock' || delay.kind === 'conflict' ? delay.causes : [];
-  if (met !== undefined) return stepOf(asked, met);
-  const hindered = journey.calls.filter(
-    (call) =>
-      call.to >= delay.from &&
-      (delay.kind === 'pd') === (call.region === null) &&
-      (delay.node ?? call.node) === call.node &&
-      (hasFailed(call) || call.isSlow || call.repliedAt === null),
-  );
+  const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
+  const isRetried = own.some(({ kind }) => kind === 'failed');
   // A store that says no shows more than one that is down, unless the silence itself took long.
-  const call = hindered.find(({ refusal, isSlow }) => refusal !== null || isSlow) ?? hindered[0];
-  if (call === undefined) return null;
-  const values = {
-    client: nodeName(journey.client),
-    node: nameIn(asked.world, call.node),
-    isRepeated: journey.calls.filter(hasFailed).length > 1,
-  };
-  const sentence = symptomWords(call, values, operation);
-  return { ...stepAt(call.refusal ?? call.sent, sentence), exchange: exchangeOf(call) };
+  const call =
+    own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
+  const sent = asked.records.numbered(call?.n ?? -1);
+  if (
+    call === undefined ||
+    sent === null ||
+    !isRetried ||
+    delay.cost === 'lock' ||
+    delay.cost === 'conflict'
+  )
+    return stepOf(asked, delay.cause);
+  const [refusal] = handled(asked, call, 'raftstore/request-refused');
+  const node = nameIn(asked.world, call.nodes[1] ?? client);
+  const exchange = exchangeOf(call);
+  const names = { client: nodeName(client), node, isRepeated: own.length > 1 };
+  const sentence = exchange.isAnswered
+    ? t(
+        '{node} turned {client} away{isRepeated, select, true {, and {client} kept retrying} other {}}.',
+        names,
+      )
+    : t(
+        '{client} got no answer from {node}{isRepeated, select, true {, and kept retrying} other {}}.',
+        names,
+      );
+  return { ...stepAt(exchange.isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
 }
 
-function symptomWords(
-  call: Call,
-  { client, node, isRepeated }: { client: string; node: string; isRepeated: boolean },
-  operation: OperationKind,
-): string {
-  if (call.refusal !== null)
-    return t(
-      '{client} tried to {operation, select, write {write} read {read} commit {commit} transfer {transfer} other {send it}}{isRepeated, select, true {, was turned away, and kept retrying} other { and was turned away}}.',
-      { client, operation, isRepeated },
-    );
-  if (call.repliedAt !== null)
-    return t('{client} asked {node}, and the answer was slow to come.', { client, node });
-  return isRepeated
-    ? t('{client} got no answer from {node}, and kept retrying.', { client, node })
-    : t('{client} asked {node} and got no answer.', { client, node });
+function exchangeOf({
+  nodes: [from = '', to = ''],
+  facts: { error = 'timed-out' },
+}: TraceSpan): Exchange {
+  const isAnswered = error !== 'timed-out' && error !== 'unreachable';
+  const words = isAnswered
+    ? (REPLIES[error]?.() ?? t('“Not now.”'))
+    : t('No answer (context: from a store)');
+  return { from, to, isAnswered, isRefused: true, words };
 }
 
 /** These causes are moments of their own. The others only sum up a time. */
@@ -102,7 +91,7 @@ const TURNS: readonly CauseKind[] = [
 
 /** What changed the course of this wait, the most telling first. */
 export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
-  const own = suspectsIn(delay?.causes ?? []).map(({ cause }) => cause);
+  const own = suspectsIn(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = journey.causes.filter(({ kind }) => kind !== 'committed' || !delay?.gap);
   const turns = [own, others].flatMap((causes) =>
     TURNS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
@@ -111,14 +100,17 @@ export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): Br
 }
 
 function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {
-  if (delay?.kind !== 'lock') return [];
-  const settled = last(asked, 'client/lock-settled', delay.to, ({ event }) => event.op === op);
-  if (settled === null || settled.event.status === 'alive') {
+  const lock = delay?.facts.lock;
+  if (delay === null || lock === undefined) return [];
+  const settled = during(asked, 'client/lock-settled', delay, ({ event }) => event.op === op).at(
+    -1,
+  );
+  if (settled === undefined || settled.event.status === 'alive') {
     const [ended] = during(
       asked,
       'txn/lock-wait-ended',
       { ...delay, from: delay.to },
-      ({ event }) => ['released', 'resumed'].includes(event.reason),
+      ({ event }) => event.key === lock.key && ['released', 'resumed'].includes(event.reason),
     );
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
@@ -130,18 +122,14 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
 }
 
 /** `isAboutTime` tells a success by its number of attempts, and not by its result. */
-export function endOf(
-  asked: Asked,
-  { ended, client: node, span, routes }: Journey,
-  isAboutTime = false,
-): BriefStep {
-  const client = nodeName(node);
+export function endOf(asked: Asked, journey: Journey, isAboutTime = false): BriefStep {
+  const { ended, death, calls } = journey;
+  const client = nodeName(journey.client);
+  if (death !== null) return stepAt(death, t('{client} died without an answer.', { client }));
   if (ended === null)
-    return span.to < asked.world.at
-      ? { ...stepNow(asked, t('{client} died without an answer.', { client }), node), at: span.to }
-      : stepNow(asked, t('{client} is still waiting.', { client }), node);
+    return stepNow(asked, t('{client} is still waiting.', { client }), journey.client);
   const { request, outcome } = ended.event;
-  const attempt = routes.at(-1)?.event.attempt ?? 1;
+  const attempt = calls.filter(({ facts }) => facts.region !== undefined).length;
   const isSingle = ['put', 'get', 'delete', 'cas'].includes(request.type);
   if (outcome.status === 'undetermined')
     return stepAt(

@@ -54,7 +54,8 @@ export function topicBrief(asked: Asked, topic: Topic): Brief {
     return {
       question: ruled.question ?? question,
       reason: { ...reasonOf(culprit.root, ruled.effect), more: culprit.more },
-      bar: null,
+      trace: null,
+      remarks: [],
       ...chosenSteps({ root, symptom: turns[0] ?? end, turns: since, end }),
     };
   }
@@ -70,13 +71,20 @@ export function topicBrief(asked: Asked, topic: Topic): Brief {
     return {
       question,
       reason: blame.isWhole ? wholeReason(asked, blame) : withEffect(blame, effect),
-      bar: null,
+      trace: null,
+      remarks: [],
       ...steps,
     };
   const sentence = answer.sentence === '' ? causes[0]?.sentence : answer.sentence;
   const clause =
     topic.plain ?? (sentence === undefined ? t('No cause is on record') : withoutStop(sentence));
-  return { question, reason: reasonOf({ kind: 'none', clause }), bar: null, ...steps };
+  return {
+    question,
+    reason: reasonOf({ kind: 'none', clause }),
+    trace: null,
+    remarks: [],
+    ...steps,
+  };
 }
 
 /** A split or a plan says enough, unless the question is about an election that followed. */

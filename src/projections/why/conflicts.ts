@@ -1,0 +1,43 @@
+// The transaction that wrote a key first, as a store's error names it.
+
+import { t } from '../../language/translate.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import { during, last, type Asked } from '../journal/search.ts';
+import { shown } from '../state/format.ts';
+import { tsWord, txnLabel } from '../transactions/txn-words.ts';
+import { cause, type Cause } from './cause.ts';
+import { requestOf } from './requests.ts';
+
+/** Empty unless the error is about another transaction's write. */
+export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
+  const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
+  if (!isConflict && error.kind !== 'AlreadyExist') return [];
+  const { key } = error;
+  const startTs = error.kind === 'WriteConflict' ? error.conflictStartTs : error.existingStartTs;
+  const isTheirs = ({ event }: { event: { startTs: unknown } }): boolean =>
+    event.startTs === startTs;
+  const prewriting = last(asked, 'client/txn-prewriting', before, isTheirs);
+  const since = { from: prewriting?.at ?? 0, to: before.at };
+  const written = during(asked, 'mvcc/write-written', since, isTheirs).find(
+    ({ event }) => event.key === key,
+  );
+  const record = written ?? prewriting;
+  if (record === null) return [];
+  const names = { txn: txnLabel(asked.world, startTs), key: shown(key) };
+  const sentence =
+    written === undefined
+      ? t('Transaction {txn} came first: it was committing {key}.', names)
+      : written.event.writeType === 'Rollback'
+        ? t('Transaction {txn} came first: it left a rollback record on {key}.', names)
+        : t('Transaction {txn} came first: it committed {key} at timestamp {commitTs}.', {
+            ...names,
+            commitTs: tsWord(asked.world, written.event.commitTs),
+          });
+  const isWrite = ['Put', 'Delete'].includes(written?.event.writeType ?? '');
+  const effect = isWrite
+    ? t('that transaction wrote {key} first', { key: names.key })
+    : t('that transaction got to {key} first', { key: names.key });
+  const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
+  return [{ ...cause(['conflict', key], record, sentence, because), gist: { effect } }];
+}

@@ -1,0 +1,136 @@
+// The details about an operation: how it ended or what it waits for, and how a store served it.
+
+import { t } from '../../language/translate.ts';
+import { callErrorWords, withSetback } from '../clients/failure-words.ts';
+import { endedWords } from '../clients/outcome-words.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { holdUpOf } from '../clients/setback.ts';
+import { operation } from '../cluster/questions.ts';
+import { last, type Asked, type RecordOf } from '../journal/search.ts';
+import type { Operation } from '../state/clients.ts';
+import { clock, duration, nodeName } from '../state/format.ts';
+import { leavesOf } from '../trace/parts.ts';
+import { lengthOf } from '../trace/spans.ts';
+import { asSentence } from '../wording/line.ts';
+import { answer, decided, type Root } from './cause.ts';
+import { handled, type Journey } from './delays.ts';
+import { entryProgress } from './entry-answers.ts';
+
+export function operationDetails(asked: Asked, journey: Journey): [Root, ...Root[]] {
+  const { op, client, ended, trace } = journey;
+  const found = operation(asked.world, op);
+  if (ended === null)
+    return [answer(null, openWords(asked, journey, found)), ...howServed(asked, journey)];
+  const time = lengthOf(trace);
+  return [
+    answer(ended, endedSentence(found ?? { ...ended.event, client, attempts: 1, unseen: [] })),
+    ...howServed(asked, journey),
+    ...(time === 0
+      ? []
+      : [answer(null, t('The operation took {time}.', { time: duration(time) }))]),
+  ];
+}
+
+function openWords({ world }: Asked, journey: Journey, found: Operation | null): string {
+  const { op, started, death, trace } = journey;
+  const names = {
+    op,
+    client: nodeName(journey.client),
+    request: requestWords(started.event.request),
+  };
+  if (death !== null)
+    return t('Operation {op}: {client} asked to {request}, then lost its power.', names);
+  const backoff = found?.waiting ?? null;
+  const leaf = leavesOf(trace).at(-1);
+  const statement =
+    backoff !== null && backoff.until > world.at
+      ? t('Operation {op}: {client} asked to {request}, and will retry in {time}: {reason}', {
+          ...names,
+          time: duration(backoff.until - world.at),
+          reason: callErrorWords(backoff.error),
+        })
+      : leaf === undefined
+        ? t('Operation {op}: {client} has just been asked to {request}', names)
+        : t('Operation {op}: {client} asked to {request}. Its present step: {step}', {
+            ...names,
+            step:
+              leaf.where === ''
+                ? leaf.label
+                : t('{label} ({where})', { label: leaf.label, where: leaf.where }),
+          });
+  return asSentence(
+    withSetback(statement, found && holdUpOf(world, found, backoff?.error ?? null)),
+  );
+}
+
+type Ended = Pick<
+  Operation,
+  'op' | 'client' | 'request' | 'outcome' | 'attempts' | 'unseen' | 'setback'
+>;
+
+export function endedSentence(found: Ended): string {
+  const { op, attempts, outcome, setback = null } = found;
+  if (outcome === null) return '';
+  // A lost lock replaces the error of a failure. Any other setback is a sentence of its own, after the attempts.
+  const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
+  const result = endedWords(nodeName(found.client), {
+    ...found,
+    outcome,
+    setback: isApart ? null : setback,
+  });
+  const statement =
+    attempts > 1
+      ? t('Operation {op}: {result} ({attempts} attempts)', { op, result, attempts })
+      : t('Operation {op}: {result}', { op, result });
+  return asSentence(withSetback(statement, isApart ? setback : null));
+}
+
+/** What the store did with the operation's last call: which entry it became, or how it was read. */
+function howServed(asked: Asked, journey: Journey): Root[] {
+  const { ended, calls } = journey;
+  const call = calls.at(-1);
+  // Unless it succeeded or still waits, its index may hold another leader's entry by now.
+  if (call === undefined || call.kind === 'failed') return [];
+  if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
+  const proposed = handled(asked, call, 'raftstore/proposed').at(-1);
+  if (proposed !== undefined) return [entryProgress(asked, proposed.event)];
+  // A store reads before every step of a transaction, and how it read does not explain such a step.
+  const read = ['read', 'write'].includes(call.kind)
+    ? handled(asked, call, 'raftstore/read-served').at(-1)
+    : undefined;
+  return read === undefined ? [] : howRead(asked, read);
+}
+
+function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] {
+  const { path, readIndex: index, region } = read.event;
+  const store = nodeName(read.id.node);
+  const time = clock(read.at);
+  if (path === 'local') {
+    const statement = t(
+      '{store} answered it at {time} with everything up to entry {index}, from its lease, which ends before its followers’ election timeouts do',
+      { store, time, index },
+    );
+    return [decided(read, statement, { rule: 'raftstore/lease-valid', holds: true, facts: {} })];
+  }
+  const served = answer(
+    read,
+    path === 'replica'
+      ? t(
+          '{store} answered it at {time} with everything up to entry {index}, as a follower, after its leader had told it how far to apply.',
+          { store, time, index },
+        )
+      : t(
+          '{store} answered it at {time} with everything up to entry {index}, after a majority had confirmed that it is still the leader.',
+          { store, time, index },
+        ),
+  );
+  const confirmed = last(
+    asked,
+    'raft/read-index-confirmed',
+    read,
+    ({ event }) => event.region === region && event.index === index,
+  );
+  if (confirmed === null) return [served];
+  const statement = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });
+  return [served, decided(confirmed, statement, confirmed.event.verdict)];
+}

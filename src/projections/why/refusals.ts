@@ -1,0 +1,91 @@
+// Why a store turned a call away, by the error that it gave.
+
+import { t } from '../../language/translate.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { callErrorWords } from '../clients/failure-words.ts';
+import { isOf, last, type Asked, type Member, type RecordOf } from '../journal/search.ts';
+import { counted, nodeName } from '../state/format.ts';
+import { cause, type Cause } from './cause.ts';
+import { regionWaits } from './disk-waits.ts';
+import { lastElection, vacancy, whyTransfer } from './elections.ts';
+import { noMajority } from './majority.ts';
+import { whyChanged } from './merges.ts';
+import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
+import { whyRecovering } from './recovery.ts';
+import { staleRoute } from './routes.ts';
+
+const times = (count: number): string =>
+  t('{count, plural, =1 {once} =2 {twice} other {{number} times}}', {
+    count,
+    number: counted(count),
+  });
+
+/** Rejections of one kind by one store. */
+export function refusal(
+  asked: Asked,
+  refusals: readonly RecordOf<'raftstore/request-refused'>[],
+): Cause {
+  const first = refusals[0]!;
+  const final = refusals.at(-1)!;
+  const { error, region } = first.event;
+  const store = first.id.node;
+  const reason =
+    error.type === 'NotLeader'
+      ? t('it was not the leader')
+      : callErrorWords({ type: 'refused', error: error.type });
+  const sentence =
+    refusals.length === 1
+      ? t('{store} rejected the request: {reason}.', { store: nodeName(store), reason })
+      : t('{store} rejected the request {times}: {reason}.', {
+          store: nodeName(store),
+          times: times(refusals.length),
+          reason,
+        });
+  return cause(['refused', refusals.length], first, sentence, () => {
+    const instant = { from: final.at, to: final.at };
+    switch (error.type) {
+      case 'DiskFull':
+        return error.storeIds.flatMap((id) =>
+          diskTroubles(asked, storeNode(id), instant, FULL_DISK),
+        );
+      case 'EpochNotMatch':
+      case 'KeyNotInRegion':
+      case 'RegionNotFound':
+      case 'MismatchPeerId':
+        return [...whyChanged(asked, region, first), ...staleRoute(asked, region, final)];
+      case 'ProposalInMergingMode':
+        return [
+          ...whyChanged(asked, region, first),
+          ...regionWaits(asked, region, { from: first.at, to: final.at }),
+        ];
+      case 'RecoveryInProgress':
+        return [...noMajority(asked, { store, region }, instant), ...whyRecovering(asked, final)];
+      case 'NotLeader':
+      case 'StaleCommand':
+        return [first, final].flatMap(({ at }) => whyNotLeader(asked, { store, region }, at));
+      case 'ServerIsBusy':
+      case 'ReadIndexNotReady':
+      case 'RegionNotInitialized':
+        return [
+          ...noMajority(asked, { store, region }, instant),
+          ...regionWaits(asked, region, instant),
+        ];
+      default:
+        return [];
+    }
+  });
+}
+
+function whyNotLeader(asked: Asked, { store, region }: Member, at: Micros): Cause[] {
+  const won = lastElection(asked, region, at);
+  const transfer = last(asked, 'raft/transfer-started', at, isOf({ store, region }));
+  const aborted = last(asked, 'raft/transfer-aborted', at, isOf({ store, region }));
+  if (transfer !== null && transfer.n > Math.max(won?.n ?? -1, aborted?.n ?? -1))
+    return whyTransfer(asked, transfer);
+  const leader = won?.id.node ?? store;
+  return [
+    ...vacancy(asked, region, at),
+    // A store that is cut off from the leader cannot say who leads.
+    ...(leader === store ? [] : cuts(asked, { from: leader, to: store }, { from: at, to: at })),
+  ];
+}

@@ -1,0 +1,96 @@
+// What a trace shows by itself, without any search for reasons.
+
+import { t } from '../../language/translate.ts';
+import type { Asked } from '../journal/search.ts';
+import { capital, counted, nodeName, seconds } from '../state/format.ts';
+import { callsIn, leavesOf, partsOf } from '../trace/parts.ts';
+import { lengthOf } from '../trace/spans.ts';
+import type { Trace } from '../trace/trace.ts';
+import { handled, type Journey } from './delays.ts';
+
+/** `It took 0.73 s, nearly all on the network` */
+export function shareWords(trace: Trace): string {
+  const time = seconds(lengthOf(trace));
+  const took =
+    trace.end === 'open'
+      ? t('It has taken {time} so far', { time })
+      : t('It took {time}', { time });
+  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
+  if (most === undefined || 2 * most.time <= lengthOf(trace)) return took;
+  return t(
+    '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
+    {
+      took,
+      share:
+        most.time === lengthOf(trace)
+          ? 'all'
+          : 10 * most.time >= 9 * lengthOf(trace)
+            ? 'nearly'
+            : 'most',
+      cost: most.cost,
+      part: most.label,
+    },
+  );
+}
+
+/** A refusal that only sends the client elsewhere is followed by at most one lookup. */
+export function roundTripWords(trace: Trace): string[] {
+  const calls = callsIn(trace);
+  if (calls.length < 2 || trace.end !== 'ended') return [];
+  const wasted = calls.filter(
+    ({ kind }, i) => kind === 'failed' || (kind === 'lookup' && calls[i - 1]?.kind === 'failed'),
+  ).length;
+  const client = nodeName(trace.client);
+  const trips = t('{client} made {count} round trips in a row.', {
+    client,
+    count: counted(calls.length),
+  });
+  if (
+    wasted === 0 ||
+    calls.some(({ facts: { error } }) => error !== undefined && !OUTDATED.includes(error))
+  )
+    return [trips];
+  const words = t(
+    '{number} {count, plural, one {was} other {were}} needed only because its map of Regions was out of date.',
+    { count: wasted, number: capital(counted(wasted)) },
+  );
+  return [trips, words];
+}
+
+const OUTDATED: readonly string[] = [
+  'EpochNotMatch',
+  'NotLeader',
+  'KeyNotInRegion',
+  'RegionNotFound',
+];
+
+export const hasReplicated = ({ trace }: Journey): boolean =>
+  leavesOf(trace).some(({ facts }) => facts.index !== undefined);
+
+/** How an operation went that waited for nothing. Null if it made several calls to stores, or one in vain. */
+export function calmWords(asked: Asked, journey: Journey): string | null {
+  const { ended, calls } = journey;
+  const client = nodeName(journey.client);
+  if (calls.some(({ kind }) => kind === 'failed')) return null;
+  if (ended === null)
+    return t('Nothing has gone wrong so far: {client} is waiting for an answer', { client });
+  const [only, ...more] = calls.filter(({ facts }) => facts.region !== undefined);
+  if (only === undefined)
+    return calls.length === 0
+      ? t('Nothing went wrong: {client} needed no other node for this', { client })
+      : t('Nothing went wrong: {client} only had to ask PD', { client });
+  if (more.length > 0 || only.children.some(({ isDeciding }) => !isDeciding)) return null;
+  const store = nodeName(only.nodes[1] ?? '');
+  if (hasReplicated(journey))
+    return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
+  switch (handled(asked, only, 'raftstore/read-served').at(-1)?.event.path) {
+    case 'local':
+      return t('Nothing went wrong: {store} answered at once, under its lease', { store });
+    case 'replica':
+      return t('Nothing went wrong: {store} had to ask its leader how far to apply', { store });
+    case 'read-index':
+      return t('Nothing went wrong: {store} had to confirm that it is still the leader', { store });
+    default:
+      return null;
+  }
+}
