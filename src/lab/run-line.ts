@@ -6,6 +6,7 @@ import { mapRegions } from '../projections/cluster/region-map.ts';
 import { figureText } from '../projections/figures/figure-text.ts';
 import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
+import { traced, tracedText, type TraceSubject } from '../projections/why/traced.ts';
 import { why, whyText } from '../projections/why/why.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
@@ -59,6 +60,8 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), action.subject);
       return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
     }
+    case 'trace':
+      return trace(lab, action.subject);
     case 'figure':
       return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
     case 'compare':
@@ -112,6 +115,18 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
     case 'command':
       return lab.give(action.command);
   }
+}
+
+function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
+  const at = lab.now();
+  const found = traced(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+  if (found !== null)
+    return { ok: true, kind: 'text', text: tracedText(found), look: { type: 'trace', subject, ...found }, at };
+  const text =
+    subject.type === 'operation'
+      ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', { op: subject.op })
+      : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', { txn: subject.name });
+  return { ok: true, kind: 'text', text, at };
 }
 
 function figureAnswer(lab: LabCore, { name, region }: Action & { type: 'figure' }): string {

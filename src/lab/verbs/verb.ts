@@ -6,6 +6,7 @@ import type { Wish } from '../../projections/actions/offer.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
+import type { Traced, TraceSubject } from '../../projections/why/traced.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Asked } from '../../projections/journal/search.ts';
@@ -31,6 +32,7 @@ export type Look =
   | { readonly type: 'snapshot'; readonly timestamp: number }
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
+  | ({ readonly type: 'trace'; readonly subject: TraceSubject } & Traced)
   | FigureLook
   /** Null: all words. */
   | { readonly type: 'help'; readonly word: string | null };
@@ -79,6 +81,7 @@ export type Action =
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
   | { readonly type: 'why'; readonly subject: WhySubject }
+  | { readonly type: 'trace'; readonly subject: TraceSubject }
   | FigureLook
   /** Null asks for the list of commands. */
   | { readonly type: 'what-if'; readonly change: Change | null }

@@ -1,10 +1,11 @@
-// `why`: reads what the question is about.
+// `why` and `trace`: reads what the question is about.
 
 import { t } from '../../language/translate.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
+import type { TraceSubject } from '../../projections/why/traced.ts';
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;
@@ -20,7 +21,23 @@ export const WHY_VERBS: readonly Verb[] = [
     example: 'why s1 r1',
     read: (args) => ({ type: 'why', subject: subjectOf(args) }),
   },
+  {
+    usage: 'trace op N | txn NAME',
+    what: () =>
+      t(
+        'Shows where the time of an operation or a transaction went: each call, and within it the network, Raft, disks and waits.',
+      ),
+    example: 'trace op 1',
+    before: ['put a 1'],
+    read: (args) => ({ type: 'trace', subject: traceSubjectOf(args) }),
+  },
 ];
+
+function traceSubjectOf(args: Args): TraceSubject {
+  return args.oneOf(['op', 'txn']) === 'op'
+    ? { type: 'operation', op: args.count('operation-number', MOST) }
+    : { type: 'transaction', name: args.transaction() };
+}
 
 /** If no Region is named, the one in `leader of r2`, or else the first. */
 const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.region());

@@ -7,7 +7,7 @@ import { rpcName } from '../network/rpc-name.ts';
 import { nameIn } from '../state/format.ts';
 import { withoutStop } from '../wording/line.ts';
 import type { Root } from './cause.ts';
-import { ofKind } from './delays.ts';
+import { ofKind } from './cause.ts';
 import { event as eventCauses } from './events.ts';
 import { newest, withId, type Asked } from '../journal/search.ts';
 import { suspectsIn, workAmong } from './suspects.ts';

@@ -22,13 +22,14 @@ import { diskWaits, operatorWaits } from './disk-waits.ts';
 import { commitOf, sourceOf, type Entry } from './entries.ts';
 import { regionAt } from './majority.ts';
 import { commandBehind, commandCause, linkTroubles, outages, whyStopped } from './obstacles.ts';
-import { operation, refusal } from './operations.ts';
+import { operationCauses } from './failures.ts';
+import { refusal } from './refusals.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import { operator, unheardByPd, whyOrdered, whySlow, whySplit } from './scheduling.ts';
 import { last, withId, type Asked, type Member, type RecordOf } from '../journal/search.ts';
-import { whyLocked } from './transactions.ts';
+import { whyLocked } from './delays.ts';
 
 /** Why an entry is in the log, and how it was committed or why it is not. */
 export const entry = (asked: Asked, which: Entry, at: Micros): Cause[] => [
@@ -148,7 +149,7 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'client/op-started':
       return requestOf(asked, what.op);
     default:
-      if ('op' in what) return operation(asked, what.op);
+      if ('op' in what) return operationCauses(asked, what.op);
       if ('startTs' in what && what.startTs !== null)
         return whyLocked(asked, what.startTs, { from: at, to: at });
       return triggered(asked, record);
@@ -192,7 +193,7 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
     return behind(asked, { store: to, region: content.regionId }, sent.at);
   if (content.type !== 'raft') {
     const op = operationOfMessage(asked, sent);
-    if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operation(asked, op);
+    if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operationCauses(asked, op);
     return from.startsWith('s') && content.type === 'pd-request'
       ? [
           cause(

@@ -14,7 +14,7 @@ import { valueIn } from '../clients/unseen.ts';
 import { lifeLeft, noVersionsWords } from '../clients/versions-text.ts';
 import { answer, decided, decisive, type Cause, type Root } from './cause.ts';
 import { must } from '../../base/assert.ts';
-import { ofKind } from './delays.ts';
+import { ofKind } from './cause.ts';
 import type { Explanation } from './explanation.ts';
 import { mentions } from './rule-causes.ts';
 import { workAmong } from './suspects.ts';
@@ -23,7 +23,7 @@ import type { Topic } from './topic.ts';
 import { whyKeyLost } from './recovery.ts';
 import { requestOf } from './requests.ts';
 import { newest, present, type Asked } from '../journal/search.ts';
-import { whyLocked } from './transactions.ts';
+import { whyLocked } from './delays.ts';
 
 export function whyKey(asked: Asked, key: Bytes, space: 'raw' | 'txn'): Explanation {
   const roots = space === 'raw' ? [whyRawKey(asked, key)] : whyTxnKey(asked, key);

@@ -22,7 +22,7 @@ import { handled, journeyOf, type Journey } from './delays.ts';
 import type { Explanation } from './explanation.ts';
 import { deadlockWords, operationCauses, whyFailed } from './failures.ts';
 import { lostMajority } from './lost-majority.ts';
-import { whyDown } from './node.ts';
+import { whyDown } from './why-down.ts';
 import { commandCause, whyStopped } from './obstacles.ts';
 import { endedSentence, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';

@@ -12,7 +12,7 @@ import { operatorOn } from '../state/pd.ts';
 import { linkKey } from '../state/world.ts';
 import type { Cause, Root } from './cause.ts';
 import { gapEffect } from './delay-words.ts';
-import { ofKind } from './delays.ts';
+import { ofKind } from './cause.ts';
 import { electionTimeout } from './elections.ts';
 import { eventTopic, messageTopic } from './event-topics.ts';
 import { leaderGaps } from './leader-gaps.ts';
@@ -23,12 +23,14 @@ import { present, type Asked, type Member } from '../journal/search.ts';
 import type { WhySubject } from './subject.ts';
 import type { Topic } from './topic.ts';
 
+export type Layered = Exclude<WhySubject, { type: 'client' | 'operation' | 'transaction' | 'key' }>;
+
 type Roots = readonly [Root, ...Root[]];
 
-export const topicOf = (asked: Asked, subject: WhySubject, roots: Roots): Topic =>
+export const topicOf = (asked: Asked, subject: Layered, roots: Roots): Topic =>
   byType(TOPICS, subject, asked, roots);
 
-const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
+const TOPICS: ByType<Layered, Topic, [asked: Asked, roots: Roots]> = {
   store: (member, asked, [answer]) => ({
     ...storeTopic(asked, member, answer),
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
@@ -50,16 +52,6 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
     ...groupTopic(asked, group),
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
   }),
-  client: ({ client }, _, [answer]) => ({
-    question: t('Why is {client} idle?', { client: nodeName(client) }),
-    answer,
-  }),
-  operation: ({ op }, _, [answer]) => ({
-    question: t('What became of operation {op}?', { op }),
-    answer,
-  }),
-  key: (_subject, _asked, [answer]) => ({ question: '', answer }),
-  transaction: ({ name }, asked, [answer]) => transactionTopic(asked, name, answer),
   link: (way, asked, [answer]) => linkTopic(asked, way, answer),
   message: ({ sent }, asked, [answer]) => messageTopic(asked, sent, answer),
   event: ({ n }, asked, [answer]) => eventTopic(asked, n, answer),
@@ -270,44 +262,6 @@ function groupTopic({ world }: Asked, answer: Root): Topic {
         effect: t('no other member has taken over'),
       }
     : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }), answer };
-}
-
-/** A transaction that has reached its commit, or has failed, is explained by its last operation instead. */
-function transactionTopic(asked: Asked, name: string, answer: Root): Topic {
-  const txn = asked.world.transactions.list.findLast((each) => each.name === name);
-  if (txn === undefined)
-    return { question: t('What became of transaction {txn}?', { txn: name }), answer };
-  const client = nodeName(txn.client);
-  const concerns = (violation: Violation): boolean =>
-    mentions(violation, ['startTs', 'readTs'], txn.startTs);
-  if (txn.phase === 'abandoned') {
-    const began = asked.records
-      .ofType('client/txn-begun')
-      .findLast(({ event }) => 'startTs' in event && event.startTs === txn.startTs);
-    const causes = outages(asked, txn.client, { from: began?.at ?? 0, to: asked.world.at }).slice(
-      0,
-      1,
-    );
-    const effect = t('no client is left to finish transaction {txn}', { txn: name });
-    return {
-      question: t('Why did transaction {txn} never end?', { txn: name }),
-      answer,
-      causes,
-      effect,
-      concerns,
-    };
-  }
-  const plain =
-    txn.phase === 'open'
-      ? t('Nothing went wrong: it stays open until {client} commits it or rolls it back', {
-          client,
-        })
-      : undefined;
-  const question =
-    txn.phase === 'open'
-      ? t('Why is transaction {txn} open?', { txn: name })
-      : t('What became of transaction {txn}?', { txn: name });
-  return { question, answer, causes: [], plain, concerns };
 }
 
 function linkTopic({ world }: Asked, way: { from: NodeId; to: NodeId }, answer: Root): Topic {

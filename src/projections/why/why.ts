@@ -11,11 +11,10 @@ import { reasonedRule } from '../rules/rule-words.ts';
 import { reasonSentence, type Brief } from './brief.ts';
 import type { Root } from './cause.ts';
 import { chainOf, type Step } from './chain.ts';
-import { whyClient, whyOperation } from './client-answers.ts';
+import { whyClient, whyOperation } from './operation.ts';
 import { whyEntry } from './entry-answers.ts';
 import { whyEvent, whyLink, whyMessage } from './event-answers.ts';
 import { whyKey } from './key.ts';
-import { operationBrief } from './operation-brief.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
 import { atNow, type Asked } from '../journal/search.ts';
 import type { Claim } from './claims.ts';
@@ -23,8 +22,8 @@ import type { Explanation } from './explanation.ts';
 import { whyRegion, whyStore, whyVote } from './store-answers.ts';
 import type { WhySubject } from './subject.ts';
 import { topicBrief } from './topic-brief.ts';
-import { topicOf } from './topics.ts';
-import { lastOperationOf, whyTransaction } from './txn-answers.ts';
+import { topicOf, type Layered } from './topics.ts';
+import { whyTransaction } from './transaction.ts';
 import { whyDown } from './why-down.ts';
 import { writtenAnswers } from './written-rules.ts';
 
@@ -57,10 +56,9 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
 
   key: ({ key, space }, asked) => whyKey(asked, key, space ?? 'txn'),
 
-  client: (subject, asked) =>
-    whyDown(asked, subject.client) ?? layered(asked, subject, whyClient(asked, subject.client)),
-  operation: (subject, asked) => layered(asked, subject, whyOperation(asked, subject.op)),
-  transaction: (subject, asked) => layered(asked, subject, whyTransaction(asked, subject.name)),
+  client: ({ client }, asked) => whyClient(asked, client),
+  operation: ({ op }, asked) => whyOperation(asked, op),
+  transaction: ({ name }, asked) => whyTransaction(asked, name),
 };
 
 /** Never empty. */
@@ -89,41 +87,13 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   };
 }
 
-function layered(asked: Asked, subject: WhySubject, roots: readonly Root[]): Explanation {
+function layered(asked: Asked, subject: Layered, roots: readonly Root[]): Explanation {
   const [first, ...rest] = roots;
-  const op = operationBehind(asked, subject);
-  const brief =
-    (op === null ? null : operationBrief(asked, op)) ??
-    topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]));
+  const event = subject.type === 'event' ? asked.records.numbered(subject.n)?.event : undefined;
+  if (event?.type.startsWith('client/') && event.type !== 'client/op-started' && 'op' in event && event.op !== null)
+    return whyOperation(asked, event.op);
+  const brief = topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]));
   return { brief, roots, claims: [] };
-}
-
-/** The operation that a question is really about, if there is one. */
-function operationBehind(asked: Asked, subject: WhySubject): number | null {
-  const { world } = asked;
-  switch (subject.type) {
-    case 'operation':
-      return subject.op;
-    case 'client': {
-      const state = world.clients[subject.client];
-      const isUp = world.nodes[subject.client]?.status === 'up';
-      return isUp ? ((state?.open[0] ?? state?.ended.at(-1))?.op ?? null) : null;
-    }
-    case 'transaction': {
-      const txn = world.transactions.list.findLast(({ name }) => name === subject.name);
-      if (txn === undefined || txn.phase === 'abandoned') return null;
-      return txn.phase === 'open'
-        ? (world.clients[txn.client]?.open[0]?.op ?? null)
-        : lastOperationOf(asked, txn.startTs);
-    }
-    case 'event': {
-      const event = asked.records.numbered(subject.n)?.event;
-      const isTold = event?.type.startsWith('client/') && event.type !== 'client/op-started';
-      return isTold && event && 'op' in event ? event.op : null;
-    }
-    default:
-      return null;
-  }
 }
 
 /** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
@@ -147,5 +117,5 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
   const first = reasonSentence(brief.reason);
   const lead = first === answer[0] ? [] : [first];
-  return [...lead, ...answer, ...heading, ...steps].join('\n');
+  return [...lead, ...brief.remarks, ...answer, ...heading, ...steps].join('\n');
 }

@@ -106,8 +106,8 @@ function moveTo({ source }: Live, brief: Brief, index: number | null): void {
   mark(brief, index);
 }
 
-function mark({ steps, bar }: Brief, current: number | null): void {
-  const marks = { steps: steps.map(({ at }) => at), current, op: bar?.op ?? null };
+function mark({ steps, trace }: Brief, current: number | null): void {
+  const marks = { steps: steps.map(({ at }) => at), current, op: trace?.op ?? null };
   useWhyMarks.setState({ marks: { ...marks, show: showWhyStep } });
   const step = current === null ? undefined : steps[current];
   const shown = step && { node: step.node, exchange: step.exchange ?? null };

@@ -2,8 +2,9 @@
 
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { lengthInLetters } from '../../../language/text-width.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
+import { partsOf } from '../../../projections/trace/parts.ts';
 import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
 import { replayWords } from '../../../projections/why/deed-words.ts';
 import { actorName } from '../../../projections/wording/voice.ts';
@@ -13,13 +14,13 @@ import { WhyDetails } from './why-answer.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
+import { TraceBar } from '../../drawing/waterfall.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
-import { TimeBarView } from './time-bar-view.tsx';
 import { WhenDecided } from './when-decided.tsx';
 
 /** A longer sentence is set smaller, so that the steps stay in sight. */
@@ -51,7 +52,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         <CloseButton closes={t('Close Why')} onClose={closeWhy} />
       </header>
       <WholeLines className="why-body">
-        {about.via !== undefined && brief.bar === null && (
+        {about.via !== undefined && brief.trace === null && (
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
         <p
@@ -61,12 +62,13 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         >
           {unbroken(sentence)}
         </p>
-        {brief.bar !== null && <TimeBarView bar={brief.bar} />}
+        {brief.remarks.length > 0 && <p className="why-about">{paragraph(brief.remarks)}</p>}
+{brief.trace !== null && <TraceBar parts={partsOf(brief.trace)} />}
         {brief.steps.length > 0 && <Steps steps={brief.steps} />}
         <details className="why-fold" onToggle={showUnfolded}>
           <summary>
             <Icon name="right" />
-            {brief.bar === null
+            {brief.trace === null
               ? t('Details: every reason')
               : t('Details: every attempt and its reason')}
           </summary>

@@ -1,0 +1,64 @@
+// A trace with the brief that stands beside it, and both as the console prints them.
+
+import { t } from '../../language/translate.ts';
+import { atNow, type Asked } from '../journal/search.ts';
+import { namesIn } from '../state/format.ts';
+import { leavesOf } from '../trace/parts.ts';
+import { partsText, traceLines } from '../trace/trace-text.ts';
+import type { Trace } from '../trace/trace.ts';
+import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
+import { reasonSentence, type Brief } from './brief.ts';
+import { deedWords } from './deed-words.ts';
+import { journeyOf } from './delays.ts';
+import { whyOperation } from './operation.ts';
+import type { WhySubject } from './subject.ts';
+import { nodesNamed } from './suspects.ts';
+import { transactionBrief, transactionNamed } from './transaction.ts';
+
+export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }>;
+
+export interface Traced {
+  readonly trace: Trace;
+  readonly brief: Brief;
+}
+
+/** Null if there is no such operation or transaction, or its start is no longer kept. */
+export function traced(question: Asked, subject: TraceSubject): Traced | null {
+  const asked = atNow(question);
+  if (subject.type === 'operation') {
+    const trace = journeyOf(asked, subject.op)?.trace;
+    return trace === undefined ? null : { trace, brief: whyOperation(asked, subject.op).brief };
+  }
+  const txn = transactionNamed(asked, subject.name);
+  const brief = txn === undefined ? null : transactionBrief(asked, txn.startTs);
+  return brief?.trace ? { trace: brief.trace, brief } : null;
+}
+
+/** The faults after which the answer neither waited for anything nor used the nodes that they hit. */
+export function bystanderWords(trace: Trace, voiceAt: VoiceAt = () => OWN_VOICE): string[] {
+  const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
+  return trace.marks.flatMap(({ given, at }) => {
+    const hit = nodesNamed(given.command);
+    const later = leaves.filter(({ to }) => to > at);
+    const isUntouched = later.every(
+      ({ cost, nodes }) => ['network', 'disk', 'idle'].includes(cost) && !nodes.some((node) => hit.includes(node)),
+    );
+    if (hit.length === 0 || later.length === 0 || !isUntouched) return [];
+    return t('{deed} meanwhile, but the answer was no longer waiting for {nodes}.', {
+      deed: deedWords(given, voiceAt(at)),
+      nodes: namesIn(given, hit),
+    });
+  });
+}
+
+export const tracedText = ({ trace, brief }: Traced): string =>
+  [
+    trace.title,
+    reasonSentence(brief.reason),
+    ...brief.remarks,
+    ...bystanderWords(trace),
+    partsText(trace),
+    ...traceLines(trace),
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
