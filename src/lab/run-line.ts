@@ -121,11 +121,21 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   const at = lab.now();
   const found = traced(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
   if (found !== null)
-    return { ok: true, kind: 'text', text: tracedText(found), look: { type: 'trace', subject, ...found }, at };
+    return {
+      ok: true,
+      kind: 'text',
+      text: tracedText(found),
+      look: { type: 'trace', subject, ...found },
+      at,
+    };
   const text =
     subject.type === 'operation'
-      ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', { op: subject.op })
-      : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', { txn: subject.name });
+      ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', {
+          op: subject.op,
+        })
+      : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', {
+          txn: subject.name,
+        });
   return { ok: true, kind: 'text', text, at };
 }
 

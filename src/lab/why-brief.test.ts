@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { reasonSentence, stepSentence } from '../projections/why/brief.ts';
+import { partsOf } from '../projections/trace/parts.ts';
 import type { Voice } from '../projections/wording/voice.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
@@ -20,20 +21,19 @@ async function after(lines: readonly string[], cluster: Partial<ClusterConfig> =
 const said = async (lab: Lab, line: string): Promise<string> =>
   plainSpaces((await whyOf(lab, line)).text.split('\n')[0] ?? '');
 
-test('a write after a kill names the kill, its two parts and five steps', async () => {
+test('a write after a kill names the kill, its wait and five steps', async () => {
   const lab = await after(['kill s1', 'wait 500ms', 'put a 1', 'wait 200ms']);
   expect(await said(lab, 'why c1')).toBe(
     'You killed S1, the leader, and the Region has had no leader for 700 ms.',
   );
   await runAll(lab, [DONE]);
   const { brief } = await whyOf(lab, 'why op 2');
-  const { question, bar, steps, symptom } = brief;
-  const total = bar?.parts.reduce((sum, { time }) => sum + time, 0) ?? 0;
+  const { question, trace, steps, symptom } = brief;
+  const total = trace === null ? 0 : trace.to - trace.from;
   expect(plainSpaces(question)).toBe(`Why did this write take ${(total / 1e6).toFixed(2)} s?`);
-  expect(bar?.parts.map(({ label }) => label)).toEqual(['waiting for a leader', 'writing']);
-  expect(bar?.cause).toMatchObject({ from: steps[0]?.at, to: steps[3]?.at, isFault: true });
+  expect(trace && partsOf(trace)[0]?.label).toBe('waiting for a leader');
   expect(plainSpaces(steps.map(({ sentence }) => sentence).join('\n'))).toMatch(
-    /^You killed S1\.\nc1 tried to write, was turned away, and kept retrying\.\nAfter 1\.\d s without a heartbeat, (S\d) started an election\.\n\1 won with S\d’s vote\.\nc1’s \w+ attempt worked\.$/,
+    /^You killed S1\.\nS\d turned c1 away, and c1 kept retrying\.\nAfter 1\.\d s without a heartbeat, (S\d) started an election\.\n\1 won with S\d’s vote\.\nc1’s \w+ attempt worked\.$/,
   );
   expect(steps[symptom ?? -1]?.exchange).toMatchObject({ words: '“I am not the leader.”' });
   expect(await said(lab, 'why r1')).toMatch(/^You killed S1, the leader, and S\d won the next/);

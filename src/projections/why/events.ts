@@ -193,7 +193,8 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
     return behind(asked, { store: to, region: content.regionId }, sent.at);
   if (content.type !== 'raft') {
     const op = operationOfMessage(asked, sent);
-    if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operationCauses(asked, op);
+    if (op !== null)
+      return from.startsWith('c') ? requestOf(asked, op) : operationCauses(asked, op);
     return from.startsWith('s') && content.type === 'pd-request'
       ? [
           cause(

@@ -2,7 +2,6 @@
 
 import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
-import type { Violation } from '../../sim/judges/judge.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';

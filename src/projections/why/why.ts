@@ -90,7 +90,12 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
 function layered(asked: Asked, subject: Layered, roots: readonly Root[]): Explanation {
   const [first, ...rest] = roots;
   const event = subject.type === 'event' ? asked.records.numbered(subject.n)?.event : undefined;
-  if (event?.type.startsWith('client/') && event.type !== 'client/op-started' && 'op' in event && event.op !== null)
+  if (
+    event?.type.startsWith('client/') &&
+    event.type !== 'client/op-started' &&
+    'op' in event &&
+    event.op !== null
+  )
     return whyOperation(asked, event.op);
   const brief = topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]));
   return { brief, roots, claims: [] };

@@ -63,7 +63,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           {unbroken(sentence)}
         </p>
         {brief.remarks.length > 0 && <p className="why-about">{paragraph(brief.remarks)}</p>}
-{brief.trace !== null && <TraceBar parts={partsOf(brief.trace)} />}
+        {brief.trace !== null && <TraceBar parts={partsOf(brief.trace)} />}
         {brief.steps.length > 0 && <Steps steps={brief.steps} />}
         <details className="why-fold" onToggle={showUnfolded}>
           <summary>
