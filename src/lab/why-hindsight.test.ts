@@ -24,13 +24,13 @@ test.each(['why txn T', 'why key x'])(
 test('a transaction that waits for PD does not blame the store that has answered', async () => {
   const locked = "commit; wait until {seen('txn/prewritten')}; cut c1 pd1; wait 500ms";
   const answer = await answerAfter(`${locked}; destroy s1; wait 100ms`, 'why txn T');
-  expect(answer).toContain('had to wait for PD');
+  expect(answer).toContain('waiting for PD');
   expect(answer).not.toContain('You destroyed');
 });
 
 test('a transaction that waits for a store does not blame PD, which has answered', async () => {
   const committing = 'hold kv-commit; commit; wait 500ms';
   const answer = await answerAfter(`${committing}; kill pd1; wait 100ms`, 'why txn T');
-  expect(answer).toContain('had to wait for S1');
+  expect(answer).toContain('A message from c1 to S1 has been on its way');
   expect(answer).not.toContain('You killed');
 });

@@ -46,6 +46,7 @@ export const ARGUMENT_NAMES = {
   node: () => t('node'),
   'old-value': () => t('old value'),
   'on-or-off': () => t('on or off'),
+  'operation-or-transaction': () => t('`op` or `txn`'),
   'operation-number': () => t('operation number'),
   operator: () => t('operator'),
   'operator-command': () => t('operator command'),

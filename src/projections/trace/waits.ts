@@ -6,7 +6,7 @@ import { isPdNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { during, isOf, last, type Asked, type Span } from '../journal/search.ts';
 import { shown } from '../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
-import { awaitedWords } from './span-words.ts';
+import { costLabel } from './span-words.ts';
 import { groupOf } from './spans.ts';
 import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
 
@@ -77,11 +77,17 @@ const LEADERLESS: readonly string[] = [
 
 const isRetry = ({ span, backoff }: Row): boolean => span.kind === 'failed' || backoff === 'error';
 
+/** The call is lost, but its client does not know that yet. */
+const isDoomed = ({ span }: Row): boolean => span.isOpen && span.children.at(-1)?.cost === 'answer';
+
 function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
   const keys = new Map<Row, string | null>();
   for (const [i, row] of rows.entries()) {
-    const isBetween = row.span.kind === 'lookup' && i > 0 && keys.get(rows[i - 1]!) !== null;
-    keys.set(row, isRetry(row) || isBetween ? 'retry' : null);
+    const isAfter = i > 0 && keys.get(rows[i - 1]!) !== null;
+    keys.set(
+      row,
+      isRetry(row) || (isAfter && (row.span.kind === 'lookup' || isDoomed(row))) ? 'retry' : null,
+    );
   }
   return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
     // A store that only sends the client elsewhere costs a round trip, and no wait.
@@ -95,13 +101,16 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
       const { wait, facts } = reason ?? { wait: 'backoff', facts: span.facts };
       waits.push(wait);
-      return counted(span, wait, facts, 'answer');
+      // A call that timed out has its own account of where it was stuck.
+      return span.kind === 'failed' && span.facts.error === 'timed-out'
+        ? span
+        : counted(span, wait, facts, 'answer');
     });
     const [only] = children;
     if (only !== undefined && children.length === 1)
       return [{ span: only, met: null, backoff: null }];
     const wait = waits.includes('leader') ? 'leader' : (waits[0] ?? 'backoff');
-    const label = t('Retry, waiting for {awaited}', { awaited: awaitedWords(wait) });
+    const label = t('Retries: {part}', { part: costLabel(wait) });
     const count = run.filter(({ span }) => span.kind === 'failed').length;
     const where = t('{count, plural, one {# failed call} other {# failed calls}}', { count });
     return [

@@ -83,5 +83,13 @@ export function dearestDelay(delays: readonly Delay[]): Dearest | null {
   // A disturbance that cost little is not the reason for a long wait that has another one.
   if (bill === undefined || main === undefined || 4 * sumOf(bill.charges) < longest.time)
     return { ...longest, suspect: null, others: [] };
-  return { ...main, suspect: bill.suspect, others: lesser.map(({ suspect }) => suspect) };
+  const others = lesser.filter(({ charges }) => 10 * sumOf(charges) >= sumOf(bill.charges));
+  return {
+    ...main,
+    suspect: bill.suspect,
+    others: besides(
+      bill.suspect,
+      others.map(({ suspect }) => suspect),
+    ),
+  };
 }

@@ -49,7 +49,7 @@ export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): stri
         ? t('{client} did nothing for {time}', { client, time })
         : waited(t('{node} to resume', { node }));
     case 'network':
-      return waited(t('slow messages'));
+      return waited(t('the network'));
     case 'disk':
       return waited(t('a disk write'));
     case 'answer':
@@ -65,6 +65,13 @@ export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): stri
       );
     case 'conflict':
       return t('{client} lost {time} in attempts that it had to discard', { client, time });
+    case 'route':
+      return t(
+        '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
+        { client, isOpen, time },
+      );
+    case 'queue':
+      return waited(t('its earlier request to end'));
     case 'backoff':
       return t('{client} paused for {time}, as its protocol requires', { client, time });
     default:

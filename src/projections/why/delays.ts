@@ -16,7 +16,7 @@ import { lengthOf, timeOf } from '../trace/spans.ts';
 import type { Trace, TraceSpan } from '../trace/trace.ts';
 import { operationsOf } from '../trace/transaction-trace.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
-import { cause, type Cause } from './cause.ts';
+import { cause, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { cameFirst } from './conflicts.ts';
 import { regionWaits } from './disk-waits.ts';
@@ -91,11 +91,12 @@ function explained(asked: Asked, course: Course): Journey {
     )
     .flatMap((call) => refusals(asked, [call]));
   const [entry] = calls.slice(-1).flatMap((call) => handled(asked, call, 'raftstore/proposed'));
+  const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
   const causes = [
     ...delays.map((delay) => delay.cause),
     ...redirects,
     ...locksRefused(asked, course, delays),
-    ...upTo(entry === undefined ? [] : commitOf(asked, entry.event, trace.to), trace.to),
+    ...upTo(ofKind(fate, 'committed', 'replaced'), trace.to),
     ...(death === null ? [] : whyStopped(asked, death, client)),
   ];
   return { ...course, trace, calls, delays, causes };
@@ -148,7 +149,7 @@ function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): D
   const { cost, from, to, op, facts } = stretch;
   const isHop = cost === 'network' || cost === 'disk';
   if (isHop && lengthOf(stretch) <= longestUsual(asked, cost, from)) return null;
-  const own = calls.filter((call) => call.from < to && call.to > from);
+  const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
   let found: readonly Cause[] | undefined;
   const because = (): readonly Cause[] =>
@@ -178,7 +179,7 @@ function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): D
     facts.lock === undefined
       ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
       : lockCause(asked, record, facts.lock, because);
-  // A cause's record may be older than its stretch, as the start of a queued operation is.
+
   return { ...stretch, gap, cause: { ...head, claims: [...claims, ...(head.claims ?? [])] } };
 }
 
@@ -221,6 +222,8 @@ function stretchWords({ world }: Asked, stretch: Stretch): string {
       });
     case 'backoff':
       return t('{client} paused for {time}, as its protocol requires.', { client, time });
+    case 'route':
+      return t('{client} spent {time} finding the right store.', { client, time });
     case 'unknown':
       return t('The records of {time} of this operation are no longer kept.', { time });
     default: {
@@ -289,8 +292,12 @@ function reasonsFor(
         ...(gap !== null && gap.to <= to ? gap.causes : leadership(asked, region, to - 1)),
         ...recoveryOf(asked, region, span),
       ];
-    case 'answer':
-      return silence(asked, client, store, called);
+    case 'answer': {
+      const silent = silence(asked, client, store, called);
+      return silent.length > 0
+        ? silent
+        : noMajority(asked, { store, region }, { from: called.from, to });
+    }
     case 'pd':
       return [
         ...pdOutages(asked, called),

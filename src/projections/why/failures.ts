@@ -116,7 +116,7 @@ function waitsIn(asked: Asked, error: Deadlock, ended: JournalRecord): Cause[] {
         wanted: shown(wanted),
       });
       return cause('conflict', waiting ?? ended, sentence, () =>
-        whyLocked(asked, txn, { from: ended.at, to: ended.at }, wanted),
+        ofKind(whyLocked(asked, txn, { from: ended.at, to: ended.at }, wanted), 'action'),
       );
     });
 }
@@ -137,9 +137,7 @@ function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord
   });
   return [
     cause('rolled-back', settled, sentence, () => [
-      ...whyLocked(asked, startTs, { from: settled.at, to: settled.at }, key).filter(
-        ({ kind }) => kind === 'held-up',
-      ),
+      ...ofKind(whyLocked(asked, startTs, { from: settled.at, to: settled.at }, key), 'held-up'),
       ...requestOf(asked, op),
     ]),
   ];

@@ -8,9 +8,10 @@ import { holdUpOf } from '../clients/setback.ts';
 import { operation } from '../cluster/questions.ts';
 import { last, type Asked, type RecordOf } from '../journal/search.ts';
 import type { Operation } from '../state/clients.ts';
-import { clock, duration, nodeName } from '../state/format.ts';
+import { clock, duration, nodeName, series } from '../state/format.ts';
 import { leavesOf } from '../trace/parts.ts';
 import { lengthOf } from '../trace/spans.ts';
+import type { TraceSpan } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { answer, decided, type Root } from './cause.ts';
 import { handled, type Journey } from './delays.ts';
@@ -31,6 +32,9 @@ export function operationDetails(asked: Asked, journey: Journey): [Root, ...Root
   ];
 }
 
+const named = ({ label, where }: TraceSpan): string =>
+  where === '' ? label : t('{label} ({where})', { label, where });
+
 function openWords({ world }: Asked, journey: Journey, found: Operation | null): string {
   const { op, started, death, trace } = journey;
   const names = {
@@ -42,6 +46,7 @@ function openWords({ world }: Asked, journey: Journey, found: Operation | null):
     return t('Operation {op}: {client} asked to {request}, then lost its power.', names);
   const backoff = found?.waiting ?? null;
   const leaf = leavesOf(trace).at(-1);
+  const call = journey.calls.at(-1);
   const statement =
     backoff !== null && backoff.until > world.at
       ? t('Operation {op}: {client} asked to {request}, and will retry in {time}: {reason}', {
@@ -51,12 +56,9 @@ function openWords({ world }: Asked, journey: Journey, found: Operation | null):
         })
       : leaf === undefined
         ? t('Operation {op}: {client} has just been asked to {request}', names)
-        : t('Operation {op}: {client} asked to {request}. Its present step: {step}', {
+        : t('Operation {op}: {client} asked to {request}. It is now at: {step}', {
             ...names,
-            step:
-              leaf.where === ''
-                ? leaf.label
-                : t('{label} ({where})', { label: leaf.label, where: leaf.where }),
+            step: series([...(call?.isOpen ? [named(call)] : []), named(leaf)]),
           });
   return asSentence(
     withSetback(statement, found && holdUpOf(world, found, backoff?.error ?? null)),
@@ -90,7 +92,8 @@ function howServed(asked: Asked, journey: Journey): Root[] {
   const { ended, calls } = journey;
   const call = calls.at(-1);
   // Unless it succeeded or still waits, its index may hold another leader's entry by now.
-  if (call === undefined || call.kind === 'failed') return [];
+  if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
+    return [];
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
   const proposed = handled(asked, call, 'raftstore/proposed').at(-1);
   if (proposed !== undefined) return [entryProgress(asked, proposed.event)];

@@ -337,7 +337,7 @@ const SELF_EVIDENT: readonly Dearest['delay']['cost'][] = [
 function delayReason(
   asked: Asked,
   { trace: { from: at }, ended }: Journey,
-  { delay: { gap, cost, cause, from } }: Dearest,
+  { delay: { gap, cost, cause, from, facts } }: Dearest,
   { blame, effect }: { readonly blame: Blame | null; readonly effect: string },
 ): Reason | null {
   const isByChance = blame === null || blame.reason.root.kind === 'chance';
@@ -354,12 +354,10 @@ function delayReason(
     return SELF_EVIDENT.includes(cost) || cause.because().length > 0
       ? reasonOf({ kind: 'none', clause: effect })
       : null;
-  if (gap !== null) {
-    const lost = lostMajority(asked, blame, gap.region);
-    return lost === null
-      ? withLongTimeout(asked, withEffect(blame, effect), at)
-      : withEffect(blame, lost);
-  }
+  const isForVoters = facts.region !== undefined && (cost === 'leader' || cost === 'majority');
+  const lost = isForVoters ? lostMajority(asked, blame, facts.region) : null;
+  if (lost !== null) return withEffect(blame, lost);
+  if (gap !== null) return withLongTimeout(asked, withEffect(blame, effect), at);
   const isPatient =
     cost === 'answer' &&
     ended?.event.outcome.status !== 'failed' &&
