@@ -23,7 +23,7 @@ export interface Hop extends Stretch {
   isDelivered: boolean;
 }
 
-/** A request to a store, until its answer arrived. */
+/** A request to a store, until its answer arrived or its client gave it up. */
 export interface Call extends Stretch {
   readonly op: Operation;
   readonly region: number;
@@ -72,6 +72,8 @@ export interface Reign extends Stretch {
 interface Session {
   running: Operation | null;
   readonly queue: Operation[];
+  /** The operations whose requests are about to be sent, in that order. */
+  readonly routed: Operation[];
   startTs: number | null;
 }
 
@@ -156,7 +158,12 @@ export class Truth {
       for (const op of this.operations.values()) if (op.client === event.node) close(op, at);
     }
     if (!event.type.startsWith('client/') || !('op' in event) || event.op === null) return;
-    const session = this.#sessions.get(node) ?? { running: null, queue: [], startTs: null };
+    const session = this.#sessions.get(node) ?? {
+      running: null,
+      queue: [],
+      routed: [],
+      startTs: null,
+    };
     this.#sessions.set(node, session);
     if (event.type === 'client/op-started') this.#start(session, node, event, at);
     const op = this.operations.get(event.op);
@@ -164,8 +171,8 @@ export class Truth {
     if (event.type === 'client/txn-begun') session.startTs = event.startTs;
     if (event.type === 'client/txn-ended') session.startTs = null;
     if ('startTs' in event) op.transactions.add(event.startTs);
-    if (event.type === 'client/backed-off')
-      op.backoffs.push({ ...event, from: at, to: at + event.waitMs * 1000 });
+    if (event.type === 'client/routed') session.routed.push(op);
+    if (event.type === 'client/backed-off') backOff(op, event, at);
     if (event.type !== 'client/op-ended') return;
     close(op, at);
     if (session.running === op) session.running = null;
@@ -192,7 +199,7 @@ export class Truth {
     session.running = op;
   }
 
-  #takeMessages({ n, at, id, event }: JournalRecord): void {
+  #takeMessages({ at, id, event }: JournalRecord): void {
     if (event.type === 'network/delivered' || event.type === 'network/lost') {
       const hop = this.hops.get(nameOf(event.sent));
       if (hop?.to !== Infinity) return;
@@ -209,9 +216,8 @@ export class Truth {
     if (event.type !== 'network/sent') return;
     const hop = { ...open(at), sent: event, isDelivered: false };
     this.hops.set(nameOf(id), hop);
-    const routed = this.records[n - 1]?.event;
-    const op = routed?.type === 'client/routed' ? this.operations.get(routed.op) : undefined;
     const { message } = event;
+    const op = 'context' in message ? this.#sessions.get(event.from)?.routed.shift() : undefined;
     if (op !== undefined && 'context' in message) {
       const where = { region: message.context.regionId, store: event.to };
       const rest = { answer: null, error: null, proposedAt: null, blocks: [] };
@@ -235,7 +241,7 @@ export class Truth {
     const { to, message } = hop.sent;
     if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
     const call = this.#calls.get(`${to} ${message.id}`);
-    if (call === undefined) return;
+    if (call?.to !== Infinity) return;
     const { result } = message;
     call.answer = hop;
     for (const block of call.blocks) close(block, hop.from);
@@ -347,6 +353,16 @@ export class Truth {
       add(this.faults, isGiven ? this.#command : (trap?.n ?? -1), fault);
     }
   }
+}
+
+function backOff(op: Operation, event: EventOf<'client/backed-off'>, at: number): void {
+  const { error, waitMs } = event;
+  op.backoffs.push({ ...event, from: at, to: at + waitMs * 1000 });
+  const call = op.calls.find(
+    ({ to, store }) => to === Infinity && 'node' in error && store === error.node,
+  );
+  close(call, at);
+  if (call !== undefined) call.error = error.type;
 }
 
 type Entry = Pick<Write, 'region' | 'index' | 'op'>;

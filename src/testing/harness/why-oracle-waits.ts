@@ -34,6 +34,8 @@ const atStore = (waited: Waited): Call[] =>
 const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
   waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
 
+const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'MismatchPeerId'];
+
 const regionsOf = (waited: Waited): number[] =>
   waited.region === null ? waited.op.calls.map(({ region }) => region) : [waited.region];
 
@@ -87,19 +89,30 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     };
   },
   idle: () => ({ 'an operation is never idle': false }),
-  leader: (waited, truth) => ({
-    'one store led all that time':
-      regionsOf(waited).length === 0 ||
-      regionsOf(waited).some((region) => !isLedThrough(truth, region, waited)),
-  }),
-  route: (waited, { reigns }) => ({
-    'the Region had no leader': regionsOf(waited).some((region) =>
-      reigns.get(region)?.some((reign) => overlap(reign, waited)),
-    ),
-    'no call had failed': waited.op.calls.some(
-      ({ from, error, to }) => from < waited.to && (error !== null || to > waited.to),
-    ),
-  }),
+  leader: (waited, truth) => {
+    // A failed call counts as a whole, with the backoff after it, if the leader was missing for a part of it.
+    const calls = waited.op.calls.filter(
+      (call) => call.from < waited.to && (call.error !== null || call.to >= waited.op.to),
+    );
+    const first = calls.findLast(({ from }) => from <= waited.from) ?? waited;
+    const whole = { from: first.from, to: Math.max(waited.to, ...calls.map(({ to }) => to)) };
+    return {
+      'one store led all that time': regionsOf(waited).some(
+        (region) =>
+          !isLedThrough(truth, region, { ...whole, to: Math.min(whole.to, waited.op.to) }),
+      ),
+    };
+  },
+  route: (waited, { reigns }) => {
+    const isUnknown = waited.op.backoffs.some(({ error }) => error.type === 'pd-refused');
+    if (isUnknown || refusedWith(waited, ...OUTDATED)) return {};
+    return {
+      'no store turned it away': refusedWith(waited, 'NotLeader', 'StaleCommand'),
+      'the Region had no leader': regionsOf(waited).some((region) =>
+        reigns.get(region)?.some((reign) => overlap(reign, waited)),
+      ),
+    };
+  },
   answer: (waited) => ({
     'every call was answered at once':
       callsIn(waited).length > 0 || waited.op.backoffs.some((each) => overlap(each, waited)),
@@ -140,10 +153,10 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
   apply: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
   latch: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
   lock: lockChecks,
-  conflict: (waited) => ({
-    'it met no conflict': waited.op.calls.some(
-      ({ from, error }) => from < waited.to && error !== null,
-    ),
+  conflict: ({ op, to }) => ({
+    'the attempt was not thrown away':
+      op.backoffs.some((each) => each.kind === 'txnRestart' && to <= each.to) ||
+      op.calls.some(({ from, error }) => from < to && error === 'WriteConflict'),
   }),
   full: (waited) => ({ 'no disk refused it': refusedWith(waited, 'DiskFull') }),
   merge: (waited) => ({ 'no merge refused it': refusedWith(waited, 'ProposalInMergingMode') }),
@@ -197,9 +210,8 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
   };
 }
 
-function flawsOfSpan(span: TraceSpan, parent: Stretch, op: Operation, truth: Truth): string[] {
-  const { from, to, cost, facts, children, isDeciding } = span;
-  const own = (span.kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
+function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
+  const { from, to, cost, children, isDeciding } = span;
   const checks = {
     'it ends before it begins': from <= to,
     'it cites no record, or a later one': (truth.records[span.n]?.at ?? Infinity) <= to,
@@ -209,18 +221,29 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, op: Operation, truth: Tru
       isCovered(span, children),
     ...kindChecks(span, parent, truth),
   };
-  const isWait = isDeciding && cost !== null && !['network', 'disk', 'idle'].includes(cost);
-  const { region = null, op: behind = null, lock } = facts;
-  const about = { region, behind, key: lock?.key ?? null, lockTs: lock?.startTs ?? null };
-  const waits = isWait
-    ? flawsOfWait({ from, to, op: own, wait: cost as Wait, ...about }, truth)
-    : [];
   return [
-    ...[...failed(checks).map((flaw) => `a ${span.kind} span: ${flaw}`), ...waits].map(
-      (flaw) => `${flaw} (“${span.label}”, ${from} to ${to})`,
-    ),
-    ...children.flatMap((child) => flawsOfSpan(child, span, own, truth)),
+    ...failed(checks).map((flaw) => `a ${span.kind} span: ${flaw} (${from} to ${to})`),
+    ...children.flatMap((child) => flawsOfSpan(child, span, truth)),
   ];
+}
+
+/** The waits on the deciding path. The messages and backoffs of one retry are spans of their own, but one wait. */
+function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits: Waited[] = []) {
+  for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
+    const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
+    if (cost === null) waitsIn(children, own, truth, waits);
+    if (cost === null || cost === 'network' || cost === 'disk' || cost === 'idle') continue;
+    const { region = null, op: behind = null, lock } = facts;
+    const about = { region, behind, key: lock?.key ?? null, lockTs: lock?.startTs ?? null };
+    const last = waits.at(-1);
+    const isSame =
+      last?.wait === cost &&
+      last.op === own &&
+      Object.entries(about).every(([name, value]) => last[name as keyof Waited] === value);
+    if (isSame && last.to === from) last.to = to;
+    else waits.push({ from, to, op: own, wait: cost, ...about });
+  }
+  return waits;
 }
 
 /** A transaction's trace begins with its first operation, so only an operation's has known ends. */
@@ -237,5 +260,11 @@ export function flawsOfTrace(trace: Trace, isOfOp: boolean, truth: Truth, now: n
       ({ n, at }) => truth.records[n]?.at === at && truth.records[n].event.type === 'command/given',
     ),
   };
-  return [...failed(checks), ...trace.spans.flatMap((span) => flawsOfSpan(span, trace, op, truth))];
+  return [
+    ...failed(checks),
+    ...trace.spans.flatMap((span) => flawsOfSpan(span, trace, truth)),
+    ...waitsIn(trace.spans, op, truth).flatMap((waited) =>
+      flawsOfWait(waited, truth).map((flaw) => `${flaw} (${waited.from} to ${waited.to})`),
+    ),
+  ];
 }

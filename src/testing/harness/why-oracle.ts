@@ -2,7 +2,6 @@
 // `projections`. An answer that lacks a claim which its question calls for is wrong too.
 
 import { byType, type ByType } from '../../base/by-type.ts';
-import type { Trace } from '../../projections/trace/trace.ts';
 import type { Claim } from '../../projections/why/claims.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
@@ -206,6 +205,9 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
     .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
   return {
     'it claims no duration': has('took'),
+    'it claims no holder of the lock': waits.every(({ key }) =>
+      claims.some((claim) => claim.type === 'holds' && claim.key === key),
+    ),
     'it leaves out a part of the wait for a lock': queued.every((block) =>
       waits.some((wait) => within({ from: block.from, to: block.from }, wait)),
     ),
@@ -223,6 +225,18 @@ function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: Truth):
   const ended = truth.all('client/op-ended').findLast(({ event }) => event.op === ops.at(-1)?.op);
   const isLate = (n: number) => (ended ? n > ended.n : (truth.records[n]?.at ?? 0) > end);
   return !blamed.some(isLate);
+}
+
+/** Without a fault, an operation that mostly waited for locks, or behind one that did, is held up by a request. */
+function isLockOverlooked(op: Operation, blamed: number, truth: Truth, now: number): boolean {
+  const command = truth.records[blamed]?.event;
+  if (command?.type !== 'command/given' || truth.outages.size > 0) return false;
+  const end = Math.min(op.to, now);
+  const locked = [...truth.operations.values()]
+    .filter((each) => each === op || (each.client === op.client && each.to <= op.began))
+    .flatMap(({ calls }) => calls.flatMap(({ blocks }) => blocks))
+    .reduce((sum, b) => sum + Math.max(0, Math.min(b.to, end) - Math.max(b.from, op.from)), 0);
+  return !['request', 'load'].includes(command.command.type) && 2 * locked > end - op.from;
 }
 
 export const flawsOfAsserted = (
@@ -247,7 +261,7 @@ export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number
 export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, now: number) {
   const { brief, chain, claims } = answer;
   const { root } = brief.reason;
-  const { trace = null } = brief as { trace?: Trace | null };
+  const { trace } = brief;
   const [op] = subject.type === 'operation' ? operationsOf(subject, truth) : [];
   const checks = {
     'its steps are out of order': brief.steps.every(
@@ -261,6 +275,8 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, no
       root.kind !== 'command' ||
       !truth.faults.has(root.n) ||
       claims.some((claim) => claim.type === 'caused' && claim.command === root.n),
+    'it blames something small, and not the lock':
+      op === undefined || root.kind !== 'command' || !isLockOverlooked(op, root.n, truth, now),
     'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
   };
   return [
