@@ -61,7 +61,9 @@ describe('why', () => {
     expect(waits).toContain(`${big(others[1])} is behind a cut link`);
     expect(await ask(lab, `why entry ${index + 50}`)).toContain(`There is no entry ${index + 50}`);
     const open = await ask(lab, 'why op 2');
-    expect(open).toMatch(/^Operation 2: c1 .* bob = 1\. It is entry \d+ of S\d/);
+    expect(open).toMatch(
+      /^Operation 2: c1 .* bob = 1\. It is now at: Write bob \(S\d\), S\d waits for a majority/,
+    );
     expect(open).toContain('is not committed');
     expect(await ask(lab, 'why c1')).toBe(open);
   });
@@ -133,6 +135,6 @@ test('a transaction that has not begun waits for a timestamp, as its client’s 
   const lab = await labOf(7);
   await runAll(lab, ['wait until {leader()}', 'pause pd1', 'begin as T', 'wait 100ms']);
   expect(await lab.run('why op 1')).toMatchObject({
-    text: expect.stringContaining('is asking PD for a timestamp'),
+    text: expect.stringContaining('Get a timestamp (PD), c1 waits for PD'),
   });
 });

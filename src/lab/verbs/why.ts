@@ -34,7 +34,7 @@ export const WHY_VERBS: readonly Verb[] = [
 ];
 
 function traceSubjectOf(args: Args): TraceSubject {
-  return args.oneOf(['op', 'txn'], 'operation-or-transaction') === 'op'
+  return args.oneOf(['op', 'txn'], 'op-or-txn') === 'op'
     ? { type: 'operation', op: args.count('operation-number', MOST) }
     : { type: 'transaction', name: args.transaction() };
 }

@@ -1,0 +1,139 @@
+import { expect, test } from 'vitest';
+import { callsIn, leavesOf, partsOf } from '../projections/trace/parts.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
+import { plainSpaces, whyOf } from '../testing/harness/why-of.ts';
+import type { Lab } from './lab.ts';
+
+const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
+
+/** S1 leads, and operations 1 to 4 have opened two accounts. */
+async function after(script: string): Promise<Lab> {
+  const settings = { 'schedule.leader-schedule-limit': 0 };
+  const lab = await labOf(7, { settings });
+  await runAll(lab, ['wait 300ms', 'set-timer s1 1s s2 2s s3 2s', 'wait 2s']);
+  await runAll(lab, ['begin', 'put ann 50', 'put zoe 50', 'commit', DONE, 'wait 1s']);
+  await runAll(lab, script.split('; '));
+  return lab;
+}
+
+/** Every trace that a test looks at must also cover its time without a gap. */
+async function traceOf(lab: Lab, subject: string) {
+  const answer = await lab.run(`trace ${subject}`);
+  if (!answer.ok || answer.kind !== 'text' || answer.look?.type !== 'trace')
+    throw new Error(JSON.stringify(answer));
+  const {
+    text,
+    look: { trace },
+  } = answer;
+  const leaves = leavesOf(trace);
+  expect([...leaves.map(({ from }) => from), trace.to]).toEqual([
+    trace.from,
+    ...leaves.map(({ to }) => to),
+  ]);
+  const times = Object.fromEntries(partsOf(trace).map(({ cost, time }) => [cost, time]));
+  return { ...trace, times, text: plainSpaces(text), rows: trace.spans.map(({ label }) => label) };
+}
+
+const whyText = async (lab: Lab, subject: string) =>
+  plainSpaces((await whyOf(lab, `why ${subject}`)).text);
+const timesOf = (lab: Lab, type: string) => lab.journal.ofType(type).map(({ at }) => at);
+
+test('a transfer opens down to Raft and disks, and a kill that it did not wait for is no reason', async () => {
+  const lab = await after(
+    `split m --txn; wait 2s; move 5 ann zoe as A; wait until {txn('A').phase == 'committing'}; kill pd1; ${DONE}`,
+  );
+  const { rows, spans, times, text, marks } = await traceOf(lab, 'op 5');
+  expect(rows).toEqual(
+    expect.arrayContaining([
+      'Get a start timestamp',
+      'Read ann and zoe: refused, the Region has split',
+      'Lock ann and zoe',
+      'Get a commit timestamp',
+      'Commit zoe: in the background, still waiting',
+    ]),
+  );
+  const commit = spans.find(({ label }) => label === 'Commit ann');
+  expect(commit?.children.map(({ kind }) => kind).join(' ')).toBe(
+    'travel confirm replicate disk replicate travel',
+  );
+  expect(Object.keys(times)).toEqual(['network', 'disk']);
+  expect(marks).toHaveLength(1);
+  expect(text).toContain('nearly all on the network');
+  expect(text).toContain('You killed PD meanwhile, but the answer was no longer waiting for PD.');
+  expect(await whyText(lab, 'txn A')).not.toContain('killed');
+  expect((await traceOf(lab, 'txn A')).rows).toEqual(rows);
+});
+
+test('a lock wait that outlasts one call is measured whole, and blamed on the request that locked', async () => {
+  const lab = await after(
+    'begin pessimistic as A; lock zoe; put zoe 1; wait 1s; c2: begin pessimistic as B; wait 200ms; c2: lock zoe; wait 2s',
+  );
+  expect(await traceOf(lab, 'op 9')).toMatchObject({ end: 'open' });
+  await runAll(lab, ['commit', DONE, 'wait 1s']);
+  const { times, rows } = await traceOf(lab, 'op 9');
+  expect(times['lock']).toBe(
+    timesOf(lab, 'txn/lock-wait-ended').at(-1)! - timesOf(lab, 'txn/lock-wait-started')[0]!,
+  );
+  expect(rows).toContain('Wait for the lock on zoe');
+  expect(await whyText(lab, 'op 9')).toMatch(
+    /^You asked c1 to lock zoe, and c2 waited 1\.9\d s for the lock on zoe\./,
+  );
+  const whole = await traceOf(lab, 'txn A');
+  expect(whole.rows).toContain('c1 has no request');
+  expect(whole.text).toContain('between its requests');
+});
+
+test('a fault of the lock’s holder counts only while the holder waits for that node', async () => {
+  const lab = await after(
+    'begin pessimistic as A; lock ann; wait 1s; cut c1 s1; c2: begin pessimistic; c2: lock ann; wait 1500ms',
+  );
+  expect(await whyText(lab, 'c2')).not.toContain('You cut');
+  await runAll(lab, ['rollback', 'wait 2s']);
+  expect(await whyText(lab, 'c2')).toMatch(/^You cut the link from c1 to S1, and c2 /);
+});
+
+test('all of a discarded attempt counts as the conflict', async () => {
+  const lab = await after(`c2: read ann; wait 1s; move 1 ann zoe &; c2: move 2 ann zoe &; ${DONE}`);
+  const traces = [await traceOf(lab, 'op 6'), await traceOf(lab, 'op 7')];
+  const { spans, times, op } = traces.find((each) => 'conflict' in each.times)!;
+  expect(spans[0]).toMatchObject({ kind: 'attempt', label: 'Attempt 1, discarded' });
+  expect(times['conflict']).toBeGreaterThan(200_000);
+  expect(await whyText(lab, `op ${op}`)).toContain('came first');
+});
+
+test('a queued request waits for the one that was running', async () => {
+  const lab = await after(`begin as A; put ann 1; commit; ${DONE}`);
+  expect(await whyText(lab, 'op 7')).toMatch(/^You asked c1 to begin transaction A, and c1 waited/);
+  expect(Object.keys((await traceOf(lab, 'txn A')).times)).not.toContain('queue');
+});
+
+test('a write without a leader, a paused client and a dead one each have a whole trace', async () => {
+  const lab = await after('kill s1; put a 1; wait 600ms');
+  const open = await traceOf(lab, 'op 5');
+  expect(open.times).toEqual({ leader: 600_000 });
+  expect(open.spans.at(-1)?.isOpen).toBe(true);
+  await runAll(lab, [DONE, 'put a 2', 'pause c1', 'wait 1s', 'resume c1', DONE]);
+  expect(callsIn(await traceOf(lab, 'op 5')).at(-1)?.kind).toBe('write');
+  expect((await traceOf(lab, 'op 6')).times['paused']).toBeGreaterThan(800_000);
+  await runAll(lab, ['put a 3', 'wait 40ms', 'kill c1', 'wait 1s']);
+  expect(await traceOf(lab, 'op 7')).toMatchObject({ end: 'abandoned' });
+  expect(await whyText(lab, 'op 7')).toMatch(/^You killed c1, and the operation died with it/);
+  expect(await lab.run('trace op 99')).toMatchObject({
+    text: expect.stringContaining('99 is unknown'),
+  });
+});
+
+test.each(['cas k 7 8', 'read ann', 'begin; insert ann 1; rollback'])(
+  '`%s` adds no entry, so no disk is said to have it',
+  async (script) => {
+    const lab = await after(`${script}; ${DONE}`);
+    expect(await whyText(lab, 'c1')).not.toMatch(/majority of the disks|committed entry/);
+  },
+);
+
+test('garbage collection names the transaction that held the safe point back', async () => {
+  const lab = await after(`begin as R; wait 40s; c2: gc; ${DONE}`);
+  expect(await whyText(lab, 'op 6')).toMatch(
+    /^You asked c1 to begin transaction R, and the safe point/,
+  );
+});
