@@ -125,15 +125,15 @@ function lostWriteOf(world: World, space: KeySpace, keys: readonly Bytes[]): Set
 }
 
 /** The last write of a key, if a recovery lost it. */
-export const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry | null =>
+const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry | null =>
   lastIfLost(world, boundOf(space, key), ({ before, content }) =>
     space === 'raw'
       ? before.some(([each]) => each === key)
       : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
   );
 
-/** The last lock on a key, if a recovery lost it. With `startTs`, only that transaction's locks count. */
-export function lostLockOn(world: World, key: Bytes, startTs?: number | 'max'): LostEntry | null {
+/** A transaction's last lock on a key, if a recovery lost it. */
+function lostLockOn(world: World, key: Bytes, startTs: number | 'max'): LostEntry | null {
   return lastIfLost(
     world,
     boundOf('txn', key),
@@ -141,7 +141,7 @@ export function lostLockOn(world: World, key: Bytes, startTs?: number | 'max'): 
       content.type === 'txn' &&
       (content.does === 'prewrite' || content.does === 'lock') &&
       content.keys.includes(key) &&
-      (startTs === undefined || content.startTs === startTs),
+      content.startTs === startTs,
   );
 }
 

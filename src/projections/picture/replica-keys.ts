@@ -191,6 +191,12 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   return value === null ? held : { state: 'applied', value };
 }
 
+/** Whether the replica holds the key's range, and the world still knows what it has there. */
+export const isKeyKnown = (world: World, replica: Replica, name: KeyName): boolean =>
+  hasData(world, replica) &&
+  regionHolds(replica.described, boundOf(name.space, name.key)) &&
+  heldInSpace(world, replica, name, world.at).state !== 'not-kept';
+
 /** A key whose value is not kept still has its `lock` and `next`, if those are known. */
 function heldInSpace(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
   const { space, key } = name;

@@ -33,6 +33,7 @@ export type CauseKind =
   | 'appended'
   | 'acknowledged'
   | 'committed'
+  | 'applied'
   | 'replaced'
   | 'behind'
   | 'snapshot-wait'

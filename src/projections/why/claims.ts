@@ -8,7 +8,8 @@ import type { Wait } from '../trace/trace.ts';
 export type Claim =
   /**
    * This entry was the last to change the key, and left it with `value`. `op` is the operation behind the entry, and
-   * `startTs` its transaction, if the answer names them.
+   * `startTs` its transaction, if the answer names them. A write of the same value counts, but a deleted range only
+   * if the key had a value. If another client resolved the lock, `op` is that client's.
    */
   | {
       readonly type: 'wrote';

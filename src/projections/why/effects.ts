@@ -61,6 +61,7 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
   appended: appendedEffect,
   acknowledged: none,
   committed: none,
+  applied: none,
   replaced: ({ details: [index = 0] }, store) =>
     t('{store} could not commit entry {index} before another leader replaced it', { store, index }),
   behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),

@@ -4,7 +4,6 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { lostLockOn, lostWrite } from '../clients/setback.ts';
 import type { LostEntry } from '../state/clients.ts';
 import { clock, nodeName, nodeNames, shown } from '../state/format.ts';
 import { asSentence } from '../wording/line.ts';
@@ -211,17 +210,6 @@ function lostWords({ region, index }: LostEntry, effect: Effect | null): string 
         'An unsafe recovery lost entry {index} of Region {region}, which locked {key}, because no surviving replica had it.',
         { index, region, key },
       );
-}
-
-/** Empty unless a recovery lost the last write of this key, or the last lock on it. */
-export function whyKeyLost(asked: Asked, key: Bytes, space?: 'raw'): Cause[] {
-  const { world } = asked;
-  const raw = lostWrite(world, 'raw', key);
-  if (space === 'raw' && raw === null) return [];
-  const write = raw ?? lostWrite(world, 'txn', key);
-  if (write !== null) return whyLost(asked, write, { does: 'write', key });
-  const lock = lostLockOn(world, key);
-  return lock === null ? [] : whyLost(asked, lock, { does: 'lock', key });
 }
 
 /** Empty unless a recovery lost an entry at this index. */

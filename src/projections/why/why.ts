@@ -54,7 +54,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   member: (subject, asked) =>
     whyDown(asked, subject.member) ?? layered(asked, subject, whyMember(asked, subject.member)),
 
-  key: ({ key, space }, asked) => whyKey(asked, key, space ?? 'txn'),
+  key: ({ key, space }, asked) => whyKey(asked, key, space),
 
   client: ({ client }, asked) => whyClient(asked, client),
   operation: ({ op }, asked) => whyOperation(asked, op),

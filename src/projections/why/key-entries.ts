@@ -1,0 +1,211 @@
+// Finds the log entries that changed a key or its lock, from what the replicas applied. A request that was answered may have
+// changed nothing, and one that was never answered may have, so the clients' records cannot tell.
+
+import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { outsideCall } from '../../tikv/client/outside.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import type { DescribedEntry, EntryContent } from '../../tikv/raftstore/event.ts';
+import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
+import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
+import type { LostEntry } from '../state/clients.ts';
+import type { LockRow } from '../state/mvcc.ts';
+import { writesIn } from '../state/recovery.ts';
+import { operationOfCall } from './requests.ts';
+
+/** The record with which the first replica reported an entry as applied. */
+export type Applied = RecordOf<'raftstore/applied'>;
+
+export interface KeyWrite {
+  readonly applied: Applied;
+  /** Null stands for a delete. It is undefined for a long value whose record is no longer kept. */
+  readonly value: Bytes | null | undefined;
+  /** The transaction whose version this is. */
+  readonly startTs: PlainTs | null;
+  readonly isRange: boolean;
+}
+
+export interface LockChange {
+  readonly applied: Applied;
+  /** The lock that the entry left on the key. */
+  readonly lock: LockRow | null;
+}
+
+/** The records of a type up to the moment in question, oldest first. */
+export const soFar = <T extends LoomEvent['type']>(
+  asked: Asked,
+  type: T,
+  test: (record: RecordOf<T>) => boolean,
+): RecordOf<T>[] =>
+  during(
+    asked,
+    type,
+    { from: 0, to: asked.world.at },
+    (record) => record.n < asked.world.records && test(record),
+  );
+
+/** Oldest first. A write of the same value counts, but a deleted range only if the key had a value. */
+export function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
+  let hasValue = false;
+  return eachOnce(space === 'raw' ? rawWrites(asked, key) : txnWrites(asked, key)).filter(
+    ({ applied, value, isRange }) => {
+      const isChange = hasValue || !isRange;
+      if (lossOf(asked, applied, { space, key }) === null) hasValue = value !== null;
+      return isChange;
+    },
+  );
+}
+
+function rawWrites(asked: Asked, key: Bytes): KeyWrite[] {
+  const byDigest = new Map<number, DescribedEntry>();
+  for (const { event } of soFar(asked, 'raftstore/entries-taken', () => true))
+    for (const entry of event.entries)
+      if (rawValueIn(entry.content, key) !== undefined) byDigest.set(entry.digest, entry);
+  return soFar(asked, 'raftstore/applied', ({ event }) => event.refused !== true).flatMap(
+    (applied) => {
+      const content = byDigest.get(applied.event.digest)?.content;
+      if (content === undefined) return [];
+      const isRange = content.type === 'delete-range';
+      return [{ applied, value: rawValueIn(content, key), startTs: null, isRange }];
+    },
+  );
+}
+
+/** Undefined if the entry leaves the key alone. A compare-and-swap gets an entry only if it matched, and that is a put. */
+function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined {
+  if (content.type !== 'delete-range')
+    return writesIn(content).findLast(([each]) => each === key)?.[1];
+  return content.space === 'raw' && isInRange(key, content) ? null : undefined;
+}
+
+function txnWrites(asked: Asked, key: Bytes): KeyWrite[] {
+  // Only a rollback sets a fence, when it writes an old version again because their timestamps collide.
+  const versions = soFar(
+    asked,
+    'mvcc/write-written',
+    ({ event }) =>
+      event.key === key && ['Put', 'Delete'].includes(event.writeType) && event.gcFence === null,
+  );
+  const long = new Map(
+    soFar(asked, 'mvcc/value-written', ({ event }) => event.key === key).map(({ event }) => [
+      event.startTs,
+      event.value,
+    ]),
+  );
+  return withEntries(asked, [...versions, ...rangeDeletes(asked, key)], ({ event }) => {
+    if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
+    const { writeType, shortValue, startTs } = event;
+    const value = writeType === 'Put' ? (shortValue ?? long.get(startTs)) : null;
+    return { value, startTs, isRange: false };
+  });
+}
+
+/** Oldest first. A heartbeat or a reader's push writes a lock again, so not every one of these takes it. */
+export function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
+  const records = [
+    ...soFar(asked, 'mvcc/lock-written', ({ event }) => event.key === key),
+    ...soFar(asked, 'mvcc/lock-removed', ({ event }) => event.key === key),
+    ...rangeDeletes(asked, key),
+  ];
+  return eachOnce(
+    withEntries(asked, records, ({ event }) => ({
+      lock: event.type === 'mvcc/lock-written' ? event : null,
+    })),
+  );
+}
+
+const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
+  soFar(asked, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
+
+/** A store reports the rows of an entry just before it reports the entry as applied. */
+function withEntries<Row extends JournalRecord, Effect>(
+  asked: Asked,
+  rows: readonly Row[],
+  effectOf: (row: Row) => Effect,
+): (Effect & { applied: Applied })[] {
+  const all = asked.records.ofType('raftstore/applied') as readonly Applied[];
+  return rows
+    .toSorted((a, b) => a.n - b.n)
+    .flatMap((row) => {
+      const next = countWhile(all, ({ n }) => n < row.n);
+      // The entries before the oldest one that is kept are unknown.
+      for (let i = next; next > 0 && all[i]?.at === row.at; i++)
+        if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];
+      return [];
+    });
+}
+
+/** Every replica applies an entry, and does so again after a restart. Only the first time changes the key. */
+function eachOnce<Change extends { applied: Applied }>(changes: readonly Change[]): Change[] {
+  const newest = new Map<RegionId, Applied['event']>();
+  return changes.filter(({ applied: { event } }) => {
+    const seen = newest.get(event.region);
+    if (seen && (event.term - seen.term || event.index - seen.index) <= 0) return false;
+    newest.set(event.region, event);
+    return true;
+  });
+}
+
+/** Null unless an unsafe recovery took back what the entry did to this key. */
+export function lossOf(
+  { world }: Asked,
+  { event: { region, index, term } }: Applied,
+  name: { space: KeySpace; key: Bytes },
+): LostEntry | null {
+  const bound = boundOf(name.space, name.key);
+  const loss = world.recovery.losses.find(
+    ({ keys, entries }) =>
+      regionHolds(keys, bound) &&
+      entries.some(
+        (each) => each.region.id === region && each.index === index && each.term === term,
+      ),
+  );
+  return loss === undefined ? null : { region, index, at: loss.at };
+}
+
+/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
+export function callBehind(
+  asked: Asked,
+  { at, event: entry }: Applied,
+): { client: NodeId; op: number; does: string } | null {
+  const proposed = last(
+    asked,
+    'raftstore/proposed',
+    at,
+    ({ event: { region, index, term } }) =>
+      region === entry.region && index === entry.index && term === entry.term,
+  );
+  if (proposed === null) return null;
+  const { client, request } = proposed.event;
+  const message = last(
+    asked,
+    'network/sent',
+    proposed,
+    ({ id, event: { message: sent } }) =>
+      id.node === client && 'request' in sent && 'id' in sent && sent.id === request,
+  )?.event.message;
+  if (message === undefined || !('request' in message)) return null;
+  const outside = request - outsideCall(0);
+  const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);
+  return op === null ? null : { client, op, does: message.request.type };
+}
+
+/** Whether every entry that could have written the key is on record, back to the cluster's empty disks. */
+export function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
+  const { records } = asked;
+  const [started] = records.ofType('world/started');
+  if (started === undefined || records.ofType('raftstore/store-bootstrapped').length === 0)
+    return false;
+  if (records.numbered(started.n) !== null) return true;
+  // The frequent types of records go first. The entries themselves are enough if none of them names the key.
+  const taken = soFar(asked, 'raftstore/entries-taken', () => true);
+  const [elected] = records.ofType('raft/became-leader');
+  const namesKey = ({ content }: DescribedEntry): boolean =>
+    space === 'raw'
+      ? writesIn(content).some(([each]) => each === key)
+      : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key);
+  return taken[0]?.at === elected?.at && !taken.some(({ event }) => event.entries.some(namesKey));
+}
