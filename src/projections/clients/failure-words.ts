@@ -5,10 +5,10 @@ import { t } from '../../language/translate.ts';
 import type { BackoffKind } from '../../tikv/client/backoff.ts';
 import type { CallError, Doubt, Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
-import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import type { Setback } from '../state/clients.ts';
 import { duration, nodeName, nodeNames, shown } from '../state/format.ts';
+import { refusalClause } from '../transactions/refusal-words.ts';
 import { writeDoubtWords } from './region-error-words.ts';
 
 /** Joins whole statements and skips the missing ones. The last one gets no period, so that a frame can hold them all. */
@@ -58,7 +58,7 @@ export function whyWords(
 function failureWords(why: Failure): string {
   switch (why.type) {
     case 'gave-up':
-      return t('it gave up after {time}, because {reason}', {
+      return t('it gave up after {time} of backoff, because {reason}', {
         time: duration(why.waitedMs * 1000),
         reason: callErrorWords(why.last),
       });
@@ -70,7 +70,9 @@ function failureWords(why: Failure): string {
     case 'too-many-operations':
       return t('it has {limit, number} operations under way already', { limit: why.limit });
     case 'txn-refused':
-      return txnRefusalWords(why.error);
+      return (
+        refusalClause(why.error) ?? t('a store refused it with {error}', { error: why.error.kind })
+      );
     case 'not-pessimistic':
       return t(
         'only a pessimistic transaction can lock a key if it exists. Start one with: begin pessimistic',
@@ -114,36 +116,6 @@ function failureWords(why: Failure): string {
   return assertNever(why);
 }
 
-/** This is the client's view of an error. `txnErrorWords` gives the store's view, with timestamps. */
-function txnRefusalWords(error: PlainTxnError): string {
-  switch (error.kind) {
-    case 'WriteConflict':
-      return error.reason === 'SelfRolledBack'
-        ? t('another client rolled it back (WriteConflict)')
-        : t('another transaction wrote {key} after this one began (WriteConflict)', {
-            key: shown(error.key),
-          });
-    case 'TxnLockNotFound':
-      return t('another client rolled back its lock on {key} (TxnLockNotFound)', {
-        key: shown(error.key),
-      });
-    case 'AlreadyExist':
-      return t('{key} exists already (AlreadyExist)', { key: shown(error.key) });
-    case 'Deadlock':
-      return t(
-        'waiting for {key} would be a deadlock, because its holder waits for this transaction (Deadlock)',
-        { key: shown(error.lockKey) },
-      );
-    case 'PessimisticLockNotFound':
-      return t(
-        'its lock on {key} expired, and another transaction wrote the key (PessimisticLockNotFound)',
-        { key: shown(error.key) },
-      );
-    default:
-      return t('a store refused it with {error}', { error: error.kind });
-  }
-}
-
 function doubtWords(why: Doubt): string {
   switch (why.type) {
     case 'timed-out':
@@ -184,24 +156,24 @@ const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
   NotLeader: () => t('it has not found the leader'),
   RegionNotFound: () => t('the store has no replica of the Region'),
   EpochNotMatch: () => t('the Region has changed'),
-  StaleCommand: () => t('the term changed while it waited'),
+  StaleCommand: () => t('the Region’s leadership has changed'),
   ServerIsBusy: () => t('the store is busy'),
-  DiskFull: () => t('the disk is full'),
+  DiskFull: () => t('a disk is full'),
   RegionNotInitialized: () => t('the replica has no data yet'),
   ProposalInMergingMode: () => t('the Region is being merged'),
   RecoveryInProgress: () => t('an unsafe recovery of the Region is under way'),
-  ReadIndexNotReady: () => t('the leader cannot read yet'),
+  ReadIndexNotReady: () => t('the store cannot read yet'),
   KeyIsLocked: () => t('another transaction holds a lock'),
   TxnNotFound: () => t('the transaction that holds the lock is not known yet'),
-  WriteConflict: () => t('another transaction changed one of its keys first'),
+  WriteConflict: () => t('there was a write conflict'),
   TxnLockNotFound: () => t('its lock is gone'),
-  PessimisticLockNotFound: () => t('its lock is gone, and another transaction wrote the key'),
+  PessimisticLockNotFound: () => t('a store did not find its lock'),
   Deadlock: () => t('there was a deadlock'),
 };
 
 const RETRIES: Readonly<Partial<Record<BackoffKind, () => string>>> = {
   tikvRPC: () => t('retry: no answer'),
-  regionMiss: () => t('retry: no leader'),
+  regionMiss: () => t('retry: no route'),
   pdRPC: () => t('retry: PD is silent'),
   serverBusy: () => t('retry: store busy'),
   tikvDiskFull: () => t('retry: disk full'),
@@ -214,5 +186,7 @@ const RETRIES: Readonly<Partial<Record<BackoffKind, () => string>>> = {
 export function backOffShort(kind: BackoffKind, error: CallError): string {
   if (error.type === 'pd-refused') return t('retry: no route');
   if (error.type === 'refused' && error.error === 'RecoveryInProgress') return t('retry: recovery');
+  if (kind === 'regionMiss' && error.type === 'refused' && error.error === 'NotLeader')
+    return t('retry: no leader');
   return RETRIES[kind]?.() ?? t('retry: soon');
 }

@@ -17,8 +17,9 @@ const ERRORS: ByType<RegionError, string> = {
         }),
   RegionNotFound: ({ regionId }) => t('it has no replica of Region {region}', { region: regionId }),
   KeyNotInRegion: ({ region }) => t('the key is not in Region {region}', { region: region.id }),
-  EpochNotMatch: () => t('the Region has changed since the client looked it up'),
-  StaleCommand: () => t('the Region’s leadership has just changed'),
+  // The store may be the one that is behind.
+  EpochNotMatch: () => t('the Region has changed, and the client has a different epoch'),
+  StaleCommand: () => t('the Region’s leadership has changed'),
   StoreNotMatch: ({ actual, requested }) =>
     t('it is store {actual}, not {requested}', { actual, requested }),
   MismatchPeerId: ({ actual, requested }) =>

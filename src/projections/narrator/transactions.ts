@@ -292,7 +292,7 @@ function undone({ txn, client, asked }: Begun): Told {
   const why =
     conflict &&
     t(
-      'Another transaction got to {key} after {txn} began, so {txn} could have overwritten a change that it had not seen (WriteConflict).',
+      'Another transaction got to {key} after {txn} began, and {txn} must not overwrite a change that it has not seen (WriteConflict).',
       { key: shown(conflict.key), txn: name },
     );
   if (asked !== undefined)

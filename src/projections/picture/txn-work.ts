@@ -32,7 +32,7 @@ const FAILURES: Readonly<Record<string, () => string>> = {
   WriteConflict: () => t('write conflict'),
   Deadlock: () => t('deadlock'),
   TxnLockNotFound: () => t('its lock is gone'),
-  PessimisticLockNotFound: () => t('its lock is gone'),
+  PessimisticLockNotFound: () => t('lock not found'),
   'gave-up': () => t('gave up'),
   'lock-not-free': () => t('it is locked'),
   'lock-wait-timeout': () => t('timed out'),

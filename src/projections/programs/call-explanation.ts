@@ -9,6 +9,7 @@ import { fateOf, keyErrorsIn, leaderNamed, regionErrorIn } from './wire.ts';
 import { clock, counted, duration, nodeName, shown } from '../state/format.ts';
 import type { Exchange } from '../state/program.ts';
 import type { World } from '../state/world.ts';
+import { refusalClause } from '../transactions/refusal-words.ts';
 import { asSentence } from '../wording/line.ts';
 import { noteStatement } from './program-words.ts';
 import { regionErrorWords } from '../clients/region-error-words.ts';
@@ -236,7 +237,7 @@ function refusalCause(log: CallLog, call: Call, failed: Exchange): string | null
   const store = nodeName(failed.to);
   const regionError = regionErrorIn(failed);
   if (regionError?.type === 'NotLeader') {
-    if (regionError.leader === null) return t('The Region had no leader.');
+    if (regionError.leader === null) return t('{store} knew of no leader.', { store });
     const begun = log.items.find((item) => item.type === 'call' && item.startTs === call.startTs);
     const moved = noteNear(
       log,
@@ -256,7 +257,6 @@ function refusalCause(log: CallLog, call: Call, failed: Exchange): string | null
   const [error] = keyErrorsIn(failed);
   if (error?.kind === 'KeyIsLocked')
     return t('Another transaction held a lock on {key}.', { key: shown(error.key) });
-  if (error?.kind === 'WriteConflict')
-    return t('Another transaction wrote {key} after yours began.', { key: shown(error.key) });
-  return null;
+  const clause = error && refusalClause(error);
+  return clause ? t('{store} rejected the request: {reason}.', { store, reason: clause }) : null;
 }

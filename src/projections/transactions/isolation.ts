@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import type { Transaction, TxnConflict } from '../state/mvcc.ts';
 
-/** It failed because another transaction had changed one of its keys. */
+/** It failed because another transaction had got to one of its keys first. */
 export interface WriteConflict {
   readonly loser: Transaction;
   readonly over: TxnConflict;

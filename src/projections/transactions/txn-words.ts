@@ -8,6 +8,7 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { isTorn, keysEnded, lockedKeys, txnOf, txnState } from './transaction.ts';
 import { ordinalOf, type Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
+import { conflictKind, refusalClause, type PlainConflict } from './refusal-words.ts';
 import { listed, shown } from '../state/format.ts';
 
 /** The timestamp's position, such as `412`, or the timestamp itself if its position is no longer known. */
@@ -61,7 +62,7 @@ export function txnStateWords(world: World, txn: Transaction): string {
     case 'failed':
       return conflict === null
         ? t('failed')
-        : t('failed: {key} changed', { key: shown(conflict.key) });
+        : t('failed: conflict on {key}', { key: shown(conflict.key) });
     case 'rolled-back':
       return t('rolled back');
     case 'undetermined':
@@ -83,28 +84,23 @@ export function txnErrorWords(world: World, error: PlainTxnError): string {
       });
     case 'WriteConflict':
       return conflictWords(world, error);
-    case 'TxnLockNotFound':
-      return t('its lock on {key} is gone (TxnLockNotFound)', { key: shown(error.key) });
     case 'CommitTsExpired':
       return t(
-        'a reader needs it to commit at {minCommitTs} or later, not at {commitTs} (CommitTsExpired)',
+        'its lock allows a commit at {minCommitTs} or later, not at {commitTs} (CommitTsExpired)',
         { minCommitTs: tsWord(world, error.minCommitTs), commitTs: tsWord(world, error.commitTs) },
       );
     default:
-      return error.kind;
+      return refusalClause(error) ?? error.kind;
   }
 }
 
-function conflictWords(
-  world: World,
-  error: Extract<PlainTxnError, { kind: 'WriteConflict' }>,
-): string {
+function conflictWords(world: World, error: PlainConflict): string {
   const key = shown(error.key);
   const writer = txnName(world, error.conflictStartTs);
-  if (error.reason === 'SelfRolledBack')
-    return t('it was rolled back on {key} before (WriteConflict)', { key });
-  if (error.conflictCommitTs === 0)
+  const kind = conflictKind(error);
+  if (kind === 'later-lock')
     return t('{writer} began later and locked {key} (WriteConflict)', { writer, key });
+  if (kind !== 'later-commit') return refusalClause(error) ?? error.kind;
   return t('{writer} committed {key} at {commitTs}, after the start at {startTs} (WriteConflict)', {
     writer,
     key,
