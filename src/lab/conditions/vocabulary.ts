@@ -16,6 +16,7 @@ import {
 import { remembering } from '../../base/remember.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
+import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { votersFor } from '../../projections/raft/vote.ts';
@@ -373,12 +374,20 @@ function operationsOf(world: World, id: CallArgument | undefined): Value {
     .map(operationView);
 }
 
+/** A read of several keys has only pairs. */
+function valueRead(request: ClientRequest, result: ClientResult): Bytes | null {
+  if ('value' in result) return result.value;
+  if (!('keys' in request) || request.keys.length !== 1) return null;
+  const pairs = 'pairs' in result ? result.pairs : 'values' in result ? result.values : [];
+  return pairs[0]?.[1] ?? null;
+}
+
 /** Keys and values as text; a number that a value spells stays a text. */
 function operationView(operation: Operation | null): Value {
   if (operation === null) return null;
   const { op, client, request, attempts, to, outcome, waiting } = operation;
   const result = outcome?.status === 'ok' ? outcome.result : null;
-  const value = result !== null && 'value' in result ? result.value : null;
+  const value = result && valueRead(request, result);
   return {
     op,
     client,
