@@ -54,22 +54,18 @@ function viewOf(world: World, txn: Transaction): Value {
 export function lockView(world: World, key: CallArgument | undefined): Value {
   const wanted = bytesOf(keyArgument(key, 'lock'));
   const held = heldLocks(world).find((each) => each.key === wanted);
-  return held === undefined ? null : heldView(world, held);
+  return held === undefined ? null : heldView(held);
 }
 
-export const lockViews = (world: World): Value =>
-  heldLocks(world).map((held) => heldView(world, held));
+export const lockViews = (world: World): Value => heldLocks(world).map(heldView);
 
-const heldView = (
-  world: World,
-  { key, region, lock, txn, expiresAt, waiting }: HeldKey,
-): Value => ({
+const heldView = ({ key, region, lock, txn, isExpired, waiting }: HeldKey): Value => ({
   key: textOf(key),
   region,
   txn: txn?.name ?? null,
   client: txn?.client ?? null,
   primary: textOf(lock.primary),
-  expired: expiresAt <= world.at,
+  expired: isExpired,
   waiting: waiting.map(({ name }) => name),
 });
 

@@ -96,7 +96,9 @@ function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
   // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
   const isAwaited = (key: Bytes) => {
     const lock = versionsOfKey(world, key)?.lock;
-    return lock?.useAsyncCommit === true && lock.primary === key && world.at < expiryOf(lock);
+    return (
+      lock?.useAsyncCommit === true && lock.primary === key && world.at < expiryOf(world, lock)
+    );
   };
   if (!asksPrimary(world) && keys.some(isAwaited)) return { type: 'race' };
   const isServed = (region: RegionId | null) =>
@@ -138,11 +140,11 @@ function accountOf(
       stored,
       read: settledRead(world, versions, newest).value,
       isMisread: missesCommit(world, versions, newest),
-      state: now >= expiryOf(lock) ? 'expired' : 'locked',
+      state: now >= expiryOf(world, lock) ? 'expired' : 'locked',
       txn: txnOf(world, lock.startTs),
       other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, newest, 'committed'),
       primary: lock.primary,
-      expiresAt: expiryOf(lock),
+      expiresAt: expiryOf(world, lock),
     };
   return { ...base, stored, read: stored, ...lastChange(versions, transfers) };
 }

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
+import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { valueIn } from './unseen.ts';
 import {
   isBare,
@@ -14,6 +14,7 @@ import {
 } from '../state/mvcc.ts';
 import { storeOfKey, versionsNow } from '../transactions/key-home.ts';
 import { readAt, settledRead, skipsPrimary } from '../transactions/read-at.ts';
+import { expiryOf } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
 import { duration, nodeName, series, shown } from '../state/format.ts';
 import { wordOf } from '../wording/line-word.ts';
@@ -22,9 +23,8 @@ import { keysWord, tsWord } from '../transactions/txn-words.ts';
 
 /** The time until the lock expires. Null means that it has expired. */
 export function lifeLeft(world: World, lock: LockRow): string | null {
-  const now = Math.floor(world.at / 1000);
-  const left = physicalOf(tsOf(lock.startTs)) + Number(lock.ttl) - now;
-  return left <= 0 ? null : duration(left * 1000);
+  const left = expiryOf(world, lock) - world.at;
+  return left <= 0 ? null : duration(Math.ceil(left / 1000) * 1000);
 }
 
 /** For a key that no transaction has written. If it is a raw key, the answer gives the line that reads it. */

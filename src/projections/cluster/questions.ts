@@ -169,13 +169,17 @@ export function instantOn(world: World, node: NodeId, time: Micros): Micros {
   return instantOf({ since, base: since + offset, ppm, shown: 0 }, time, 0);
 }
 
-/** The lease of a leader, in virtual time: valid or suspect, since when it counts, and until when. Null: it has none. */
-export function leaseOf(
-  world: World,
-  { store, role, lease }: Replica,
-): { readonly state: 'valid' | 'suspect'; readonly from: Micros; readonly until: Micros } | null {
+export interface Lease {
+  readonly state: 'valid' | 'suspect' | 'expired';
+  readonly from: Micros;
+  readonly until: Micros;
+}
+
+/** The lease of a leader at `now`, in virtual time, although it counts on the store's own clock. Null if it has none. */
+export function leaseOf(world: World, { store, role, lease }: Replica, now: Micros): Lease | null {
   if (role !== 'leader' || lease === null) return null;
   const length = microsOf(world.settings['raftstore.raft-store-max-leader-lease']);
   const from = instantOn(world, store, lease.until - length);
-  return { state: lease.state, from, until: instantOn(world, store, lease.until) };
+  const until = instantOn(world, store, lease.until);
+  return { state: lease.state === 'valid' && until <= now ? 'expired' : lease.state, from, until };
 }

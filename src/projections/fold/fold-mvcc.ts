@@ -38,7 +38,13 @@ export function foldRangeGone(
 ): void {
   const all = world.transactions.versions[node] ?? [];
   for (const { key, lock } of all.filter((row) => isInRange(row.key, range))) {
-    if (lock !== null) foldUnlocked(world, at, key, lock.startTs);
+    if (lock !== null)
+      foldUnlocked(
+        world,
+        at,
+        { key, startTs: lock.startTs },
+        { store: node, region: range.region },
+      );
     applyRow(world, node, range.region ?? 0, noVersions(key));
   }
 }
@@ -67,7 +73,8 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       versions.lock = lockRowOf(event);
       return;
     case 'mvcc/lock-removed':
-      if (versions.lock !== null) foldUnlocked(world, at, key, versions.lock.startTs);
+      if (versions.lock !== null)
+        foldUnlocked(world, at, { key, startTs: versions.lock.startTs }, { store: node, region });
       versions.lock = null;
       return;
     case 'mvcc/write-written':

@@ -4,9 +4,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
-import { expiryOf } from '../transactions/transaction.ts';
+import { conflictKind } from '../transactions/refusal-words.ts';
+import { expiryOf, locksIn } from '../transactions/transaction.ts';
 import {
   KEYS_KEPT,
   MEETINGS_KEPT,
@@ -180,11 +181,15 @@ const WAITING_REQUESTS: readonly ClientRequest['type'][] = [
 ];
 
 /** What stores do for transactions. Replicas follow their leader: the first to apply a change counts. */
-export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): void {
+export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: RegionTxnEvent): void {
   switch (event.type) {
     case 'mvcc/lock-written': {
       const txn = ownTxn(world, event.startTs);
-      if (txn !== undefined) lockKey(world, txn, at, event);
+      if (txn === undefined) return;
+      // A replica that is behind repeats a lock which has been released since.
+      const isOld = !appliesFirst(world, store, event.region);
+      if (!isOld || (keyOf(txn, event.key)?.endedAt ?? null) === null)
+        lockKey(world, txn, at, event);
       return;
     }
     case 'txn/status-checked': {
@@ -218,6 +223,7 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
         endedAt: before?.endedAt ?? at,
         end,
         ...kept,
+        ...(before?.earlier && { earlier: before.earlier }),
       });
       if (end === 'rolled-back') return;
       txn.commitTs ??= Number(event.commitTs);
@@ -251,17 +257,20 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       if (txn !== undefined) txn.deadlock = { at, key, lockTs: Number(lockTs), circle };
       return;
     }
-    case 'txn/prewrite-rejected':
-    case 'txn/lock-rejected': {
+    case 'txn/prewrite-rejected': {
       const txn = ownTxn(world, event.startTs);
       const conflict = conflictIn(event);
-      if (txn !== undefined && conflict !== null) txn.conflict = { ...conflict, at };
+      if (txn?.pessimistic === false && conflict !== null) txn.conflict = { ...conflict, at };
       return;
     }
     default:
       return;
   }
 }
+
+/** Whether the entry whose rows a store is reporting has been applied nowhere yet. */
+const appliesFirst = (world: World, store: NodeId, region: RegionId): boolean =>
+  (world.replicas[store]?.[region]?.applied ?? 0) >= (world.regions[region]?.applied ?? Infinity);
 
 function noteChecked(txn: Own<Transaction> | undefined, keys: readonly Bytes[]): void {
   if (txn === undefined) return;
@@ -281,14 +290,27 @@ function lockKey(
   event: Extract<RegionTxnEvent, { type: 'mvcc/lock-written' }>,
 ): void {
   const { key, region } = event;
-  const expiresAt = expiryOf(event);
+  const expiresAt = expiryOf(world, event);
   const before = keyOf(txn, key);
   const kind = event.useAsyncCommit && ({ isAsync: true, minCommitTs: event.minCommitTs } as const);
-  if (before !== undefined && before.lockedAt !== null) {
+  if (before !== undefined && before.lockedAt !== null && before.endedAt === null) {
     // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
     put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
   } else {
-    put(world, txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null, ...kind });
+    const held = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
+    // A record that ended the first lock stays on the key.
+    const end = held.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
+    const earlier = held.length > 0 && { earlier: held };
+    put(world, txn, {
+      key,
+      region,
+      lockedAt: at,
+      expiresAt,
+      endedAt: null,
+      end,
+      ...kind,
+      ...earlier,
+    });
     if (txn.waits?.key === key) endWait(txn, at);
   }
   // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
@@ -299,17 +321,14 @@ function lockKey(
 
 /**
  * A newer version of a key, or the lock of a transaction that began later and will write one: either way an optimistic
- * transaction cannot commit any more. A pessimistic statement locks again with a newer timestamp.
+ * transaction cannot commit any more. A pessimistic one tries again, so that is never why it fails.
  */
 function conflictIn({
   startTs,
   errors,
-}: Extract<RegionTxnEvent, { type: 'txn/prewrite-rejected' | 'txn/lock-rejected' }>): Omit<
-  TxnConflict,
-  'at'
-> | null {
+}: Extract<RegionTxnEvent, { type: 'txn/prewrite-rejected' }>): Omit<TxnConflict, 'at'> | null {
   for (const error of errors) {
-    if (error.kind === 'WriteConflict')
+    if (error.kind === 'WriteConflict' && !conflictKind(error).startsWith('own-'))
       return { key: error.key, startTs: error.conflictStartTs, commitTs: error.conflictCommitTs };
     if (error.kind === 'KeyIsLocked' && Number(error.lockVersion) > Number(startTs))
       return { key: error.key, startTs: error.lockVersion, commitTs: null };
@@ -317,10 +336,18 @@ function conflictIn({
   return null;
 }
 
-/** A store has removed the lock of this transaction, whatever became of the key. */
-export function foldUnlocked(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
+/** A store has removed the lock of this transaction, whatever became of the key. Without a Region, no entry did that. */
+export function foldUnlocked(
+  world: World,
+  at: Micros,
+  { key, startTs }: { key: Bytes; startTs: number | 'max' },
+  { store, region }: { store: NodeId; region?: RegionId | undefined },
+): void {
   const held = world.transactions.list.findLast((each) => each.startTs === startTs);
-  if (held === undefined || keyOf(held, key)?.endedAt !== null) return;
+  const row = held && keyOf(held, key);
+  if (row?.endedAt !== null) return;
+  // A replica that is behind removes an earlier lock on a key that is locked again.
+  if (row.earlier && region !== undefined && !appliesFirst(world, store, region)) return;
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
   if (before !== undefined)

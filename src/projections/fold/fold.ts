@@ -148,7 +148,7 @@ const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
   foldTransactions(world, at, node, event);
 
 const inKeys: Fold<EventOf<`${'mvcc' | 'txn'}/${string}`>> = (world, at, { node }, event) => {
-  foldTxnKeys(world, at, event);
+  foldTxnKeys(world, at, node, event);
   foldVersions(world, at, node, event);
 };
 
@@ -327,7 +327,6 @@ const FOLDS: {
   'txn/lock-wait-ended': inKeys,
   'txn/deadlock-found': inKeys,
   'txn/prewrite-rejected': inKeys,
-  'txn/lock-rejected': inKeys,
 
   'pd/bootstrapped': inPd,
   'pd/store-changed': inPd,

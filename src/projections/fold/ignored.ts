@@ -46,6 +46,7 @@ export type IgnoredEvent =
   | 'txn/keys-locked'
   | 'txn/keys-unlocked'
   | 'txn/latch-awaited'
+  | 'txn/lock-rejected'
   | 'txn/locks-resolved'
   | 'txn/max-ts-raised'
   | 'txn/prewritten'

@@ -13,7 +13,7 @@ async function led() {
 test('an idle leader’s lease is renewed before it ends, and is as long as the setting says', async () => {
   const { world, conductor } = await led();
   const leader = leaderOf(world, 1);
-  const lease = leader && leaseOf(world, leader);
+  const lease = leader && leaseOf(world, leader, world.at);
   expect(lease?.state).toBe('valid');
   const length = microsOf(world.settings['raftstore.raft-store-max-leader-lease']);
   expect((lease?.until ?? 0) - (lease?.from ?? 0)).toBe(length);
@@ -28,7 +28,7 @@ test('a clock that stands apart moves nothing: the lease is shown in virtual tim
   await conductor.advance(conductor.now + 2_000_000);
   const leader = leaderOf(world, 1);
   expect(leader?.store).toBe(store);
-  const lease = leader && leaseOf(world, leader);
+  const lease = leader && leaseOf(world, leader, world.at);
   // On the leader's own clock it ends five seconds later.
   expect(leader?.lease?.until).toBe((lease?.until ?? 0) + 5_000_000);
   expect(lease?.until).toBeGreaterThan(conductor.now);

@@ -425,7 +425,7 @@ export function timeLeft(
   const running = (kind: TimeLeft['kind'], from: Micros, to: Micros): TimeLeft | null =>
     now < to ? { kind, left: to - now, share: Math.min(1, (to - now) / (to - from)) } : null;
   if (status === 'leader') {
-    const lease = isAlways ? leaseOf(world, replica) : null;
+    const lease = isAlways ? leaseOf(world, replica, now) : null;
     return lease?.state === 'valid' ? running('lease', lease.from, lease.until) : null;
   }
   if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))

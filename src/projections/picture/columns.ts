@@ -104,10 +104,9 @@ function abilityOf(
 ): NonNullable<StoreGroup['ability']> {
   if (holdsMajority(world, region, stores))
     return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'good' };
-  const isLeased = leadersOf(world, region).some((leader) => {
-    const lease = leaseOf(world, leader);
-    return stores.includes(leader.store) && lease?.state === 'valid' && lease.until > now;
-  });
+  const isLeased = leadersOf(world, region).some(
+    (leader) => stores.includes(leader.store) && leaseOf(world, leader, now)?.state === 'valid',
+  );
   return isLeased
     ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'wait' }
     : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };

@@ -96,7 +96,7 @@ function lockNews(
     owner === null ||
     !isAlive(world, owner.client) ||
     ['abandoned', 'undetermined'].includes(owner.phase);
-  const seconds = Math.ceil((expiryOf(lock) - now) / 1_000_000);
+  const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return { news: [locked] };
   // Readers never see a lock that only a lagging replica still has.
   const isMet = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;

@@ -153,6 +153,8 @@ export interface TxnKey {
   readonly expiresAt: Micros | null;
   /** When its lock was gone. */
   readonly endedAt: Micros | null;
+  /** The locks that the transaction had released before it took this one, oldest first. */
+  readonly earlier?: readonly LockSpan[];
   /** It was prewritten for an async commit. */
   readonly isAsync?: true;
   /** The min_commit_ts of that prewrite. */
@@ -161,6 +163,10 @@ export interface TxnKey {
   readonly collectedAt?: Micros;
   /** `unlocked`: a lock without a change. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
+}
+
+export interface LockSpan extends Pick<TxnKey, 'expiresAt' | 'endedAt'> {
+  readonly lockedAt: Micros;
 }
 
 export interface TxnWait {

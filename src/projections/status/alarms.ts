@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
+import { expiryOf } from '../transactions/transaction.ts';
 import type { Replica } from '../state/raft.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
@@ -124,7 +124,7 @@ function oldLocks(world: World, now: Micros): Map<RegionId, OldLock> {
   const found = new Map<RegionId, OldLock>();
   for (const { key, region, lock } of versionsNow(world)) {
     if (lock === null) continue;
-    const expiredFor = now - (physicalOf(tsOf(lock.startTs)) + Number(lock.ttl)) * 1000;
+    const expiredFor = now - expiryOf(world, lock);
     if (expiredFor > (found.get(region)?.expiredFor ?? 0))
       found.set(region, { kind: 'old-lock', region, key, expiredFor });
   }

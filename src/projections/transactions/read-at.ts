@@ -72,7 +72,7 @@ export const asksPrimary = ({ broken }: World): boolean =>
 /** Without that rule, a client that reads all keys rolls back an expired lock at once, unless it met the primary's first. */
 export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
   const { primary, startTs } = lock;
-  if (asksPrimary(world) || key === primary || world.at < expiryOf(lock)) return false;
+  if (asksPrimary(world) || key === primary || world.at < expiryOf(world, lock)) return false;
   const isOpen = versionsOfKey(world, primary)?.lock?.startTs === startTs;
   return !(isOpen && primary < key && regionOfKey(world, primary) === regionOfKey(world, key));
 }

@@ -3,9 +3,11 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { instantOn } from '../cluster/questions.ts';
 import { versionsNow } from './key-home.ts';
 import type { Operation } from '../state/clients.ts';
-import type { LockRow, Transaction, TxnKey } from '../state/mvcc.ts';
+import type { LockRow, LockSpan, Transaction, TxnKey } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 
 export type TxnState =
@@ -57,6 +59,10 @@ export const lockedKeys = ({ keys }: Transaction): Bytes[] =>
     .filter(({ lockedAt, endedAt }) => lockedAt !== null && endedAt === null)
     .map(({ key }) => key);
 
+/** Each time that the transaction held the key, oldest first. */
+export const locksIn = ({ earlier = [], lockedAt, expiresAt, endedAt }: TxnKey): LockSpan[] =>
+  lockedAt === null ? [] : [...earlier, { lockedAt, expiresAt, endedAt }];
+
 /** Its keys with that end, in the order in which they were locked. */
 export const keysEnded = ({ keys }: Transaction, end: TxnKey['end']): Bytes[] =>
   keys.filter((row) => row.end === end).map(({ key }) => key);
@@ -91,6 +97,7 @@ export interface HeldKey {
   readonly txn: Transaction | null;
   /** From then on whoever meets the lock may remove it. */
   readonly expiresAt: Micros;
+  readonly isExpired: boolean;
   /** Who waits for it, the longest first. */
   readonly waiting: readonly Transaction[];
 }
@@ -104,13 +111,17 @@ export function heldLocks(world: World): HeldKey[] {
     const waiting = waits
       .filter((each) => each.waits?.key === key)
       .toSorted((a, b) => (a.waits?.since ?? 0) - (b.waits?.since ?? 0));
-    return [{ key, region, lock, txn, expiresAt: expiryOf(lock), waiting }];
+    const expiresAt = expiryOf(world, lock);
+    return [{ key, region, lock, txn, expiresAt, isExpired: expiresAt <= world.at, waiting }];
   });
 }
 
-/** A lock lives for so long after the start of its transaction, by PD's clock. */
-export const expiryOf = ({ startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Micros =>
-  (physicalOf(tsOf(startTs)) + Number(ttl)) * 1000;
+/** When a lock's TTL runs out. PD's timestamps decide that, so it follows PD's clock, and cannot go back with it. */
+export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Micros {
+  const dueMs = physicalOf(tsOf(startTs)) + Number(ttl);
+  const due = instantOn(world, pdNode(world), dueMs * 1000);
+  return physicalOf(world.pd.timestamp) > dueMs ? Math.min(due, world.at) : due;
+}
 
 /** How long a transaction that is over stays in sight. */
 const STAYS: Micros = 500_000;

@@ -3,6 +3,7 @@
 import type { Micros } from '../../../tikv/ids.ts';
 import { shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
+import { locksIn } from '../../transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { groundOf, type KeyRow, type RegionBox } from './merge-boxes.ts';
@@ -43,14 +44,17 @@ function startOf(world: World, { subject, at }: Focus): Micros {
 
 function locksOf(world: World, rows: readonly KeyRow[], from: Micros, to: Micros): KeyLock[] {
   return world.transactions.list.flatMap(({ keys }) =>
-    keys.flatMap(({ key, lockedAt, endedAt }) =>
-      lockedAt !== null &&
-      lockedAt <= to &&
-      (endedAt ?? Infinity) > from &&
-      rows.some((row) => row.key === shown(key))
-        ? [{ key: shown(key), from: Math.max(from, lockedAt), to: endedAt }]
-        : [],
-    ),
+    keys
+      .filter(({ key }) => rows.some((row) => row.key === shown(key)))
+      .flatMap((held) =>
+        locksIn(held)
+          .filter(({ lockedAt, endedAt }) => lockedAt <= to && (endedAt ?? Infinity) > from)
+          .map(({ lockedAt, endedAt }) => ({
+            key: shown(held.key),
+            from: Math.max(from, lockedAt),
+            to: endedAt,
+          })),
+      ),
   );
 }
 

@@ -6,7 +6,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { Transaction, TxnKey } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { txnOf } from '../../transactions/transaction.ts';
+import { locksIn, txnOf } from '../../transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { attemptsIn, recentRecords, type Attempt } from './attempts.ts';
@@ -182,9 +182,9 @@ function keyLane(world: World, key: Bytes, { from, limit, now, showsExpiry }: Sp
   const rows = world.transactions.list.flatMap((txn) =>
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
-  const locks = rows.flatMap(({ txn, row: { lockedAt, endedAt, expiresAt } }): HeldLock[] => {
-    if (isSetup(txn) || lockedAt === null || lockedAt >= limit || (endedAt ?? Infinity) <= from)
-      return [];
+  const held = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
+  const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): HeldLock[] => {
+    if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired = showsExpiry && expiresAt !== null && expiresAt <= (endedAt ?? now);
     return [{ client: txn.client, startTs: txn.startTs, from: lockedAt, to: endedAt, isExpired }];
   });

@@ -161,3 +161,14 @@ test('PD shows its orders with their reasons, and the rule by which a store reje
     'under way',
   ]);
 });
+
+test('a lease counts on the store’s own clock, and then has expired', async () => {
+  const lab = await labOf(7, { settings: { 'client.lease-reads': true } });
+  const start = 'skew s1 5s; wait 200ms; set-timer s1 1s s2 2s s3 2s; wait 3s; get a; wait 300ms';
+  const lease = (): string | undefined =>
+    values(inspect(lab.world, 1, { type: 'node', node: 's1' }, lab.conductor.now))['lease'];
+  await runAll(lab, start.split('; '));
+  expect(lease()).toMatch(/^\d+\u00a0ms$/);
+  await runAll(lab, ['isolate s1', 'wait 900ms']);
+  expect(lease()).toBe('expired');
+});

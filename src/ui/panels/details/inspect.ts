@@ -13,12 +13,19 @@ import {
   nodeName,
   nodeNames,
 } from '../../../projections/state/format.ts';
+import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import { standingWord } from '../../../projections/raft/replica-words.ts';
 import { newestEntry } from '../../../projections/raft/entry.ts';
 import { votersFor } from '../../../projections/raft/vote.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { isAlive, replicasOf, termSpans } from '../../../projections/cluster/questions.ts';
+import {
+  isAlive,
+  leaseOf,
+  replicasOf,
+  termSpans,
+  type Lease,
+} from '../../../projections/cluster/questions.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -119,10 +126,12 @@ function statusWords(world: World, node: NodeState, now: Micros): string {
 
 function roleWords(world: World, replica: Replica): string {
   const since = clock(replica.since);
-  if (replica.role === 'leader') return t('leader since {since}', { since });
+  const status = replicaStatus(replica, true);
+  if (status === 'leader') return t('leader since {since}', { since });
+  if (status === 'learner' || status === 'empty') return standingWord(status);
   if (replica.campaign !== null)
     return t('{role} since {since}, votes from {voters}', {
-      role: standingWord(replica.role),
+      role: standingWord(status),
       since,
       voters: nodeNames(votersFor(replica.campaign)),
     });
@@ -166,8 +175,10 @@ function replicaFields({ term, votedFor, log, commit, applied, persistedIndex }:
 }
 
 /** Timers and leases, with the values of a real TiKV. */
-function timingFields({ settings }: World, replica: Replica, now: Micros): Field[] {
-  const { timer, lease, role } = replica;
+function timingFields(world: World, replica: Replica, now: Micros): Field[] {
+  const { settings } = world;
+  const { timer, role } = replica;
+  const lease = leaseOf(world, replica, now);
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
   const tickField = field(
     'tick',
@@ -193,11 +204,12 @@ function timingFields({ settings }: World, replica: Replica, now: Micros): Field
   return [field(t('election timeout'), waits, means, t('10 to 20\u00a0s')), tickField];
 }
 
-function leaseField({ state, until }: NonNullable<Replica['lease']>, now: Micros): Field {
-  const holds = state === 'valid' && until > now;
+function leaseField({ state, until }: Lease, now: Micros): Field {
   return field(
     t('lease'),
-    holds ? duration(until - now) : t('{state, select, valid {valid} other {suspect}}', { state }),
+    state === 'valid'
+      ? duration(until - now)
+      : t('{state, select, expired {expired} other {suspect}}', { state }),
     t(
       'How long it may still answer reads alone. Each heartbeat that a majority answers renews it.',
     ),

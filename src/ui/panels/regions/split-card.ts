@@ -2,6 +2,7 @@
 // a world.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { asksForVotes, replicaStatus } from '../../../projections/raft/replica-status.ts';
 import { t } from '../../../language/translate.ts';
 import { endsOf } from '../../../projections/picture/rows.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -84,9 +85,10 @@ function storeWords(world: World, store: NodeId, split: SplitMark): string {
 function appliedWords(world: World, store: NodeId, made: RegionId): string {
   const part = world.replicas[store]?.[made];
   if (part === undefined) return t('applied');
-  if (!isAlive(world, store)) return t('applied, now down');
-  if (part.role === 'leader') return t('applied, R{made} is the leader', { made });
-  if (part.role !== 'follower') return t('applied, R{made} is asking for votes', { made });
+  const status = replicaStatus(part, isAlive(world, store));
+  if (status === 'down') return t('applied, now down');
+  if (status === 'leader') return t('applied, R{made} is the leader', { made });
+  if (asksForVotes(status)) return t('applied, R{made} is asking for votes', { made });
   return part.leader === null
     ? t('applied, R{made} has no leader yet', { made })
     : t('applied, R{made} follows {leader}', { made, leader: nodeName(part.leader) });

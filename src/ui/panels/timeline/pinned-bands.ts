@@ -6,6 +6,7 @@ import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { letterOf } from '../../../projections/bank/account-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { locksIn } from '../../../projections/transactions/transaction.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineWord } from './timeline-commands.tsx';
 import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
@@ -85,13 +86,14 @@ function valuesOf(list: readonly Transaction[], key: Bytes, row: number): Pinned
 }
 
 function locksOf(list: readonly Transaction[], key: Bytes, row: number, now: Micros): PinnedBand[] {
-  return list.flatMap((txn): PinnedBand[] => {
+  const spans = list.flatMap((txn) => {
     const held = rowOf(txn, key);
-    if (held === undefined || held.lockedAt === null) return [];
-    const { lockedAt, expiresAt, endedAt } = held;
+    return held === undefined ? [] : locksIn(held).map((span) => ({ txn, ...span }));
+  });
+  return spans.flatMap(({ txn, lockedAt, expiresAt, endedAt }): PinnedBand[] => {
     const lasts = endedAt ?? now;
     // Untranslated: this is an id.
-    const name = `${row} lock ${txn.startTs}`;
+    const name = `${row} lock ${txn.startTs} ${lockedAt}`;
     const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
     const text = t('locked by {txn}', { txn: letterOf(txn) });
     if (expiresAt === null || expiresAt >= lasts) return [{ ...band, text }];

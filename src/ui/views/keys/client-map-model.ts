@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { orderedMap, rangeWords, type MapKey } from '../../../projections/pd/ordered-map.ts';
 import { endsOf } from '../../../projections/picture/rows.ts';
@@ -106,7 +107,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
   };
   return {
     client,
-    isUp: world.nodes[client]?.status === 'up' || world.nodes[client]?.status === 'paused',
+    isUp: isAlive(world, client),
     regions,
     cache: Object.values(world.clients[client]?.cache ?? {})
       .map(entryOf)

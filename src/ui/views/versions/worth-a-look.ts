@@ -91,7 +91,7 @@ export function worthALook(world: World): Finding[] {
         };
       }),
     ...heldLocks(world)
-      .filter(({ txn, expiresAt }) => txn?.phase === 'abandoned' || expiresAt <= world.at)
+      .filter(({ txn, isExpired }) => txn?.phase === 'abandoned' || isExpired)
       .slice(0, MOST)
       .map((held) => lockFinding(world, held)),
     ...collected(world),
