@@ -132,7 +132,8 @@ function withEntries<Row extends JournalRecord, Effect>(
     .flatMap((row) => {
       const next = countWhile(all, ({ n }) => n < row.n);
       // The entries before the oldest one that is kept are unknown.
-      for (let i = next; next > 0 && all[i]?.at === row.at; i++)
+      if (next === 0) return [];
+      for (let i = next; all[i]?.at === row.at; i++)
         if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];
       return [];
     });
