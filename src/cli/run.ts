@@ -207,7 +207,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     warn(warningsOf({ number, text }, answer));
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
-    if (answer.kind === 'text' && answer.look?.type === 'why') {
+    if (answer.kind === 'text' && (answer.look?.type === 'why' || answer.look?.type === 'trace')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
       say(answer.text.replace(/^/gm, ' '.repeat(11)));
       continue;

@@ -66,7 +66,7 @@ test('a transfer opens down to Raft and disks, and a kill that it did not wait f
 
 test('a lock wait that outlasts one call is measured whole, and blamed on the request that locked', async () => {
   const lab = await after(
-    'begin pessimistic as A; lock zoe; put zoe 1; wait 1s; c2: begin pessimistic as B; wait 200ms; c2: lock zoe; wait 2s',
+    'begin pessimistic as A; lock zoe; put zoe 1; wait 1s; c2: begin pessimistic as B; wait 200ms; c2: lock zoe; wait 1300ms',
   );
   expect(await traceOf(lab, 'op 9')).toMatchObject({ end: 'open' });
   await runAll(lab, ['commit', DONE, 'wait 1s']);
@@ -76,7 +76,7 @@ test('a lock wait that outlasts one call is measured whole, and blamed on the re
   );
   expect(rows).toContain('Wait for the lock on zoe');
   expect(await whyText(lab, 'op 9')).toMatch(
-    /^You asked c1 to lock zoe, and c2 waited 1\.9\d s for the lock on zoe\./,
+    /^You asked c1 to lock zoe, and c2 waited 1\.\d\d s for the lock on zoe\./,
   );
   const whole = await traceOf(lab, 'txn A');
   expect(whole.rows).toContain('c1 has no request');

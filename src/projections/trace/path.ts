@@ -68,9 +68,14 @@ export function pathOf(asked: Asked, course: Course): Path {
   if (begun === null || begun === undefined) return { queue, legs: [], others: [] };
 
   const walk = { asked, op, begun, calls, own };
-  const open = ended === null ? openLeg(walk, course) : null;
+  // A client that is killed at a step of its commit dies in the input that reached that step.
+  const [trap = null] = during(asked, 'client/trap-met', { from: to, to }, (each) =>
+    isTagged(each, op),
+  );
+  const final = ended ?? trap;
+  const open = final === null ? openLeg(walk, course) : null;
   const legs = open === null ? [] : [open];
-  let input = open?.start ?? (ended && inputOf(asked, ended));
+  let input = open?.start ?? (final && inputOf(asked, final));
   while (input !== null && input[0].at > begun) {
     const leg = legBefore(walk, input);
     if (leg !== null) legs.unshift(leg);

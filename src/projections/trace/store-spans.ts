@@ -6,6 +6,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
+import { isRawWrite } from '../../tikv/raftstore/message.ts';
 import { during, isOf, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
@@ -151,17 +152,26 @@ function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
   ];
 }
 
-/** What a call waits for before its read, by what the store did when the stage began. */
-function heldBy(asked: Asked, { sent, store, region }: Visit, stage: Stage): Wait {
+/** What a call waits for before its read or its entry, by what the store did when the stage began. */
+function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
+  const { sent, store, begun } = visit;
   const instant = { from: stage.from, to: stage.from };
   const isForCall = ({ id, cause }: JournalRecord): boolean =>
-    id.node === store && cause !== null && sameId(cause, sent.id);
-  if (during(asked, 'txn/latch-awaited', instant, isForCall).length > 0) return 'latch';
-  const asking = [
-    ...during(asked, 'raft/read-index-requested', stage, isOf({ store, region })),
-    ...during(asked, 'network/sent', instant, isForCall),
-  ];
-  return asking.length > 0 ? 'majority' : 'store';
+    id.node === store && (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)));
+  const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested' | 'network/sent'): boolean =>
+    during(asked, type, instant, isForCall).length > 0;
+  if (has('txn/latch-awaited')) return 'latch';
+  if (has('raft/read-index-requested') || has('network/sent')) return 'majority';
+  // A new leader reads only once it has committed an entry of its own term.
+  if (during(asked, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
+  // The latch of a raw write leaves no record, but nothing else lets a store hold such a write and then carry it out.
+  const { message } = sent.event;
+  const isWrite = message.type === 'kv-request' && isRawWrite(message.request);
+  const isCarriedOut = [
+    ...recordsIn(stage.end, 'raftstore/proposed'),
+    ...recordsIn(stage.end, 'raftstore/read-served'),
+  ].some(({ event }) => event.request === callId(sent));
+  return isWrite && isCarriedOut ? 'latch' : 'store';
 }
 
 function lockWaitIn(input: Input, { event: { message } }: Sent) {

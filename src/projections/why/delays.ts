@@ -5,7 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { during, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { during, last, withId, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { duration, nameIn, nodeName, shown } from '../state/format.ts';
 import { callId, type Sent } from '../trace/calls.ts';
 import { traceOf } from '../trace/operation-trace.ts';
@@ -36,7 +36,7 @@ import {
 import { pdOutages } from './pd-leadership.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { refusal } from './refusals.ts';
-import { requestOf } from './requests.ts';
+import { operationOfMessage, requestOf } from './requests.ts';
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
 
@@ -52,6 +52,7 @@ export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
   readonly cause: Cause;
   readonly gap: LeaderGap | null;
+  readonly claims: readonly Claim[];
 }
 
 /** An operation with its time measured and explained. */
@@ -142,7 +143,7 @@ export function longestUsual(asked: Asked, cost: 'network' | 'disk', at: Micros)
 }
 
 /** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */
-const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'store', 'pd', 'answer'];
+const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'latch', 'store', 'pd', 'answer'];
 
 /** Null if the stretch is ordinary work. */
 function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): Delay | null {
@@ -180,7 +181,7 @@ function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): D
       ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
       : lockCause(asked, record, facts.lock, because);
 
-  return { ...stretch, gap, cause: { ...head, claims: [...claims, ...(head.claims ?? [])] } };
+  return { ...stretch, gap, cause: head, claims };
 }
 
 function stretchWords({ world }: Asked, stretch: Stretch): string {
@@ -319,6 +320,7 @@ function reasonsFor(
         ...regionWaits(asked, region, span),
         ...diskTroubles(asked, first, span, SLOW_DISK),
         ...noMajority(asked, { store: first, region }, span),
+        ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
       ];
     case 'route':
       return [
@@ -371,6 +373,23 @@ function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   );
 }
 
+/** A latch is released as its holder is answered. */
+function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch): Cause[] {
+  const [only, ...others] = during(
+    asked,
+    'network/sent',
+    { from: to, to },
+    ({ event: { from, message } }) =>
+      from === store &&
+      'result' in message &&
+      'regionId' in message &&
+      message.regionId === facts.region,
+  );
+  const op =
+    only === undefined || others.length > 0 || isOpen ? null : operationOfMessage(asked, only);
+  return op === null ? [] : requestOf(asked, op);
+}
+
 /** The error that made a transfer start over is in the last answer that refused it. */
 function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
   const end = asked.records.numbered(facts.record ?? -1);
@@ -402,7 +421,16 @@ function lockCause(
     key: shown(key),
     txn: txnLabel(asked.world, startTs),
   });
-  return cause('locked', record, sentence, because);
+  // A client hears of a lock only when the store's answer arrives.
+  const { at } =
+    record.event.type === 'client/lock-met'
+      ? (withId(asked, 'network/sent', record, record.cause) ?? record)
+      : record;
+  const op = lockingOf(asked, startTs, at, key)?.event.op ?? null;
+  return {
+    ...cause('locked', record, sentence, because),
+    claims: [{ type: 'holds', key, startTs, op, at }],
+  };
 }
 
 /** A client that already knows what became of a lock's owner deals with the lock without waiting. */
@@ -432,16 +460,31 @@ export const deathsOf = (asked: Asked, node: NodeId, span: Span): Cause[] =>
     .filter(({ at, event }) => at >= span.from && event.type !== 'node/paused')
     .flatMap((stop) => whyStopped(asked, stop, node));
 
-/** The delays of other operations, if they filled at least a quarter of a wait for those operations. */
+/** The delays of other operations, of each kind that filled at least a quarter of a wait for those operations. */
 function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
     .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
-  const shared = delays.map(({ from, to }) => ({
-    from: Math.max(from, span.from),
-    to: Math.min(to, span.to),
-  }));
-  return 4 * timeOf(shared) < lengthOf(span) ? [] : delays.map((delay) => delay.cause);
+  const shareOf = (kind: Delay['cost']): Micros =>
+    timeOf(
+      delays
+        .filter(({ cost }) => cost === kind)
+        .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
+    );
+  return delays
+    .filter(({ cost }) => 4 * shareOf(cost) >= lengthOf(span))
+    .map((delay) => delay.cause);
+}
+
+/** The record with which a transaction asked for the lock that it had at this moment. */
+function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Bytes) {
+  const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
+    event.startTs === startTs && (key === undefined || event.keys.includes(key));
+  // A prewrite only replaces a pessimistic lock that the transaction already has.
+  return (
+    last(asked, 'client/txn-locking', at, isOfKey) ??
+    last(asked, 'client/txn-prewriting', at, isOfKey)
+  );
 }
 
 /**
@@ -449,12 +492,7 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
  * `key`, it is about the request that locked that key.
  */
 export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
-  const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
-    event.startTs === startTs && (key === undefined || event.keys.includes(key));
-  // A prewrite only replaces a pessimistic lock that the transaction already has.
-  const locking =
-    last(asked, 'client/txn-locking', span.from, isOfKey) ??
-    last(asked, 'client/txn-prewriting', span.from, isOfKey);
+  const locking = lockingOf(asked, startTs, span.from, key);
   if (locking === null || startTs === 'max') return [];
   const client = locking.id.node;
   const ops = operationsOf(asked, startTs).map(({ op }) => op);

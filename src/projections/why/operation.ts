@@ -7,7 +7,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { whyWords } from '../clients/failure-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
-import { last, type Asked, type RecordOf } from '../journal/search.ts';
+import { last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { nodeName, seconds } from '../state/format.ts';
 import { partsOf } from '../trace/parts.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
@@ -32,7 +32,7 @@ import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
 import { heldSafePoint } from './safe-point.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
-import { commandOf, isWork } from './suspects.ts';
+import { commandOf, isWork, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
 import { topicBrief } from './topic-brief.ts';
 
@@ -85,7 +85,11 @@ export function whyOperation(asked: Asked, op: number): Explanation {
       ...finding,
     },
     roots: [explained(first, () => [...held, ...operationCauses(asked, op)]), ...details],
-    claims: [{ type: 'took', op, from: trace.from, to: trace.to }, ...claims],
+    claims: [
+      { type: 'took', op, from: trace.from, to: trace.to },
+      ...journey.delays.flatMap((delay) => delay.claims),
+      ...claims,
+    ],
   };
 }
 
@@ -147,6 +151,14 @@ function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
   );
   return stepAt(read, sentence);
 }
+
+/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
+const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
+  type: 'caused',
+  command: cause.record.n,
+  from: Math.min(from, ...path.map(({ record }) => record.at)),
+  to,
+});
 
 /** Something happened to it that the rules forbid. */
 function harmed(asked: Asked, journey: Journey): Finding | null {
@@ -216,6 +228,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   return {
     ...(outcome.status === 'ok' && { question }),
     reason: withEffect(blame, effect),
+    claims: blame.suspect.cause.kind === 'action' ? [causedBy(blame.suspect, journey.trace)] : [],
     ...chosenSteps({ root: blame.step, symptom: path[0] ?? null, turns, end }),
   };
 }
@@ -240,6 +253,7 @@ function died(asked: Asked, journey: Journey): Finding | null {
   if (blame === null) return null;
   return {
     reason: { ...blame.reason, effect: t('the operation died with it') },
+    claims: [causedBy(blame.suspect, journey.trace)],
     ...chosenSteps({
       root: blame.step,
       symptom: requestStep(asked, journey),
@@ -291,12 +305,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
       isWorking: gap.kind !== 'vacant',
     });
   if (suspect !== null)
-    claims.push({
-      type: 'caused',
-      command: suspect.cause.record.n,
-      from: Math.min(gap?.from ?? delay.from, ...suspect.path.map(({ record }) => record.at)),
-      to: delay.to,
-    });
+    claims.push(causedBy(suspect, { from: gap?.from ?? trace.from, to: trace.to }));
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
   const clause = t('{effect}, and Loom cannot tell why', { effect });
   return {
