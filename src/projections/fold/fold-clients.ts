@@ -150,7 +150,9 @@ function start(
     abandoned: false,
   });
   if (!isWrite(request) || isSetupOp(world, op)) return;
-  markWrite(world, { op, client: client.node, startedAt: at, endedAt: null, outcome: null });
+  const write = { op, client: client.node, startedAt: at, endedAt: null, outcome: null };
+  const { type } = request;
+  markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
 }
 
 export function writesUnlocked(

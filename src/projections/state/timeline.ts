@@ -43,6 +43,8 @@ export interface WriteMark {
   readonly startedAt: Micros;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome['status'] | 'abandoned' | null;
+  /** A raw write has none. */
+  readonly txn?: 'commit' | 'move';
 }
 
 /** A Region was cut in two, on the first store that applied it. */

@@ -1,12 +1,7 @@
 // Chooses the stretch of time that the timeline shows. It moves in steps, and not while you look at the past.
 
 import { useEffect } from 'react';
-import {
-  hasCommandSince,
-  slowWrites,
-  storyStart,
-  writeInQuestion,
-} from '../../../projections/why/slow-writes.ts';
+import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { setStretch, useStretch } from '../../state/selection/timeline-stretch.ts';

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
-import { SLOW_FROM, slowWrites, writeInQuestion } from '../../../projections/why/slow-writes.ts';
+import { SLOW_FROM, slowWrites, writeInQuestion } from './slow-writes.ts';
 import { operation } from '../../../projections/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';

@@ -1,30 +1,36 @@
 // Which writes deserve a question: those that were slow, and those that did not end well.
 
-import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import { commandMark } from '../commands/all.ts';
-import type { WriteMark } from '../state/timeline.ts';
-import type { World } from '../state/world.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { commandMark } from '../../../projections/commands/all.ts';
+import type { WriteMark } from '../../../projections/state/timeline.ts';
+import type { World } from '../../../projections/state/world.ts';
 
 /** No write is slow below this duration. */
 export const SLOW_FROM: Micros = 500_000;
 const TIMES_THE_MEDIAN = 3;
 /** The median is taken over this many writes. */
 const RECENT = 20;
+/** A transaction makes this many calls in a row even when nothing goes wrong. A raw write makes one. */
+const CALLS = { commit: 3, move: 5 };
+/** A call is taken to last this long until a write has shown how long it does. */
+const USUAL_CALL: Micros = 150_000;
 
 export type EndedWrite = WriteMark & { readonly endedAt: Micros };
 
 const hasEnded = (write: WriteMark): write is EndedWrite => write.endedAt !== null;
 const took = ({ startedAt, endedAt }: EndedWrite): Micros => endedAt - startedAt;
+const callsOf = ({ txn }: WriteMark): number => (txn === undefined ? 1 : CALLS[txn]);
 
+/** The median time of one call. */
 function medianOf(writes: readonly EndedWrite[]): Micros {
-  const durations = writes.map(took).toSorted((a, b) => a - b);
+  const durations = writes.map((write) => took(write) / callsOf(write)).toSorted((a, b) => a - b);
   return durations[Math.floor((durations.length - 1) / 2)] ?? 0;
 }
 
 /**
  * The operations of the slow writes. Each is compared with the writes that were done when it was sent, so that the victims of
- * one outage do not make each other look usual.
+ * one outage do not make each other look usual. A transaction's further calls are allowed their usual time.
  */
 export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   const done = writes.filter(hasEnded).filter(({ outcome }) => outcome === 'ok');
@@ -38,7 +44,8 @@ export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
     const known = before;
     while ((done[before]?.endedAt ?? Infinity) <= write.startedAt) before++;
     if (before > known) median = medianOf(done.slice(Math.max(0, before - RECENT), before));
-    if (took(write) > TIMES_THE_MEDIAN * median) slow.add(write.op);
+    const beyondUsual = took(write) - (callsOf(write) - 1) * (median || USUAL_CALL);
+    if (beyondUsual > Math.max(SLOW_FROM, TIMES_THE_MEDIAN * median)) slow.add(write.op);
   }
   return slow;
 }

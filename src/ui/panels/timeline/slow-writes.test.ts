@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { JournalRecord } from '../../sim/record.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import type { WriteMark } from '../state/timeline.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import type { WriteMark } from '../../../projections/state/timeline.ts';
 import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
 
 const write = (op: number, fromMs: number, ms: number, outcome = 'ok'): WriteMark => ({
@@ -49,3 +49,17 @@ test('a write during an election lasts from its start in the journal to its answ
   await runAll(lab, ['get a']);
   expect(hasCommandSince(lab.world, asked)).toBe(true);
 });
+
+test.each([1, 2, 3, 4])(
+  'a healthy transfer is not slow, but one in an election is: seed %i',
+  async (seed) => {
+    const lab = await labOf(seed, {});
+    const slow = () => [...slowWrites(lab.world.timeline.writes)];
+    await runAll(lab, ['wait 3s', 'begin', 'put ann 100', 'put zoe 100', 'commit', 'wait 2s']);
+    await runAll(lab, ['put a 1', 'wait 1s', 'put a 2', 'wait 1s', 'split kim --txn', 'wait 3s']);
+    await runAll(lab, ['move 30 ann zoe', 'wait 3s']);
+    expect(slow()).toEqual([]);
+    await runAll(lab, ['kill leader', 'move 30 ann zoe', 'wait 8s']);
+    expect(slow()).toEqual([lab.world.timeline.writes.at(-1)?.op]);
+  },
+);
