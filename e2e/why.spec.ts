@@ -1,8 +1,16 @@
-// Why: its sentence, its bar and its steps, and what opening and closing it do to time and to the address.
+// Why and the trace behind it: what they show, and what opening and closing them do to time and to the address.
 
-import { fromBar, fromPanels, nodeOf, statusLine, thingBar } from './support/bench.ts';
-import { answers, type } from './support/gestures.ts';
+import {
+  clusterCrumb,
+  fromBar,
+  fromPanels,
+  nodeOf,
+  statusLine,
+  thingBar,
+} from './support/bench.ts';
+import { answers, palette, type } from './support/gestures.ts';
 import { complete, openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 import { expect, test, type Locator, type Page } from './support/test.ts';
 
 const REST = '&host=one&seed=1';
@@ -11,6 +19,18 @@ const why = (page: Page): Locator => page.getByRole('region', { name: 'Why', exa
 
 const steps = (page: Page): Locator =>
   why(page).getByRole('list', { name: 'Steps' }).getByRole('button');
+
+const rows = (page: Page, level?: number): Locator =>
+  page.getByRole('treeitem', level === undefined ? {} : { level });
+
+const tracePanel = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Trace', exact: true });
+
+const totalMs = (texts: readonly string[]): number =>
+  (texts.join(' ').match(/[\d,]+(?=\sms)/g) ?? []).reduce(
+    (sum, time) => sum + Number(time.replaceAll(',', '')),
+    0,
+  );
 
 const isPlaying = (page: Page): Promise<boolean> =>
   page.evaluate(() => window.lab.status().playing);
@@ -34,9 +54,8 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   const question = await why(page).getByRole('heading').innerText();
   const took = /\d\.\d\d/.exec(question)?.[0] ?? '';
   const bar = (await why(page).getByRole('img').getAttribute('aria-label')) ?? '';
-  expect(bar).toMatch(/^Your write: .* waiting for a leader, .* writing$/);
-  const parts = bar.match(/\d\.\d\d/g) ?? [];
-  expect(parts.reduce((sum, part) => sum + Number(part), 0).toFixed(2)).toBe(took);
+  expect(bar).toMatch(/waiting for a leader .*network/);
+  expect((totalMs([bar]) / 1000).toFixed(2)).toBe(took);
 
   await expect(steps(page)).toHaveCount(5);
   await expect(steps(page).nth(1)).toHaveAttribute('aria-current', 'step');
@@ -67,6 +86,68 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   expect(await isPlaying(page)).toBe(false);
   await page.goForward();
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
+});
+
+test('a trace opens from Why, unfolds by keys, and plays a step in the cluster', async ({
+  page,
+}) => {
+  await slowWrite(page);
+  await page.getByRole('button', { name: 'Why so slow?' }).click();
+  const sentence = await page.locator('.why-sentence').innerText();
+  await why(page).getByRole('button', { name: 'Open the trace' }).click();
+  await expect(page).toHaveURL(/\?bench=trace&trace=op-2&host/);
+  await expect(tracePanel(page)).toContainText(sentence);
+  await expect(rows(page).first()).toBeFocused();
+  const bar = (await tracePanel(page).getByRole('img').getAttribute('aria-label')) ?? '';
+  expect(totalMs(await rows(page, 1).allInnerTexts())).toBe(totalMs([bar]));
+
+  await page.keyboard.press('ArrowLeft');
+  await expect(rows(page, 2)).toHaveCount(0);
+  for (const key of ['End', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  const selected = page.getByRole('treeitem', { selected: true });
+  await expect(selected).toHaveAttribute('aria-level', '2');
+  await expect(statusLine(page)).toContainText('looking at the past');
+  expect(await axeFindings(page, page.locator('.bench-side, main'))).toEqual([]);
+  const step = await selected.innerText();
+
+  await page.getByRole('button', { name: 'Watch the selected step' }).click();
+  await expect(nodeOf(page, 's2')).toBeVisible();
+  await expect(page).toHaveURL(/\?bench&trace=op-2&host/);
+  await expect(statusLine(page)).toContainText('looking at the past');
+  await expect(page.getByRole('button', { name: 'Back to the trace' })).toBeFocused();
+  await page.goBack();
+  await expect(selected).toHaveText(step, { useInnerText: true });
+  await page.goBack();
+  await expect(why(page)).toBeVisible();
+  await expect(page.getByRole('tree')).toBeHidden();
+  await page.goForward();
+  await rows(page).first().click();
+  await clusterCrumb(page).click();
+  await expect(tracePanel(page)).toBeHidden();
+  await expect(statusLine(page)).not.toContainText('past');
+});
+
+test('a trace follows an open operation, and opens from the console and from an address', async ({
+  page,
+}) => {
+  await openStopped(page, `?bench=trace${REST}`);
+  await expect(page.locator('main')).toContainText('No client has sent a request yet.');
+  for (const line of ['wait 3s', 'put a 1 &', 'wait 10ms', 'kill s1', 'wait 5ms'])
+    await run(page, line);
+  await expect(rows(page).last()).toContainText('so far');
+  await expect(page.locator('.waterfall')).toContainText('You killed S1');
+  await run(page, 'wait 5s');
+  await expect(page.getByRole('tree')).not.toContainText('so far');
+
+  for (const line of ['begin as A', 'put ann 1', 'commit']) await complete(page, line);
+  await type(page, 'trace txn A');
+  await expect(page).toHaveURL(/\?bench=trace&trace=txn-A&host/);
+  await expect(palette(page)).toBeHidden();
+  const title = (await page.getByRole('tree').getAttribute('aria-label')) ?? '';
+  await page.reload();
+  await expect(page.getByRole('tree', { name: title })).toBeVisible();
+  await page.goto(`/?bench=trace&trace=op-99${REST}`);
+  await expect(page.locator('main')).toContainText('Operation 99 has not begun');
 });
 
 async function survivesAnotherLanguage(page: Page): Promise<void> {

@@ -2,6 +2,9 @@
 
 import { figureText } from '../projections/figures/figure-text.ts';
 import type { World } from '../projections/state/world.ts';
+import type { Trace } from '../projections/trace/trace.ts';
+import { newestSubject } from '../projections/trace/newest-subject.ts';
+import { traced } from '../projections/why/traced.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { figureOf, type Picture } from '../projections/views/names.ts';
@@ -26,6 +29,8 @@ export interface HandoutQuestion {
   readonly picture: Picture | null;
   /** If the picture is a figure, what it shows then. */
   readonly figure: readonly string[] | null;
+  /** If the picture is `trace`, the trace that it shows then. */
+  readonly trace: Trace | null;
 }
 
 export interface Handout {
@@ -52,6 +57,8 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     const picture = pictureOf(scene, scene.script[i - 1]);
     const figure = figureOf(picture);
     const asked = askOf(partsOf(scene, scene.script[i - 1]), before.highlight, 1);
+    const subject = picture === 'trace' ? newestSubject(lab.world, before.highlight) : null;
+    const moment = { world: lab.world, records: lab.journal, now: lab.conductor.now };
     questions.push({
       narration,
       text: say(ask.question),
@@ -65,6 +72,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       world: lab.world,
       picture,
       figure: figure && figureText(figure, lab.figureRun(), asked, true),
+      trace: subject && (traced(moment, subject)?.trace ?? null),
     });
     narration = [];
   }

@@ -25,6 +25,7 @@ import './views/cluster/bank.css';
 import './views/controls/picture-controls.css';
 import './views/versions/versions.css';
 import './views/messages/messages.css';
+import './views/trace/trace.css';
 import './views/keys/regions.css';
 import './views/keys/map.css';
 import './views/keys/rows-on-disk.css';

@@ -8,7 +8,6 @@ import {
   triggeredBy,
   lineOfRecord,
   RecordNumbers,
-  wayOf,
   type EventIndex,
 } from './triggers.ts';
 import { foldRecord } from '../fold/fold.ts';
@@ -70,17 +69,6 @@ describe('cause and effect between lines', async () => {
     }
     expect(way.length, way.join('\n')).toBeGreaterThan(3);
     expect(at).toMatchObject({ glyph: 'client', nodes: ['c1'] });
-  });
-
-  test('how an operation went: asked, taken as an entry, on disks, committed, told', () => {
-    const way = wayOf(told, 1);
-    expect([way[0]?.glyph, way.at(-1)?.glyph]).toEqual(['client', 'answer']);
-    const [taken, committed] = (['append', 'commit'] as const).map((glyph) =>
-      way.findIndex((each) => each.glyph === glyph && each.index === 7),
-    );
-    expect(taken).toBeGreaterThan(0);
-    expect(committed).toBeGreaterThan(taken ?? 0);
-    expect(wayOf(told, 99)).toEqual([]);
   });
 
   test('an effect has its line as its cause, where one cause is all that it has', () => {

@@ -223,5 +223,11 @@ export const VIEWS = {
       program: { namedIn: 'lessons', about: () => t('the calls of an outside program') },
     },
   },
+  trace: {
+    namedIn: 'lessons',
+    address: 'trace',
+    manual: 'views.md#trace',
+    about: () => t('where an operation’s time went'),
+  },
   compare: { manual: 'console.md#compare' },
 } as const satisfies Record<string, ViewRow>;

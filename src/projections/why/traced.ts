@@ -15,7 +15,10 @@ import type { WhySubject } from './subject.ts';
 import { nodesNamed } from './suspects.ts';
 import { transactionBrief, transactionNamed } from './transaction.ts';
 
-export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }>;
+/** Without `startTs`, the newest transaction of that name is meant. */
+export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
+  readonly startTs?: number;
+};
 
 export interface Traced {
   readonly trace: Trace;
@@ -29,8 +32,8 @@ export function traced(question: Asked, subject: TraceSubject): Traced | null {
     const trace = journeyOf(asked, subject.op)?.trace;
     return trace === undefined ? null : { trace, brief: whyOperation(asked, subject.op).brief };
   }
-  const txn = transactionNamed(asked, subject.name);
-  const brief = txn === undefined ? null : transactionBrief(asked, txn.startTs);
+  const startTs = subject.startTs ?? transactionNamed(asked, subject.name)?.startTs;
+  const brief = startTs === undefined ? null : transactionBrief(asked, startTs);
   return brief?.trace ? { trace: brief.trace, brief } : null;
 }
 

@@ -14,6 +14,7 @@ import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { secondWords } from '../state/selection/speed.ts';
 import { showSnapshot } from '../state/selection/versions-store.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
+import { openTrace } from './open-trace.ts';
 import { logGiven, logLine } from './command-log.ts';
 import {
   select,
@@ -97,6 +98,7 @@ function showLook(look: Look): void {
   if (look.type === 'figure' && isOnBench(routeNow()))
     setViewer({ view: look.name, ...(look.region !== null && { region: look.region }) });
   if (look.type === 'snapshot') showSnapshot(look.timestamp);
+  if (look.type === 'trace' && isOnBench(routeNow())) openTrace(look.subject);
   if (look.type === 'comparison') showComparison(look.comparison);
 }
 

@@ -3,10 +3,10 @@
 import { isPdGroup } from '../../projections/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import { txnLabel } from '../../projections/transactions/txn-words.ts';
-import { recordsOf } from '../../projections/journal/search.ts';
+import { recordsOf, type Asked } from '../../projections/journal/search.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import { why, type WhyAnswer } from '../../projections/why/why.ts';
-import type { RegionId } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { Selection } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { regionNow } from '../state/view/use-view.ts';
@@ -43,16 +43,21 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
 export const operationIn = (selection: Selection): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
-/** An event or an operation is explained with all that is known by now. Anything else is, for the moment on the screen. */
-export function answerAbout(live: Live, selection: Selection): WhyAnswer {
-  const { session, source } = live;
-  const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
-  const world = isWhole ? source.live : source.world;
-  const now = isWhole ? source.liveAt() : source.shownAt();
+/** A moment of the page's cluster, with the records that led to it. */
+export function askedAt({ session }: Live, world: World, now: Micros): Asked {
   const kept = session.kept();
   const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
   const violations = session.state().violations.map(({ violation }) => violation);
-  const asked = { world, records, now, violations };
+  return { world, records, now, violations };
+}
+
+/** An event or an operation is explained with all that is known by now. Anything else is, for the moment on the screen. */
+export function answerAbout(live: Live, selection: Selection): WhyAnswer {
+  const { source } = live;
+  const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
+  const world = isWhole ? source.live : source.world;
+  const now = isWhole ? source.liveAt() : source.shownAt();
+  const asked = askedAt(live, world, now);
   const answer = why(asked, subjectOf(selection, world, regionNow(live)));
   if (selection.type !== 'region' || selection.via !== undefined) return answer;
   const route = why(asked, { type: 'route', region: selection.region });

@@ -4,6 +4,7 @@ import { useEffect, type ReactNode } from 'react';
 import { fetchSoon, later } from '../components/later.ts';
 import { Loading, tellInStatusLine } from '../components/loading.tsx';
 import { closeLayer, useRoute } from '../navigation/navigate.ts';
+import { tracedIn } from '../navigation/route.ts';
 import { useLive, useLiveModel } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { listenToMenus } from '../panels/action-bar/open-menu.ts';
@@ -26,6 +27,7 @@ const RecoveryStages = later(
   'RecoveryStages',
 );
 const RunUntil = later(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
+const TraceLayer = later(() => import('../panels/why/trace-panel.tsx'), 'TraceLayer');
 const WhyLayer = later(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
 
@@ -35,6 +37,7 @@ export function ClusterLayers(): ReactNode {
   const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
   const opened = useViewer((viewer) => viewer.opened?.what);
   const { why, whatIf } = useRoute((route) => route);
+  const hasTrace = useRoute(tracedIn) !== undefined;
   // A scene that is on its way to a step has not given all its commands yet.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
@@ -75,6 +78,7 @@ export function ClusterLayers(): ReactNode {
           <WhatIfView number={whatIf} />
         </Loading>
       )}
+      <Loading failed={tellInStatusLine}>{hasTrace && <TraceLayer />}</Loading>
       {why !== undefined && (
         <Loading onClose={() => closeLayer('why')}>
           <WhyLayer op={why} />

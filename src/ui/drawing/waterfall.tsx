@@ -1,14 +1,14 @@
 // Spans of time as a tree of rows on one axis, and their totals as a single bar in the same colors.
 
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
+import type { CSSProperties, KeyboardEvent, PropsWithChildren, ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
-import { duration, series } from '../../projections/state/format.ts';
-import type { Cost, SpanKind, TracePart } from '../../projections/trace/trace.ts';
+import { duration } from '../../projections/state/format.ts';
+import { partsText, timedParts } from '../../projections/trace/trace-text.ts';
+import type { Cost, SpanKind, Trace } from '../../projections/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { Icon } from '../components/icon.tsx';
 import { typeScale, useSize } from '../components/use-size.ts';
-import { useFrameAndLayout } from '../state/cluster/live.ts';
 import { placeMarks, rowsOf, scaleOf, ticksOf } from './waterfall-layout.ts';
 import type { Domain, DrawnSpan, WaterfallMark, WaterfallRow } from './waterfall-layout.ts';
 
@@ -37,8 +37,16 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
   disk: 'disk',
 };
 
+type AnySpan = DrawnSpan<DrawnSpan<unknown>>;
+
 const isWait = (cost: Cost | null | undefined): cost is Cost =>
   cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk';
+
+/** Retries have the color of what their pauses waited for. */
+function colorOf({ kind, cost, children }: AnySpan): string | undefined {
+  if (kind !== 'wait' && kind !== 'retries') return COLORS[kind];
+  return COLORS[[cost, ...children.map((child) => child.cost)].find(isWait) ?? kind];
+}
 
 const percent = (share: number): string => `${100 * share}%`;
 
@@ -51,8 +59,8 @@ export interface WaterfallProps<S> {
   /** The axis counts from here. It is the start of the domain by default, and 0 gives the cluster's clock. */
   readonly zero?: Micros;
   readonly marks?: readonly WaterfallMark[];
-  /** A line follows the moment that is on the screen. */
-  readonly hasPlayhead?: boolean;
+  /** A line stands at this moment, which is usually `useLooking()?.at`. */
+  readonly playhead?: Micros | undefined;
   /** The id of the selected row. */
   readonly selected?: string | null;
   readonly onSelect?: (span: S, id: string) => void;
@@ -60,11 +68,21 @@ export interface WaterfallProps<S> {
   readonly startsUnfolded?: (span: S, id: string) => boolean;
   /** What follows a row's label, such as a call's answer. */
   readonly trailing?: (span: S) => ReactNode;
+  /** A span's length in words. By default that is its `duration`. */
+  readonly timeOf?: (span: S) => string;
 }
 
 /** It scrolls by itself, so its parent only has to limit its height. */
 export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
-  const { label, spans, domain, zero = domain[0], marks = [], selected = null } = props;
+  const {
+    label,
+    spans,
+    domain,
+    zero = domain[0],
+    marks = [],
+    selected = null,
+    playhead = -1,
+  } = props;
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
   const [focused, setFocused] = useState<string | null>(null);
   const tree = useRef<HTMLDivElement>(null);
@@ -169,7 +187,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
                   {props.trailing && <small>{props.trailing(row.span)}</small>}
                 </span>
               </span>
-              <Bar span={row.span} domain={domain} />
+              <Bar span={row.span} domain={domain} time={props.timeOf?.(row.span)} />
             </div>
           ))}
         </div>
@@ -181,7 +199,9 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             {placed.map(({ at, tone }, i) => (
               <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
             ))}
-            {props.hasPlayhead === true && <Playhead domain={domain} />}
+            {playhead >= domain[0] && playhead <= domain[1] && (
+              <b style={{ left: percent(place(playhead)) }} />
+            )}
           </div>
         </div>
       </div>
@@ -189,20 +209,24 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
   );
 }
 
-function Bar({ span, domain }: { readonly span: DrawnSpan<unknown>; readonly domain: Domain }) {
-  const { kind, cost, from, to, isOpen } = span;
+interface BarProps {
+  readonly span: AnySpan;
+  readonly domain: Domain;
+  readonly time: string | undefined;
+}
+
+function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
+  const { kind, from, to, isOpen } = span;
   const place = scaleOf(domain);
   const isDrawn = to >= domain[0] && from <= domain[1];
-  const time = duration(to - from);
-  const isWaiting = kind === 'wait' || kind === 'retries';
   return (
     <span className="waterfall-track">
       <span style={{ width: percent(isDrawn ? place(from) : 1) }} />
       {isDrawn && (
         <i
           className="span-bar"
-          data-color={COLORS[isWaiting && isWait(cost) ? cost : kind]}
-          data-wait={isWaiting || undefined}
+          data-color={colorOf(span)}
+          data-wait={kind === 'wait' || kind === 'retries' || undefined}
           data-open={isOpen || to > domain[1] || undefined}
           style={{ width: percent(place(to) - place(from)) }}
         />
@@ -214,40 +238,30 @@ function Bar({ span, domain }: { readonly span: DrawnSpan<unknown>; readonly dom
   );
 }
 
-function Playhead({ domain }: { readonly domain: Domain }) {
-  const line = useRef<HTMLElement>(null);
-  useFrameAndLayout((now) => {
-    if (line.current === null) return;
-    line.current.hidden = now < domain[0] || now > domain[1];
-    line.current.style.left = percent(scaleOf(domain)(now));
-  });
-  return <b ref={line} />;
-}
-
-/** A trace's `partsOf` as one bar with its legend. */
-export function TraceBar({ parts }: { readonly parts: readonly TracePart[] }) {
+/** The total of each cost, as one bar with its legend. `children` end the legend. */
+export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace: Trace }>) {
+  const parts = timedParts(trace);
+  if (trace.to === trace.from) return null;
   const looks = parts.map(({ cost }) => ({
     className: 'span-bar',
     'data-color': COLORS[cost],
     'data-wait': isWait(cost) || undefined,
   }));
-  const words = parts.map(({ label, time }) =>
-    t('{time} {label}', { time: duration(time), label }),
-  );
   return (
-    <div className="trace-bar" role="img" aria-label={series(words)}>
-      <div className="trace-bar-parts">
+    <div className="trace-bar">
+      <div className="trace-bar-parts" role="img" aria-label={partsText(trace)}>
         {parts.map(({ cost, time }, i) => (
           <i key={cost} {...looks[i]} style={{ flexGrow: time }} />
         ))}
       </div>
       <div className="trace-bar-legend">
-        {parts.map(({ cost, label, time }, i) => (
-          <span key={cost}>
+        {parts.map(({ cost, label, shown }, i) => (
+          <span key={cost} aria-hidden>
             <i {...looks[i]} />
-            {label} <b>{duration(time)}</b>
+            {label} <b>{shown}</b>
           </span>
         ))}
+        {children}
       </div>
     </div>
   );

@@ -43,6 +43,11 @@ const ADDRESSES: readonly [string, Route][] = [
   ),
   ['?bank', { screen: 'bank' }],
   ['?bench&why=op-4', { screen: 'bench', why: 4 }],
+  [
+    '?bench=trace&trace=op-4',
+    { screen: 'bench', view: 'trace', trace: { type: 'operation', op: 4 } },
+  ],
+  ['?bench&trace=txn-A', { screen: 'bench', trace: { type: 'transaction', name: 'A' } }],
   ['?bench&what-if=6', { screen: 'bench', whatIf: 6 }],
   ['?course&help=views%23keyboard', { screen: 'course', help: 'views.md#keyboard' }],
   ['#m=1.a', { screen: 'first', moment: '#m=1.a' }],
@@ -68,7 +73,8 @@ test.each([
   ['?challenge=two-leaders', '?scene=two-leaders'],
   ['?present=1', '?present'],
   ['?present=0', ''],
-  ['?bench=nothing&why=4&what-if=x', '?bench'],
+  ['?bench=nothing&why=4&what-if=x&trace=9', '?bench'],
+  ['?course&trace=op-4', '?course'],
   ['?course=leaders&why=op-4&step=2#top', '?course=leaders'],
 ])('“%s” means “%s”', (address, same) => {
   expect(print(parse(address))).toBe(same);

@@ -5,6 +5,7 @@ import {
   kindOf,
   SAY_MAX,
   TEACHERS_PAGES,
+  tracedIn,
   type Layers,
   type Modes,
   type Place,
@@ -18,7 +19,7 @@ const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
   ...'course operators teachers run scene step question say rule answer experiment task'.split(' '),
-  ...'bench bank odds watch tools present why what-if help'.split(' '),
+  ...'bench bank odds watch tools present trace why what-if help'.split(' '),
 ]);
 
 /** The `name=value` pairs of a query, as they were written. */
@@ -107,9 +108,15 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
     return digits === undefined ? undefined : Number(digits);
   };
   const isOn = (name: string): true | undefined => (query.get(name) ?? '0') !== '0' || undefined;
+  const op = number('trace', /^op-(\d{1,15})$/);
+  const name = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
+  const txn = name === undefined ? undefined : ({ type: 'transaction', name } as const);
+  const trace = op === undefined ? txn : ({ type: 'operation', op } as const);
+  const tools = kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined;
   return {
+    trace: tracedIn({ ...screen, tools, trace }),
     present: isOn('present'),
-    tools: kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined,
+    tools,
     why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
     whyStep: kind === 'cluster' && query.has('why') ? number('step', /^([1-9])$/) : undefined,
     whatIf: kind === 'page' ? undefined : number('what-if', /^(\d{1,15})$/),
@@ -179,12 +186,14 @@ const toPairs = (parameters: Parameters): string[] =>
 /** The query and fragment that open a route. The page's own parameters are copied from `search`. */
 export function print(route: Route, search = ''): string {
   const { parameters = {}, pairs = [], link = '' } = written(route);
+  const traced = tracedIn(route);
   const all = [
     ...toPairs(parameters),
     ...pairs,
     ...toPairs({
       tools: route.tools,
       present: route.present,
+      trace: traced && (traced.type === 'operation' ? `op-${traced.op}` : `txn-${traced.name}`),
       why: route.why === undefined ? undefined : `op-${route.why}`,
       step: route.why === undefined ? undefined : route.whyStep,
       'what-if': route.whatIf,

@@ -1,5 +1,6 @@
 // The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
 
+import type { TraceSubject } from '../../projections/why/traced.ts';
 import type { ViewAddress } from '../../projections/views/names.ts';
 
 /** `hand-ins` is the gradebook with single challenges chosen. */
@@ -84,6 +85,8 @@ export interface Modes {
   readonly tools?: boolean | undefined;
   /** The step of Why that was chosen, from 1. It means nothing while Why is closed. */
   readonly whyStep?: number | undefined;
+  /** The side panel explains this, and the view `trace` draws it. It means nothing outside the workbench. */
+  readonly trace?: TraceSubject | undefined;
 }
 
 export type Route = Screen & Layers & Modes;
@@ -124,3 +127,6 @@ export const kindOf = (route: Route): RouteKind =>
 
 export const isOnBench = ({ screen, tools }: Route): boolean =>
   screen === 'bench' || screen === 'bank' || screen === 'watch' || tools === true;
+
+export const tracedIn = (route: Route): TraceSubject | undefined =>
+  isOnBench(route) ? route.trace : undefined;

@@ -11,6 +11,7 @@ import { FigureText } from './figures/figure-text.tsx';
 import type { DrawingProps } from './figures/kit/drawing.ts';
 import { KeyPicture } from './keys/key-picture.tsx';
 import { ClientMapText, MapText, RowsOnDiskText } from './keys/keys-text.tsx';
+import { TraceText } from './trace/trace-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
 
 interface ViewParts {
@@ -85,6 +86,10 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
     { EventPanel: later(() => import('./messages/messages-panel.tsx'), 'MessagesPanel') },
   ),
   calls: plain(later(() => import('./calls/program-stage.tsx'), 'CallsView')),
+  trace: plain(
+    later(() => import('./trace/trace-view.tsx'), 'TraceView'),
+    { Text: TraceText },
+  ),
   compare: plain(
     later(() => import('./commit-paths/compare-view.tsx'), 'CompareView'),
     { Panel: later(() => import('./commit-paths/compare-panel.tsx'), 'ComparePanel') },

@@ -12,6 +12,7 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
+import { openTrace } from '../open-trace.ts';
 import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
 import { offerKillSteps } from '../offer-kill-steps.ts';
 
@@ -83,6 +84,12 @@ export function transactionActions(world: World, startTs: number): Action[] {
     }),
     ...whyAndDetails(thing, t('transaction {name}', { name })),
     ...section(thing, inMore('show'), {
+      trace: {
+        label: t('Open the trace'),
+        title: t('Open the trace of {name}', { name }),
+        icon: 'trace',
+        run: () => openTrace({ type: 'transaction', name, startTs }),
+      },
       versions: {
         label: t('Show its snapshot in Versions'),
         title: t('Show the snapshot of {name} in Versions', { name }),

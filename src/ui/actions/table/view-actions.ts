@@ -52,7 +52,7 @@ const clusterTab = (shown: ViewName): Action => ({
   icon: 'panels',
   place: 'views',
   section: 'views',
-  isOn: !isApart(shown),
+  isOn: !isApart(shown) || shown === 'trace',
   run: openCluster,
 });
 

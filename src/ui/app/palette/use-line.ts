@@ -44,10 +44,12 @@ const written = (text: string, cursor = text.length): LineState => ({
   recalled: null,
 });
 
-/** Whether the answer has to be read in the palette. The picture shows a snapshot and a comparison itself. */
+/** Whether the answer has to be read in the palette. The picture shows a snapshot, a comparison and a trace itself. */
 export function needsReading(answer: RunAnswer): boolean {
   if (!answer.ok || answer.kind === 'link') return true;
-  return answer.kind === 'text' && !['snapshot', 'comparison'].includes(answer.look?.type ?? '');
+  return (
+    answer.kind === 'text' && !['snapshot', 'comparison', 'trace'].includes(answer.look?.type ?? '')
+  );
 }
 
 const clusterOf = ({ session }: Live): string => session.state().cluster?.id ?? '';

@@ -18,7 +18,7 @@ import { select, type Selection } from '../../state/selection/viewer-store.ts';
 import { inspect } from './inspect.ts';
 import { NOTHING, type Field, type Inspected, type InspectedTable, type Way } from './inspected.ts';
 import { MergePart } from '../regions/merge-part.tsx';
-import { OperationWay } from './operation-way.tsx';
+import { TraceButton } from '../why/trace-button.tsx';
 import { RegionFacts, SplitPart } from '../regions/region-parts.tsx';
 
 /** How a chosen thing last was: a message that has arrived is still looked at. */
@@ -52,7 +52,13 @@ const WITH_BAR: readonly Selection['type'][] = ['node', 'link', 'message', 'regi
 
 export function Inspector({ selection, buttons }: InspectorProps) {
   const why = !WITH_BAR.includes(selection.type) && <WhyButton selection={selection} />;
-  const row = <div className="inspector-actions">{buttons ?? why}</div>;
+  const hasTrace = selection.type === 'operation' || selection.type === 'transaction';
+  const row = (
+    <div className="inspector-actions">
+      {buttons ?? why}
+      {hasTrace && <TraceButton of={selection} />}
+    </div>
+  );
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (selection.type === 'key' && selection.space !== 'raw')
     return (
@@ -86,7 +92,6 @@ function ThingInspector({ selection, buttons }: InspectorProps) {
         <Table key={table.title} table={table} />
       ))}
       {selection.type === 'transaction' && <CompareButton startTs={selection.startTs} />}
-      {selection.type === 'operation' && <OperationWay op={selection.op} />}
       {inspected.entry !== null && <EntryKeys index={inspected.entry} />}
       {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
     </section>

@@ -1,11 +1,9 @@
 // Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
 
 import { useEffect, useRef, type SyntheticEvent } from 'react';
-import { lengthInLetters } from '../../../language/text-width.ts';
-import { paragraph, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import { partsOf } from '../../../projections/trace/parts.ts';
-import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
+import { stepSentence, type Brief } from '../../../projections/why/brief.ts';
 import { replayWords } from '../../../projections/why/deed-words.ts';
 import { actorName } from '../../../projections/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
@@ -14,17 +12,15 @@ import { WhyDetails } from './why-answer.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
-import { TraceBar } from '../../drawing/waterfall.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { BriefLead } from './brief-lead.tsx';
+import { TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
-
-/** A longer sentence is set smaller, so that the steps stay in sight. */
-const LARGE_LETTERS = 84;
 
 /** The chain unfolds below the panel's edge, so it has to be brought into view. */
 function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
@@ -39,8 +35,6 @@ export function WhyPanel() {
 
 function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
   const { brief } = answer;
-  const scene = useScene();
-  const sentence = reasonSentence(brief.reason, (at) => voiceAt(scene, at));
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
@@ -55,15 +49,18 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         {about.via !== undefined && brief.trace === null && (
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
-        <p
-          id="why-sentence"
-          className="job-headline why-sentence"
-          data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
-        >
-          {unbroken(sentence)}
-        </p>
-        {brief.remarks.length > 0 && <p className="why-about">{paragraph(brief.remarks)}</p>}
-        {brief.trace !== null && <TraceBar parts={partsOf(brief.trace)} />}
+        <BriefLead brief={brief} trace={brief.trace}>
+          {brief.trace !== null && (
+            <TraceButton
+              look="text"
+              of={
+                about.type === 'transaction' && about.via === undefined
+                  ? about
+                  : { type: 'operation', op: brief.trace.op }
+              }
+            />
+          )}
+        </BriefLead>
         {brief.steps.length > 0 && <Steps steps={brief.steps} />}
         <details className="why-fold" onToggle={showUnfolded}>
           <summary>

@@ -3,6 +3,8 @@
 import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';
 import { tabOf } from '../../../projections/views/names.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { tracedIn } from '../../navigation/route.ts';
 import { isRecord, recall, remember } from '../../platform/memory.ts';
 import {
   CALM,
@@ -58,7 +60,8 @@ export function usePanelMemory(): void {
     if (last?.view === view || (isUnasked && openCount(open) > 0)) keepPanels(view, open);
     else {
       // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
-      const stays = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
+      const isAsked = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
+      const stays = isAsked || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
     }
     return usePanels.subscribe((panels) => keepPanels(view, panels));

@@ -9,6 +9,8 @@ import { useNarration } from '../../state/view/use-narration.ts';
 import { closeSheet, showSide, usePanels } from '../../state/selection/panels.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { later } from '../../components/later.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { tracedIn } from '../../navigation/route.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { Loading } from '../../components/loading.tsx';
 
@@ -20,23 +22,35 @@ const PROGRAM = (
   </Loading>
 );
 
+const TracePanel = later(() => import('../../panels/why/trace-panel.tsx'), 'TracePanel');
+
+const TRACE = (
+  <Loading>
+    <TracePanel />
+  </Loading>
+);
+
 export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const { phone } = useScreenKind();
   const isInScene = useInScene();
   const job = usePanels(({ side }) => side);
-  const isCalls = useView() === 'calls';
+  const view = useView();
+  const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
   if (!isOpen)
     return phone ? (
       <Loading area="side">
         <Headline />
       </Loading>
     ) : null;
-  const isLesson = isInScene && job === 'now';
+  const isLesson = isInScene && job === 'now' && !isTrace;
+  const usual = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
+  // A trace's panel is Why's brief, and is laid out as Why is.
+  const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
-    <aside className="bench-side" aria-label={t('Side panel')} data-job={isLesson ? 'lesson' : job}>
+    <aside className="bench-side" aria-label={t('Side panel')} data-job={look}>
       <div className="bench-side-job">
         <Loading withScreen shows={job}>
-          <SidePanel now={isInScene ? <SceneColumn /> : isCalls ? PROGRAM : undefined} />
+          <SidePanel now={isTrace ? TRACE : usual} />
         </Loading>
       </div>
       {phone && !isLesson && (

@@ -1,0 +1,43 @@
+// The top of a brief: its one sentence, where the time went, and its remarks.
+
+import type { ReactNode } from 'react';
+import { paragraph } from '../../../language/translate.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import type { Trace } from '../../../projections/trace/trace.ts';
+import { reasonSentence, type Brief } from '../../../projections/why/brief.ts';
+import { bystanderWords } from '../../../projections/why/traced.ts';
+import type { VoiceAt } from '../../../projections/wording/voice.ts';
+import { TraceBar } from '../../drawing/waterfall.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+
+/** A longer sentence is set smaller, so that what follows it stays in sight. */
+const LARGE_LETTERS = 84;
+
+interface Props {
+  readonly brief: Brief;
+  readonly trace: Trace | null;
+  /** It ends the bar's legend. */
+  readonly children?: ReactNode;
+}
+
+export function BriefLead({ brief, trace, children }: Props) {
+  const scene = useScene();
+  const voices: VoiceAt = (at) => voiceAt(scene, at);
+  const sentence = reasonSentence(brief.reason, voices);
+  const remarks = [...brief.remarks, ...(trace === null ? [] : bystanderWords(trace, voices))];
+  return (
+    <>
+      <p
+        id="why-sentence"
+        className="job-headline why-sentence"
+        data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
+      >
+        {unbroken(sentence)}
+      </p>
+      {trace !== null && <TraceBar trace={trace}>{children}</TraceBar>}
+      {remarks.length > 0 && <p className="job-note why-remarks">{unbroken(paragraph(remarks))}</p>}
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+// Beside a trace: Why's brief for it, and the way to the cluster's picture at the selected step and back.
+
+import { useEffect } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { TraceSpan } from '../../../projections/trace/trace.ts';
+import { closeTrace, showWithTrace } from '../../actions/open-trace.ts';
+import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { useReducedMotion } from '../../components/use-size.ts';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { kindOf, tracedIn } from '../../navigation/route.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { showSide } from '../../state/selection/panels.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useView } from '../../state/view/use-view.ts';
+import { absenceWords } from '../../views/trace/trace-view.tsx';
+import { useStep, useTrace } from '../../views/trace/use-trace.ts';
+import { BriefLead } from './brief-lead.tsx';
+
+/** A step plays for this long on the wall clock, however long it took. */
+const WATCH_MS = 2500;
+
+function play({ session, source }: Live, { from, to }: TraceSpan, isStill: boolean): void {
+  session.stop();
+  if (isStill || to === from) return source.lookBack.to((from + to) / 2);
+  const next = (at: number, wallMs: number): number =>
+    at + Math.ceil(((to - from) * wallMs) / WATCH_MS);
+  source.lookBack.replay({ from, to, next });
+}
+
+export function TracePanel() {
+  const live = useLive();
+  const { key, subject, found } = useTrace();
+  const span = useStep(key)?.span;
+  const isAway = useView() !== 'trace';
+  const isStill = useReducedMotion();
+  const switchPicture = (): void => {
+    showWithTrace(isAway ? 'trace' : null, subject ?? undefined);
+    if (!isAway && span !== undefined) play(live, span, isStill);
+  };
+  return (
+    <section
+      className="job why-panel trace-panel"
+      aria-label={t('Trace')}
+      data-away={isAway || undefined}
+    >
+      <header className="why-top">
+        <h2>{found === null ? t('Trace') : unbroken(found.brief.question)}</h2>
+        <CloseButton closes={t('Close the trace')} onClose={closeTrace} />
+      </header>
+      <WholeLines className="why-body">
+        {found === null ? (
+          isAway && <p className="job-text">{absenceWords(subject)}</p>
+        ) : (
+          <BriefLead brief={found.brief} trace={found.trace} />
+        )}
+      </WholeLines>
+      {found !== null && (
+        <footer className="job-foot">
+          <p className="job-note ellipsis">
+            {span?.label ?? (isAway ? null : t('Select a step to go to its moment.'))}
+          </p>
+          {(isAway || span !== undefined) && (
+            <Button
+              look="primary"
+              className="job-button"
+              icon={isAway ? 'left' : 'play'}
+              onClick={switchPicture}
+            >
+              {isAway ? t('Back to the trace') : t('Watch the selected step')}
+            </Button>
+          )}
+        </footer>
+      )}
+    </section>
+  );
+}
+
+/** It is mounted while the route has a trace. Only the visitor's own cluster has its view in the route. */
+export function TraceLayer(): null {
+  const { source } = useLive();
+  useEffect(() => {
+    showSide('now');
+    if (kindOf(routeNow()) !== 'cluster') setViewer({ view: 'trace' });
+    return () => {
+      const route = routeNow();
+      if (tracedIn(route) !== undefined) return;
+      source.lookBack.backToNow();
+      const isWanted = route.screen === 'bench' && route.view === 'trace';
+      if (!isWanted && useViewer.getState().view === 'trace') setViewer({ view: null });
+    };
+  }, [source]);
+  return null;
+}

@@ -1,0 +1,115 @@
+// An operation or a transaction, opened downward: its spans on one time axis, with the faults that were given meanwhile.
+
+import { useEffect, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { spanTime } from '../../../projections/trace/trace-text.ts';
+import type { Trace, TraceSpan } from '../../../projections/trace/trace.ts';
+import type { TraceSubject } from '../../../projections/why/traced.ts';
+import { reasonSentence } from '../../../projections/why/brief.ts';
+import { deedWords } from '../../../projections/why/deed-words.ts';
+import { closeTrace } from '../../actions/open-trace.ts';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { TraceBar, Waterfall, type WaterfallMark } from '../../drawing/waterfall.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
+import { isOnBench, tracedIn } from '../../navigation/route.ts';
+import { useLive, useLooking } from '../../state/cluster/live.ts';
+import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { selectStep, useStep, useTrace } from './use-trace.ts';
+
+export function TraceView({ width, height, scale, isPresented }: ViewProps) {
+  const { key, subject, found } = useTrace();
+  const scene = useScene();
+  const hasPanel = useRoute(isOnBench) && isPresented !== true;
+  const title = found?.trace.title ?? t('Trace');
+  return (
+    <div
+      className="trace"
+      data-wall={isPresented}
+      // A projector's units are scaled as a whole, and the page's by `--px`.
+      style={isPresented ? { width, height, scale: `${scale}` } : undefined}
+    >
+      <PictureHead title={hasPanel ? <Crumbs title={title} /> : title} />
+      {isPresented === true && <h2 className="picture-title">{title}</h2>}
+      {found === null ? (
+        <p className="trace-empty">{absenceWords(subject)}</p>
+      ) : (
+        <>
+          <Spans key={key} traceKey={key} trace={found.trace} />
+          {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
+          <PictureVerdict
+            verdict={reasonSentence(found.brief.reason, (at) => voiceAt(scene, at))}
+          />
+        </>
+      )}
+    </div>
+  );
+}
+
+export function absenceWords(subject: TraceSubject | null): string {
+  if (subject === null) return t('No client has sent a request yet.');
+  return subject.type === 'operation'
+    ? t('Operation {op} has not begun, or its events are no longer kept.', { op: subject.op })
+    : t('Transaction {name} has not begun, or its events are no longer kept.', {
+        name: subject.name,
+      });
+}
+
+const Crumbs = ({ title }: { readonly title: string }) => (
+  <span className="region-title trace-title">
+    <button type="button" className="cluster-crumb" onClick={closeTrace}>
+      {t('Cluster')}
+    </button>
+    <span className="crumb-arrow" aria-hidden="true">
+      ›
+    </span>
+    <span className="ellipsis">{title}</span>
+  </span>
+);
+
+/** A trace of this few spans begins with its longest one unfolded. */
+const FEW = 4;
+/** Work in the background may lengthen the axis by this share. */
+const BACKGROUND = 0.25;
+
+const lengthOf = ({ from, to }: Pick<TraceSpan, 'from' | 'to'>): number => to - from;
+
+function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly traceKey: string }) {
+  const live = useLive();
+  const scene = useScene();
+  const selected = useStep(key)?.id ?? null;
+  const playhead = useLooking()?.at;
+  const box = useRef<HTMLDivElement>(null);
+  const isAsked = useRoute(tracedIn) !== undefined;
+  useEffect(() => {
+    // Whatever opened the trace has left the screen, except for the panel's own button.
+    if (isAsked && document.activeElement?.closest('.trace-panel') === null)
+      box.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
+  }, [isAsked]);
+  const { spans } = trace;
+  const end = Math.max(trace.to, ...spans.map(({ to }) => to));
+  const longest = spans.length > FEW ? null : Math.max(...spans.map(lengthOf));
+  const marks = trace.marks.map(({ given, at }): WaterfallMark => {
+    return { at, label: deedWords(given, voiceAt(scene, at)), tone: 'fault' };
+  });
+  return (
+    <div className="trace-spans" ref={box}>
+      <Waterfall
+        label={trace.title}
+        spans={spans}
+        domain={[trace.from, Math.min(end, trace.to + BACKGROUND * lengthOf(trace))]}
+        marks={marks}
+        timeOf={(span) => spanTime(span, trace.from)}
+        playhead={playhead}
+        selected={selected}
+        onSelect={(span, id) => selectStep(live, { key, id, span })}
+        startsUnfolded={(span, id) =>
+          selected?.startsWith(`${id}.`) === true ||
+          (span.isDeciding && !id.includes('.') && lengthOf(span) === longest)
+        }
+      />
+    </div>
+  );
+}

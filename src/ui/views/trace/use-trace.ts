@@ -1,0 +1,93 @@
+// The trace on the screen with its brief, measured again while it can still change, and the step that is selected in it.
+
+import { create } from 'zustand';
+import { NONE } from '../../../base/lists.ts';
+import { languageNow } from '../../../language/translate.ts';
+import type { TraceSpan } from '../../../projections/trace/trace.ts';
+import { newestSubject } from '../../../projections/trace/newest-subject.ts';
+import { traced, type Traced, type TraceSubject } from '../../../projections/why/traced.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { askedAt } from '../../actions/why-answer.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { tracedIn } from '../../navigation/route.ts';
+import { useLive, useLiveModel, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { stepShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+
+export interface Measured {
+  /** It differs for each subject and each history. */
+  readonly key: string;
+  /** It is null if nothing was asked for and no client has had a request. */
+  readonly subject: TraceSubject | null;
+  readonly found: Traced | null;
+}
+
+/** Work in the background begins within this time after the answer. */
+const AFTERMATH: Micros = 1_000_000;
+/** While time runs, measuring takes at most one part in this many of the page's time. */
+const REST = 10;
+
+const hasOpenEnd = (spans: readonly TraceSpan[]): boolean =>
+  spans.some(({ isOpen, children }) => isOpen || hasOpenEnd(children));
+
+/** The view and the panel share this. */
+let last: {
+  readonly measured: Measured;
+  readonly language: unknown;
+  readonly version: number;
+  readonly isFinal: boolean;
+  readonly restsUntil: number;
+} | null = null;
+
+function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): Measured {
+  const { history, liveVersion: version } = live.source;
+  const key = JSON.stringify([history, subject]);
+  const language = languageNow();
+  const began = performance.now();
+  if (last?.measured.key === key && last.language === language)
+    if (last.isFinal || last.version === version || (isPlaying && began < last.restsUntil))
+      return last.measured;
+  const found = subject && traced(askedAt(live, live.source.live, live.source.liveAt()), subject);
+  const trace = found?.trace ?? null;
+  const isFinal =
+    trace !== null &&
+    trace.end !== 'open' &&
+    !hasOpenEnd(trace.spans) &&
+    live.source.liveAt() > trace.to + AFTERMATH;
+  const restsUntil = began + REST * (performance.now() - began);
+  last = { measured: { key, subject, found }, language, version, isFinal, restsUntil };
+  return last.measured;
+}
+
+/** A step's highlight also holds while that step runs, and at the question after it. */
+const highlightOf = (scene: SceneState): readonly string[] =>
+  (scene.phase === 'running' ? stepShown(scene) : scene.steps.at(-1))?.highlight ?? NONE;
+
+/** It reads the present even while the playhead is in the past, because choosing a step moves the playhead there. */
+export function useTrace(): Measured {
+  const live = useLive();
+  const wanted = useRoute(tracedIn);
+  const highlight = useScene(highlightOf);
+  const { playing } = useSessionState();
+  return useLiveModel(
+    (world) => measure(live, wanted ?? newestSubject(world, highlight), playing),
+    [live, wanted, highlight, playing],
+  );
+}
+
+interface Step {
+  /** The `key` of its trace. */
+  readonly key: string;
+  readonly id: string;
+  readonly span: TraceSpan;
+}
+
+const useSelected = create<{ readonly step: Step | null }>()(() => ({ step: null }));
+
+export const useStep = (key: string): Step | null =>
+  useSelected(({ step }) => (step?.key === key ? step : null));
+
+export function selectStep({ session, source }: Live, step: Step): void {
+  useSelected.setState({ step });
+  session.stop();
+  source.lookBack.to(step.span.from);
+}
