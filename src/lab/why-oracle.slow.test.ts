@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { reasonSentence } from '../projections/why/brief.ts';
 import { why } from '../projections/why/why.ts';
-import { flawsOf } from '../testing/harness/why-oracle.ts';
+import { flawsOf, flawsOfClaim, isForecast, PD_DUE_WITHIN } from '../testing/harness/why-oracle.ts';
 import { Truth } from '../testing/harness/why-oracle-truth.ts';
 import { subjectsOf, whyRun } from '../testing/harness/why-runs.ts';
 import { askedOf } from './why-asked.ts';
@@ -19,6 +19,7 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
   const wrong: string[] = [];
   for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
     const truth = new Truth();
+    const forecasts: (() => string[])[] = [];
     let askedAt = 0;
     for await (const { lab, records, script, isOver } of whyRun(seed)) {
       const { now } = lab.conductor;
@@ -30,6 +31,12 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
         counts.answers += 1;
         counts.claims += answer.claims.length;
         if (answer.claims.some(({ type }) => type === 'cannot-tell')) counts.cannotTell += 1;
+        for (const claim of answer.claims.filter(isForecast))
+          forecasts.push(() =>
+            flawsOfClaim(claim, truth, now).map(
+              (flaw) => `Seed ${seed} at ${now}, ${line}: ${flaw}`,
+            ),
+          );
         if (flaws.length === 0) continue;
         counts.false += 1;
         const sentence = reasonSentence(answer.brief.reason);
@@ -37,7 +44,13 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
         if (SCRIPTS) writeFileSync(`${SCRIPTS}/${seed}-${now}.loom`, `${script.join('\n')}\n`);
       }
       askedAt = now;
+      if (!isOver) continue;
+      await lab.pass(PD_DUE_WITHIN + 1_000_000);
+      truth.follow(records);
     }
+    const refuted = forecasts.flatMap((check) => check());
+    counts.false += refuted.length;
+    wrong.push(...refuted);
   }
   if (process.env['LOOM_WHY_RUNS']) console.log(counts);
   expect(wrong.join('\n')).toBe('');

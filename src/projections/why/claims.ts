@@ -99,5 +99,22 @@ export type Claim =
       readonly from: Micros;
       readonly to: Micros;
     }
+  /** PD knows this store as the Region's leader, from a heartbeat that it took at `since`. */
+  | {
+      readonly type: 'pd-routes';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly since: Micros;
+    }
+  /**
+   * PD creates no operator for the Region before the instant of the next change. A change is a command, or one of the records
+   * `pd/store-changed`, `pd/store-measured`, `pd/region-learned`, `pd/region-measured`, `pd/schedulers-changed`, `pd/state-loaded`,
+   * or a `pd/operator-created` for another Region. The two operators of a merge do not count as changes for each other.
+   */
+  | { readonly type: 'pd-idle'; readonly region: RegionId }
+  /** Within 15 s, PD creates an operator for some Region, unless one of those changes comes first. */
+  | { readonly type: 'pd-due'; readonly region: RegionId }
+  /** This member runs, and was the last to become PD's leader without stepping down since. Null means that there is none. */
+  | { readonly type: 'pd-leads'; readonly member: NodeId | null }
   /** The answer admits that the records give no reason, or are no longer kept. */
   | { readonly type: 'cannot-tell'; readonly isKept: boolean };

@@ -5,6 +5,7 @@ import { byType, type ByType } from '../../base/by-type.ts';
 import type { Claim } from '../../projections/why/claims.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import { overlap, within, type Operation, type Truth } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
 
@@ -41,6 +42,29 @@ const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks)
   const found = truth.operations.get(op);
   return found === undefined ? { 'there is no such operation': false } : check(found);
 };
+
+/** How long after a question the journal must reach to refute what it says about PD's next step. */
+export const PD_DUE_WITHIN = 15_000_000;
+const PD_CHANGES = [
+  'command/given',
+  'pd/store-changed',
+  'pd/store-measured',
+  'pd/region-learned',
+  'pd/region-measured',
+  'pd/schedulers-changed',
+  'pd/state-loaded',
+  'pd/operator-created',
+] as const;
+
+/** PD's first operator after this moment, unless something changed what it knows before that. */
+const nextAtPd = (truth: Truth, now: number) =>
+  PD_CHANGES.flatMap<JournalRecord>(
+    (type) =>
+      truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
+  ).toSorted((a, b) => a.n - b.n)[0];
+
+/** These claims are about the future, so they are checked again with the rest of the journal. */
+export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
 
 const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
   wrote: (claim, truth) => {
@@ -156,6 +180,41 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
         faults.length === 0 || faults.some((f) => f.to >= claim.from),
     };
   },
+  'pd-routes': ({ region, store, since }, truth) => {
+    const learned = truth
+      .all('pd/region-learned')
+      .findLast(({ event }) => event.region.id === region);
+    // A new leader of PD reads the routes that the group has stored.
+    if ((truth.all('pd/state-loaded').at(-1)?.n ?? -1) > (learned?.n ?? -1)) return {};
+    return {
+      'PD learned of another leader': `s${learned?.event.leader.storeId}` === store,
+      'PD learned it at another time': learned?.at === since,
+    };
+  },
+  'pd-idle': ({ region }, truth, now) => {
+    const next = nextAtPd(truth, now);
+    return {
+      'PD created an operator for it':
+        next?.event.type !== 'pd/operator-created' || next.event.operator.regionId !== region,
+    };
+  },
+  'pd-due': (_, truth, now) => ({
+    'PD created no operator':
+      (nextAtPd(truth, now) ?? truth.records.at(-1) ?? { at: 0 }).at <= now + PD_DUE_WITHIN,
+  }),
+  'pd-leads': ({ member }, truth) => {
+    const won = truth.all('pd/became-leader').at(-1);
+    const node = won?.id.node;
+    const ends = [
+      ...truth.all('pd/stepped-down').filter(({ id }) => id.node === node),
+      ...[...truth.all('node/killed'), ...truth.all('node/destroyed')].filter(
+        ({ event }) => event.node === node,
+      ),
+    ];
+    const isPaused = truth.outages.get(`pause ${node}`)?.at(-1)?.to === Infinity;
+    const leads = won !== undefined && !isPaused && ends.every(({ n }) => n < won.n);
+    return { 'another member leads, or none': member === (leads ? node : null) };
+  },
   'cannot-tell': () => ({}),
 };
 
@@ -187,7 +246,8 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
   const has = (...types: Claim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
   if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
-  if (subject.type === 'transaction') return { 'it claims nothing': claims.length > 0 };
+  if (subject.type === 'transaction' || subject.type === 'member')
+    return { 'it claims nothing': claims.length > 0 };
   if (subject.type === 'key') {
     const isLocked =
       subject.space !== 'raw' && truth.locks.get(subject.key)?.at(-1)?.to === Infinity;
