@@ -3,24 +3,23 @@
 
 import { below } from '../../base/rng.ts';
 import type { StoreId } from '../ids.ts';
-import { peerOn } from '../raftstore/region.ts';
-import { givesLeaders, givesPeers, takesLeaders, takesPeers } from './placement.ts';
+import { peerOn, type Peer } from '../raftstore/region.ts';
+import type { Bar } from './bar.ts';
+import { barToGivingLeaders, barToGivingPeers, barToLeaders, barToPeers } from './placement.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
-import type { KnownRegion } from './regions.ts';
+import { isUnwell, type KnownRegion } from './regions.ts';
 import type { KnownStore } from './stores.ts';
 import { EVICT_SLOW_STORE } from './slow-store.ts';
 import type { ClusterView } from './view.ts';
 
 export function balanceLeader(view: ClusterView): Proposal | null {
-  if (view.count('leader') >= view.settings['schedule.leader-schedule-limit']) return null;
+  if (!view.hasSlot('leader')) return null;
   const sources = view.stores
     .all()
-    .filter((store) => givesLeaders(view, store))
+    .filter((store) => barToGivingLeaders(view, store) === null)
     .toSorted((a, b) => view.leaderScore(b.id) - view.leaderScore(a.id));
   for (const source of sources) {
-    const regions = view
-      .ledBy(source.id)
-      .filter((known) => view.isHealthy(known) && !view.isHot(known) && !view.isPinned(known));
+    const regions = view.ledBy(source.id).filter((known) => barToBalancing(view, known) === null);
     for (const known of shuffled(view, regions)) {
       const made = transferOut(view, known, source.id);
       if (made !== null) return made;
@@ -29,21 +28,46 @@ export function balanceLeader(view: ClusterView): Proposal | null {
   return null;
 }
 
+/** Why balance-leader-scheduler leaves a Region alone. */
+export function barToBalancing(view: ClusterView, known: KnownRegion): Bar | null {
+  if (!view.isHealthy(known)) return 'unwell';
+  if (view.isPinned(known)) return 'pinned';
+  return view.isHot(known) ? 'hot' : null;
+}
+
+/** Whether one store leads so many more Regions than another that a transfer is worthwhile. */
+export const leadsTooMany = (view: ClusterView, from: StoreId, to: StoreId): boolean =>
+  view.leaderScore(from) - view.leaderScore(to) > view.settings['schedule.leader-tolerance'];
+
 function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Proposal | null {
-  const tolerance = view.settings['schedule.leader-tolerance'];
   // In an even cluster, which is the usual one, nobody has to be looked at more closely.
-  const most = view.leaderScore(from) - tolerance;
-  if (known.region.peers.every(({ storeId }) => view.leaderScore(storeId) >= most)) return null;
+  if (!known.region.peers.some(({ storeId }) => leadsTooMany(view, from, storeId))) return null;
   const [to] = leaderTargets(view, known, from);
-  if (to === undefined) return null;
+  if (to === undefined || !leadsTooMany(view, from, to)) return null;
   const fromCount = view.leaderScore(from);
   const toCount = view.leaderScore(to);
-  if (fromCount - toCount <= tolerance) return null;
   return transferLeader(view, known, [to], {
     desc: 'balance-leader-scheduler',
     kind: 'leader',
     reason: { type: 'leaders', from, to, fromCount, toCount },
   });
+}
+
+/** Why this replica cannot take over the leadership from the store `from`. */
+export function barToLeading(
+  view: ClusterView,
+  known: KnownRegion,
+  from: StoreId,
+  peer: Peer,
+): Bar | null {
+  const { role, storeId } = peer;
+  const store = view.stores.get(storeId);
+  if (store === undefined) return 'absent';
+  if (role === 'Learner') return 'learner';
+  return (
+    barToLeaders(view, storeId) ??
+    (isUnwell(known, peer) ? 'unwell' : view.barToReplacing(known, from, store))
+  );
 }
 
 /** Stores that could take over the leadership, the one that leads least first. One that has just failed to is a last resort. */
@@ -53,20 +77,8 @@ export function leaderTargets(
   from: StoreId,
   score: (store: StoreId) => number = (store) => view.leaderScore(store),
 ): StoreId[] {
-  const { region, pending, down } = known;
-  const unwell = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
-  const able = region.peers
-    .filter(({ id, role, storeId }) => {
-      const store = view.stores.get(storeId);
-      return (
-        role !== 'Learner' &&
-        storeId !== from &&
-        !unwell.has(id) &&
-        store !== undefined &&
-        takesLeaders(view, storeId) &&
-        view.mayReplace(known, from, store)
-      );
-    })
+  const able = known.region.peers
+    .filter((peer) => peer.storeId !== from && barToLeading(view, known, from, peer) === null)
     .map(({ storeId }) => storeId);
   const least = Math.min(...able.map((store) => view.distrust(known, store)));
   return able
@@ -75,10 +87,10 @@ export function leaderTargets(
 }
 
 export function balanceRegion(view: ClusterView): Proposal | null {
-  if (view.count('region') >= view.settings['schedule.region-schedule-limit']) return null;
+  if (!view.hasSlot('region')) return null;
   const sources = view.stores
     .all()
-    .filter((store) => givesPeers(view, store))
+    .filter((store) => barToGivingPeers(view, store) === null)
     .toSorted((a, b) => view.regionScore(b.id) - view.regionScore(a.id));
   for (const source of sources)
     for (const known of movable(view, source.id)) {
@@ -88,33 +100,47 @@ export function balanceRegion(view: ClusterView): Proposal | null {
   return null;
 }
 
+/** Why balance-region-scheduler leaves the Region's replica on this store alone. It moves one that lags, but no other meanwhile. */
+export function barToMoving(view: ClusterView, known: KnownRegion, store: StoreId): Bar | null {
+  const isWaiting = known.pending.length > 0 && !lagsOn(known, store);
+  if (!view.isFree(known) || known.down.length > 0 || isWaiting) return 'unwell';
+  if (view.isPinned(known)) return 'pinned';
+  if (view.isHot(known)) return 'hot';
+  return view.isReplicated(known) ? null : 'misplaced';
+}
+
+const lagsOn = ({ region, pending }: KnownRegion, store: StoreId): boolean =>
+  pending.some(({ id }) => id === peerOn(region, store)?.id);
+
 /**
  * First those that lag behind there, because the disk may be what holds them up; then those that do not lead, because
  * moving one is cheaper; learners last.
  */
 function movable(view: ClusterView, store: StoreId): KnownRegion[] {
-  const rank = ({ region, leader, pending }: KnownRegion): number => {
-    const on = region.peers.find(({ storeId }) => storeId === store);
-    if (pending.some(({ id }) => id === on?.id)) return 0;
-    if (pending.length > 0 || on === undefined) return Number.MAX_SAFE_INTEGER;
-    return on.role === 'Learner' ? 3 : 1 + Number(leader?.id === on.id);
+  const rank = (known: KnownRegion): number => {
+    const on = peerOn(known.region, store);
+    if (lagsOn(known, store)) return 0;
+    return on?.role === 'Learner' ? 3 : 1 + Number(known.leader?.id === on?.id);
   };
-  const fitting = view
-    .regionsOn(store)
-    .filter((known) => view.isFree(known) && known.down.length === 0 && !view.isHot(known))
-    .filter((known) => !view.isPinned(known))
-    .filter((known) => rank(known) <= 3 && view.isReplicated(known));
+  const fitting = view.regionsOn(store).filter((known) => barToMoving(view, known, store) === null);
   return shuffled(view, fitting).toSorted((a, b) => rank(a) - rank(b));
 }
+
+/** Whether one store holds so much more than another that moving this Region brings the two closer together. */
+export const holdsTooMuch = (
+  view: ClusterView,
+  known: KnownRegion,
+  from: StoreId,
+  to: StoreId,
+): boolean =>
+  view.regionScore(from) - view.regionScore(to) > Math.max(view.sizeOf(known), view.averageSize);
 
 function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Proposal | null {
   const from = source.id;
   const to = targetOf(view, known, source)?.id;
-  if (to === undefined) return null;
+  if (to === undefined || !holdsTooMuch(view, known, from, to)) return null;
   const fromSize = view.regionScore(from);
   const toSize = view.regionScore(to);
-  const tolerance = Math.max(view.sizeOf(known), view.averageSize);
-  if (fromSize - toSize <= tolerance) return null;
   const made = propose(
     view,
     known,
@@ -129,6 +155,17 @@ function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Pro
   return isProposal(made) ? made : null;
 }
 
+/** Why a store cannot take the replica that is on the store `from`. */
+export const barToTaking = (
+  view: ClusterView,
+  known: KnownRegion,
+  from: StoreId,
+  store: KnownStore,
+): Bar | null =>
+  peerOn(known.region, store.id) === undefined
+    ? (barToPeers(view, store) ?? view.barToReplacing(known, from, store))
+    : 'holds';
+
 /** The store with least on it where the rules are met as well as on the source. (PD: PlacementSafeguard) */
 export function targetOf(
   view: ClusterView,
@@ -138,8 +175,7 @@ export function targetOf(
 ): KnownStore | null {
   const [target] = view.stores
     .all()
-    .filter((store) => peerOn(known.region, store.id) === undefined && takesPeers(view, store))
-    .filter((store) => view.mayReplace(known, source.id, store))
+    .filter((store) => barToTaking(view, known, source.id, store) === null)
     .toSorted(
       (a, b) =>
         view.distrust(known, a.id) - view.distrust(known, b.id) ||
@@ -186,6 +222,17 @@ export function evictLeader(
   return null;
 }
 
+/** Why grant-leader-scheduler cannot make this store, which has a replica, the Region's leader. */
+export function barToGranting(view: ClusterView, known: KnownRegion, id: StoreId): Bar | null {
+  const { leader, region } = known;
+  const store = view.stores.get(id);
+  if (store === undefined) return 'absent';
+  if (leader === null || !view.isHealthy(known)) return 'unwell';
+  if (peerOn(region, id)?.role !== 'Voter') return 'learner';
+  if (view.isGranted(leader.storeId)) return 'granted';
+  return view.isPinned(known) ? 'pinned' : view.barToReplacing(known, leader.storeId, store);
+}
+
 /**
  * Makes stores lead each Region that they have a replica of, one at a time. Where two of them have one, the Region stays with
  * the first that leads it, and rules come before: PD moves such a Region back and forth. (PD: schedulers/grant_leader.go)
@@ -193,13 +240,7 @@ export function evictLeader(
 export function grantLeader(view: ClusterView, stores: readonly StoreId[]): Proposal | null {
   for (const store of stores)
     for (const known of view.regionsOn(store)) {
-      const { leader, region } = known;
-      const isVoter = peerOn(region, store)?.role === 'Voter';
-      const target = view.stores.get(store);
-      if (!isVoter || leader === null || target === undefined) continue;
-      if (stores.includes(leader.storeId) || !view.isHealthy(known) || view.isPinned(known))
-        continue;
-      if (!view.mayReplace(known, leader.storeId, target)) continue;
+      if (barToGranting(view, known, store) !== null) continue;
       const made = transferLeader(view, known, [store], {
         desc: 'grant-leader-scheduler',
         kind: 'leader',

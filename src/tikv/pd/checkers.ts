@@ -21,18 +21,15 @@ export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | n
   if (isJoint(known.region)) return leaveJoint(view, known);
   const repair = repairOf(view, known) ?? checkMerge(view, known);
   if (repair?.desc !== view.pausedOn(known)) return repair;
-  return mayRepairMore(view) ? otherRepair(view, known) : null;
+  return view.hasSlot('replica') ? otherRepair(view, known) : null;
 }
-
-const mayRepairMore = (view: ClusterView): boolean =>
-  view.count('replica') < view.settings['schedule.replica-schedule-limit'];
 
 function repairOf(view: ClusterView, known: KnownRegion): Proposal | null {
   const { pinned = [], rules } = view.placement;
   const split =
     splitAt(known, 'labeler-split-region', pinned) ?? splitAt(known, 'rule-split-region', rules);
   if (split !== null) return split;
-  return mayRepairMore(view) ? checkRules(view, known) : null;
+  return view.hasSlot('replica') ? checkRules(view, known) : null;
 }
 
 function splitAt(

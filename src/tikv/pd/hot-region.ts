@@ -14,7 +14,7 @@ type FlowKind = 'write' | 'read';
 
 export function balanceHotRegion(view: ClusterView): Proposal | null {
   if (!view.all.some((known) => view.isHot(known))) return null;
-  if (view.count('hot-region') >= view.settings['schedule.hot-region-schedule-limit']) return null;
+  if (!view.hasSlot('hot-region')) return null;
   return movePeer(view) ?? moveLeader(view, 'write') ?? moveLeader(view, 'read');
 }
 

@@ -20,8 +20,7 @@ const TARGET_FACTOR = 4;
 export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | null {
   const { settings } = view;
   const maxKeys = settings['schedule.max-merge-region-keys'];
-  if (maxKeys === 0 || view.count('merge') >= settings['schedule.merge-schedule-limit'])
-    return null;
+  if (maxKeys === 0 || !view.hasSlot('merge')) return null;
   const { size, keys } = known.flow;
   // A size of 0 has not been reported yet.
   if (size === 0 || size > settings['schedule.max-merge-region-size'] || keys > maxKeys)
@@ -37,7 +36,7 @@ export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | nu
 }
 
 /** The next one first, which wins a tie. */
-function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): KnownRegion[] {
+export function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): KnownRegion[] {
   const next = region.endKey === '' ? null : regions.byKey(region.endKey);
   return [next, regions.before(region.startKey)].filter(
     (other): other is KnownRegion => other !== null && areAdjacent(region, other.region),

@@ -3,7 +3,7 @@
 // (PD: pkg/schedule/operator/operator_controller.go)
 
 import type { Settings } from '../config.ts';
-import type { Micros, RegionId, StoreId } from '../ids.ts';
+import type { Micros, RegionId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdEvent } from './event.ts';
@@ -24,7 +24,7 @@ import type { Proposal } from './proposal.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { stepMakesProgress } from './rules.ts';
 import { nextSetback, type Setback, type Setbacks } from './setbacks.ts';
-import type { LimitType, StoreLimits } from './store-limit.ts';
+import { limitedMoves, type StoreLimits } from './store-limit.ts';
 import { isUp, type StoreList } from './stores.ts';
 import { generatingTime, isCopying, patienceOf, stuckReason, targetOfStep } from './stuck-step.ts';
 
@@ -144,10 +144,7 @@ export class OperatorController {
     const { now } = this.#parts.sink;
     const limits = this.#parts.limits();
     const isSmall = flow.size < SMALL_REGION;
-    const moves = steps.flatMap((step): (readonly [StoreId, LimitType])[] => {
-      if (step.type === 'AddLearner') return [[step.toStore, 'add-peer']];
-      return step.type === 'RemovePeer' ? [[step.fromStore, 'remove-peer']] : [];
-    });
+    const moves = limitedMoves(steps);
     const full = moves.find(([store, type]) => !limits.has(store, type, isSmall, now));
     if (full !== undefined && priority !== 'urgent')
       return `S${full[0]} has reached its store limit for ${full[1]}.`;

@@ -49,7 +49,7 @@ export interface Placement {
 }
 
 const isBefore = (key: Bytes, end: Bytes): boolean => end === '' || key < end;
-const overlap = (a: KeyRange, b: KeyRange): boolean =>
+export const overlap = (a: KeyRange, b: KeyRange): boolean =>
   isBefore(a.startKey, b.endKey) && isBefore(b.startKey, a.endKey);
 
 export const isPinned = ({ pinned = [] }: Placement, region: KeyRange): boolean =>

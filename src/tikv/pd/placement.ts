@@ -2,40 +2,53 @@
 // replicas, and has little load. (PD: pkg/schedule/filter/filters.go, checker/replica_strategy.go)
 
 import type { StoreId } from '../ids.ts';
+import { peerOn } from '../raftstore/region.ts';
+import type { Bar } from './bar.ts';
 import { distinctScore, sharesPlace } from './location.ts';
 import { meetsLabels, type PlacementRule } from './placement-rules.ts';
 import type { KnownRegion } from './regions.ts';
 import { hasSpace, isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** May it be given one more replica now? */
-export function takesPeers(view: ClusterView, store: KnownStore): boolean {
-  return (
-    isUp(store) &&
-    store.stats !== null &&
-    hasSpace(store) &&
-    view.limits.has(store.id, 'add-peer', false, view.now) &&
-    !copiesMuch(view, store) &&
-    view.pendingOn(store.id) <= view.settings['schedule.max-pending-peer-count']
-  );
+/** Why the store cannot be given one more replica now. */
+export function barToPeers(view: ClusterView, store: KnownStore): Bar | null {
+  if (!isUp(store)) return 'absent';
+  if (store.stats === null) return 'unmeasured';
+  if (!hasSpace(store)) return 'full';
+  if (!view.limits.has(store.id, 'add-peer', false, view.now)) return 'limit';
+  if (copiesMuch(view, store)) return 'copying';
+  const most = view.settings['schedule.max-pending-peer-count'];
+  return view.pendingOn(store.id) > most ? 'backlog' : null;
 }
+
+export const takesPeers = (view: ClusterView, store: KnownStore): boolean =>
+  barToPeers(view, store) === null;
 
 function copiesMuch({ settings }: ClusterView, { stats }: KnownStore): boolean {
   const { sendingSnapCount = 0, receivingSnapCount = 0 } = stats ?? {};
   return Math.max(sendingSnapCount, receivingSnapCount) > settings['schedule.max-snapshot-count'];
 }
 
-/** May a balancer take a replica from it now? It does not matter whether the store is up, or is being emptied. */
-export const givesPeers = (view: ClusterView, store: KnownStore): boolean =>
-  view.limits.has(store.id, 'remove-peer', false, view.now) && !copiesMuch(view, store);
+/** Why a balancer cannot take a replica from the store now. It does not matter whether the store is up, or is being emptied. */
+export function barToGivingPeers(view: ClusterView, store: KnownStore): Bar | null {
+  if (!view.limits.has(store.id, 'remove-peer', false, view.now)) return 'limit';
+  return copiesMuch(view, store) ? 'copying' : null;
+}
 
-/** May a balancer take the leadership of a Region from it? A store that is being emptied still gives. */
-export const givesLeaders = (view: ClusterView, store: KnownStore): boolean =>
-  store.membership !== 'Removed' && !view.isSilent(store.id) && !view.isGranted(store.id);
+/** Why a balancer cannot take a leadership from the store. A store that is being emptied still gives. */
+export function barToGivingLeaders(view: ClusterView, store: KnownStore): Bar | null {
+  if (store.membership === 'Removed' || view.isSilent(store.id)) return 'absent';
+  return view.isGranted(store.id) ? 'granted' : null;
+}
 
-/** May it lead one more Region? */
+/** Why the store cannot lead one more Region. */
+export function barToLeaders(view: ClusterView, id: StoreId): Bar | null {
+  if (!isUp(view.stores.get(id))) return 'absent';
+  return view.isEvicted(id) ? 'evicted' : null;
+}
+
 export const takesLeaders = (view: ClusterView, id: StoreId): boolean =>
-  isUp(view.stores.get(id)) && !view.isEvicted(id);
+  barToLeaders(view, id) === null;
 
 /** Whether the rules of the Region let this store lead it. (allowLeader) */
 export function rulesLetLead(view: ClusterView, known: KnownRegion, id: StoreId): boolean {
@@ -51,32 +64,41 @@ interface Wanted {
 }
 
 /**
- * The best store for one more replica next to `others`, or null. If the most distant stores are only briefly busy or
- * silent, PD waits for them, because a worse place would mean a second move. (SelectStoreToAdd)
+ * Every store, with what bars it from one more replica next to `others`. If the most distant stores are only briefly busy or
+ * silent, PD waits for them, because a worse place would mean a second move.
  */
+export function barsToAdding(
+  view: ClusterView,
+  { region }: KnownRegion,
+  others: readonly KnownStore[],
+  { rule, atLeast = 0 }: Wanted,
+): { readonly store: KnownStore; readonly bar: Bar | null }[] {
+  const { locationLabels, isolationLevel } = view.placement;
+  const lastingBar = (store: KnownStore): Bar | null => {
+    if (peerOn(region, store.id) !== undefined) return 'holds';
+    if (!meetsLabels(store.labels, rule.constraints)) return 'labels';
+    if (sharesPlace(locationLabels, isolationLevel, others, store)) return 'isolation';
+    if (!isMember(store) || store.liveness === 'Down') return 'absent';
+    return hasSpace(store) ? null : 'full';
+  };
+  const far = (store: KnownStore) => distinctScore(locationLabels, others, store);
+  const all = view.stores.all();
+  const farthest = Math.max(atLeast, ...all.filter((each) => lastingBar(each) === null).map(far));
+  return all.map((store) => ({
+    store,
+    bar: lastingBar(store) ?? (far(store) < farthest ? 'second-best' : barToPeers(view, store)),
+  }));
+}
+
+/** The best store for one more replica next to `others`, or null. (SelectStoreToAdd) */
 export function storeToAdd(
   view: ClusterView,
   known: KnownRegion,
   others: readonly KnownStore[],
-  { rule, atLeast = 0 }: Wanted,
+  wanted: Wanted,
 ): KnownStore | null {
-  const { locationLabels, isolationLevel } = view.placement;
-  const held = new Set(known.region.peers.map(({ storeId }) => storeId));
-  const fitting = view.stores
-    .all()
-    .filter(
-      (store) =>
-        !held.has(store.id) &&
-        isMember(store) &&
-        store.liveness !== 'Down' &&
-        hasSpace(store) &&
-        meetsLabels(store.labels, rule.constraints) &&
-        !sharesPlace(locationLabels, isolationLevel, others, store),
-    )
-    .map((store) => ({ store, far: distinctScore(locationLabels, others, store) }));
-  const farthest = Math.max(atLeast, ...fitting.map(({ far }) => far));
-  const [best] = fitting
-    .filter(({ store, far }) => far === farthest && takesPeers(view, store))
+  const [best] = barsToAdding(view, known, others, wanted)
+    .filter(({ bar }) => bar === null)
     .map(({ store }) => store)
     .toSorted(
       (a, b) =>

@@ -3,6 +3,7 @@
 
 import type { StoreId } from '../ids.ts';
 import type { Peer } from '../raftstore/region.ts';
+import type { Bar } from './bar.ts';
 import { distinctScore, isolationOf } from './location.ts';
 import { meetsLabels, type PlacementRule, type RuleRole } from './placement-rules.ts';
 import type { KnownRegion } from './regions.ts';
@@ -144,22 +145,22 @@ export function neighborsOf(
 }
 
 /**
- * May `to` take the place of the replica on `from`, or its leadership, and the rules be met as well as before? PD looks at
+ * Why the rules would be met less well if `to` took the place of the replica on `from`, or its leadership. PD looks at
  * the replicas of one rule alone here, so that its balancer can undo what its checker does. (RegionFit Replace)
  */
-export function mayReplace(
+export function barToReplacing(
   fit: RegionFit,
   from: StoreId,
   to: KnownStore,
   { store, locationLabels }: FitPlace,
-): boolean {
+): Bar | null {
   const own = fitOn(fit, from);
   const source = store(from);
-  if (own === undefined || source === undefined) return false;
+  if (own === undefined || source === undefined) return 'misplaced';
   const other = fitOn(fit, to.id);
-  if (own === other || own.rule.role === other?.rule.role) return true;
-  if (!meetsLabels(to.labels, own.rule.constraints)) return false;
+  if (own === other || own.rule.role === other?.rule.role) return null;
+  if (!meetsLabels(to.labels, own.rule.constraints)) return 'labels';
   const others = neighborsOf(fit, own.rule, from, store);
   const distance = (at: KnownStore) => distinctScore(locationLabels, others, at);
-  return distance(to) >= distance(source);
+  return distance(to) < distance(source) ? 'nearer' : null;
 }

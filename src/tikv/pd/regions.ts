@@ -30,6 +30,10 @@ export interface KnownRegion extends RegionBeat {
   readonly flow: Flow;
 }
 
+/** The replica lacks a part of the log, or does not answer its leader. */
+export const isUnwell = ({ pending, down }: KnownRegion, { id }: Peer): boolean =>
+  pending.some((peer) => peer.id === id) || down.some(({ peer }) => peer.id === id);
+
 export type Learned =
   /** Older than what is known: dropped. */
   | { readonly type: 'stale'; readonly verdict: Verdict }

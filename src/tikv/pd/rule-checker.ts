@@ -4,15 +4,16 @@
 // (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
+import type { Bar } from './bar.ts';
 import { distinctScore, sharesPlace } from './location.ts';
 import type { TargetPeer } from './operator-builder.ts';
 import type { OperatorReason } from './operator-types.ts';
-import { rulesLetLead, storeToAdd, storeToRemove, takesLeaders } from './placement.ts';
+import { barToLeaders, rulesLetLead, storeToAdd, storeToRemove } from './placement.ts';
 import { meetsLabels } from './placement-rules.ts';
 import { isProposal, presentPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import { hasFreeStore, refit, roleFor } from './refit.ts';
 import { isMet, neighborsOf, type RegionFit, type RuleFit } from './region-fit.ts';
-import type { KnownRegion } from './regions.ts';
+import { isUnwell, type KnownRegion } from './regions.ts';
 import { dropsTombstoneReplicas, refitsReplicas, triesEveryRepair } from './rules.ts';
 import { isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
@@ -48,6 +49,20 @@ export function otherRepair(view: ClusterView, known: KnownRegion): Proposal | n
   for (const made of new RuleChecker(view, known, view.fitOf(known)).everyRepair())
     if (isProposal(made) && made.desc !== paused) return made;
   return null;
+}
+
+/** The leader does not hear from the replica, and PD has waited long enough for its store. */
+export function isDead(view: ClusterView, { down }: KnownRegion, { id, storeId }: Peer): boolean {
+  const store = view.stores.get(storeId);
+  const isDown = down.some(({ peer }) => peer.id === id);
+  return isDown && store !== undefined && view.stores.isDown(store, view.now);
+}
+
+/** Why the rule checker cannot make this replica the leader. */
+export function barToLeadingByRule(view: ClusterView, known: KnownRegion, peer: Peer): Bar | null {
+  if (peer.role === 'Learner') return 'learner';
+  if (!rulesLetLead(view, known, peer.storeId)) return 'labels';
+  return barToLeaders(view, peer.storeId) ?? (isUnwell(known, peer) ? 'unwell' : null);
 }
 
 /** A repair that cannot be made is null, or a text that says why. */
@@ -114,7 +129,7 @@ class RuleChecker {
 
   #takePlace(sick: Peer, orphan: Peer, why: readonly [string, OperatorReason]): Made {
     const store = this.#storeOf(orphan);
-    if (store === undefined || !this.#view.mayReplace(this.#known, sick.storeId, store))
+    if (store === undefined || this.#view.barToReplacing(this.#known, sick.storeId, store) !== null)
       return null;
     return this.#swap(sick, orphan, why);
   }
@@ -206,11 +221,10 @@ class RuleChecker {
 
   /** The word for the operator's name, and the reason. Null if the replica may stay. */
   #whyReplaced(peer: Peer): readonly [string, OperatorReason] | null {
-    const { settings, stores, now } = this.#view;
+    const { settings } = this.#view;
     const store = this.#storeOf(peer);
     if (store === undefined) return null;
-    const isDead = this.#isDown(peer) && stores.isDown(store, now);
-    if (isDead && settings['schedule.enable-remove-down-replica'])
+    if (isDead(this.#view, this.#known, peer) && settings['schedule.enable-remove-down-replica'])
       return ['down', this.#silence(peer)];
     return !isMember(store) && settings['schedule.enable-replace-offline-replica']
       ? ['offline', { type: 'store-offline', store: store.id }]
@@ -316,12 +330,7 @@ class RuleChecker {
     const reason = { type: 'role', store, role } as const;
     const what = { desc: `fix-${role}-role`, kind: 'replica', reason } as const;
     const target = (role === 'leader' ? [peer] : region.peers).find(
-      (each) =>
-        each.role !== 'Learner' &&
-        !this.#isDown(each) &&
-        !this.#isPending(each) &&
-        takesLeaders(this.#view, each.storeId) &&
-        rulesLetLead(this.#view, this.#known, each.storeId),
+      (each) => barToLeadingByRule(this.#view, this.#known, each) === null,
     );
     // The present leader may lead as another rule's replica, once that one has its own.
     return target === undefined || target.id === leader.id

@@ -89,7 +89,7 @@ export class Scatterer {
       .all()
       .filter((store) => isUp(store) && !taken.has(store.id))
       .filter(({ id }) => least === most || this.#peersOn(id) < most)
-      .filter((store) => store.id === from || view.mayReplace(known, from, store))
+      .filter((store) => store.id === from || view.barToReplacing(known, from, store) === null)
       .toSorted((a, b) => this.#peersOn(a.id) - this.#peersOn(b.id) || a.id - b.id);
     return best === undefined || this.#peersOn(from) <= this.#peersOn(best.id) ? from : best.id;
   }

@@ -209,7 +209,8 @@ const fresh = ({ name, stores }: StoredScheduler, now: Micros): Scheduler => ({
 const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler =>
   withFields(scheduler, { pausedUntil: null, interval, nextAt: now + interval });
 
-function look({ name, stores }: Scheduler, view: ClusterView): Proposal | null {
+/** What one scheduler proposes now. */
+export function look({ name, stores }: StoredScheduler, view: ClusterView): Proposal | null {
   switch (name) {
     case 'balance-leader-scheduler':
       return balanceLeader(view);

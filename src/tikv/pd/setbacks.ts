@@ -4,7 +4,7 @@
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 
 /** A Region that has had no stuck operator for this many times PD's patience starts with a clean record. */
-const FORGOTTEN_AFTER = 10;
+export const FORGOTTEN_AFTER = 10;
 /** The pause before the next try grows up to this many times PD's patience. */
 const PAUSE_MAX = 3;
 

@@ -2,6 +2,7 @@
 // Operators that a person requests do not count. (PD: pkg/core/storelimit/store_limit.go)
 
 import type { Micros, StoreId } from '../ids.ts';
+import type { OperatorStep } from './operator-types.ts';
 
 export type LimitType = 'add-peer' | 'remove-peer';
 
@@ -11,6 +12,13 @@ export interface StoreLimit {
   readonly type: LimitType;
   readonly rate: number;
 }
+
+/** The store limits that these steps count against. */
+export const limitedMoves = (steps: readonly OperatorStep[]): (readonly [StoreId, LimitType])[] =>
+  steps.flatMap((step): (readonly [StoreId, LimitType])[] => {
+    if (step.type === 'AddLearner') return [[step.toStore, 'add-peer']];
+    return step.type === 'RemovePeer' ? [[step.fromStore, 'remove-peer']] : [];
+  });
 
 /** A Region that PD takes for small costs a fifth. */
 const COST = { small: 1, normal: 5 } as const;

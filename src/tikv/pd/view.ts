@@ -4,10 +4,17 @@
 import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
+import type { Bar } from './bar.ts';
 import { Influence, isJoint } from './operator.ts';
 import type { Operator, OperatorKind } from './operator-types.ts';
 import { isPinned, rulesOf, type Placement, type PlacementRule } from './placement-rules.ts';
-import { fitRegion, isSatisfied, mayReplace, type FitPlace, type RegionFit } from './region-fit.ts';
+import {
+  fitRegion,
+  barToReplacing,
+  isSatisfied,
+  type FitPlace,
+  type RegionFit,
+} from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { livenessByHeartbeat, refitsReplicas, stepMakesProgress } from './rules.ts';
 import type { Setbacks } from './setbacks.ts';
@@ -36,6 +43,8 @@ export interface ViewParts {
   /** Rules that are switched off. */
   readonly broken: readonly string[];
 }
+
+export type LimitedKind = Exclude<OperatorKind, 'admin' | 'split'>;
 
 interface OnStore {
   leaders: number;
@@ -160,14 +169,14 @@ export class ClusterView {
   }
 
   /**
-   * Operators under way that count against a kind's limit: an operator's first kind says which. Those of a Region that was
-   * stuck a moment ago do not count, or a few such Regions would keep all others waiting.
+   * Whether the limit of a kind allows one more operator. An operator's first kind says which limit it counts against. Those
+   * of a Region that was stuck a moment ago do not count, or a few such Regions would keep all others waiting.
    */
-  count(kind: OperatorKind): number {
+  hasSlot(kind: LimitedKind): boolean {
     let count = 0;
     for (const { kinds, regionId } of this.operators.values())
       if (kinds[0] === kind && !this.#setbacks.has(regionId)) count += 1;
-    return count;
+    return count < this.settings[`schedule.${kind}-schedule-limit`];
   }
 
   /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
@@ -231,7 +240,7 @@ export class ClusterView {
     });
   }
 
-  /** May a replica, or the leadership, go from one store to another as far as the rules are concerned? */
-  mayReplace = (known: KnownRegion, from: StoreId, to: KnownStore): boolean =>
-    mayReplace(this.fitOf(known), from, to, this.#fitPlace);
+  /** Why the rules keep a replica, or the leadership, from going from one store to another. */
+  barToReplacing = (known: KnownRegion, from: StoreId, to: KnownStore): Bar | null =>
+    barToReplacing(this.fitOf(known), from, to, this.#fitPlace);
 }
