@@ -53,7 +53,7 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
         look: { type: 'help', word: action.word },
       };
     case 'look': {
-      const text = action.tell({ world: lab.world, records: lab.journal });
+      const text = action.tell({ world: lab.world, records: lab.journal, edition: lab.edition });
       return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
     }
     case 'why': {

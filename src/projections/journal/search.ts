@@ -27,6 +27,8 @@ export interface Asked {
   readonly records: Records;
   /** The moment itself, if it is later than the world's last record. A wait has grown up to it. */
   readonly now?: Micros;
+  /** The edition that the cluster runs. The default is the newest. */
+  readonly edition?: number;
   /** What the judges have found, if the reader knows it. */
   readonly violations?: readonly Violation[];
 }

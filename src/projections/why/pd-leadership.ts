@@ -3,15 +3,24 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { leaseOf } from '../../tikv/pd/member.ts';
 import { isPdGroup, pdMembers } from '../cluster/pd-group.ts';
 import { duration, nameIn } from '../state/format.ts';
 import { stepDownReason } from '../pd/pd-group-words.ts';
 import { cause, type Cause } from './cause.ts';
-import { commandCause, diskTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
+import {
+  commandBehind,
+  diskTroubles,
+  outages,
+  silence,
+  SLOW_DISK,
+  stopsOf,
+  whyStopped,
+} from './obstacles.ts';
 import {
   during,
   last,
-  lastCommand,
+  withId,
   type Asked,
   type Limit,
   type RecordOf,
@@ -26,39 +35,50 @@ const lastElected = (asked: Asked, limit: Limit): Elected | null =>
 const othersOf = ({ world }: Asked, member: NodeId): NodeId[] =>
   pdMembers(world).filter((other) => other !== member);
 
-/** A lease ends within this time of whatever keeps it from being renewed. */
-function leaseBefore({ world: { settings } }: Asked, to: number): Span {
-  const election =
-    settings['raftstore.raft-base-tick-interval'] *
-    settings['raftstore.raft-election-timeout-ticks'];
-  return { from: to - 3000 * Math.max(settings['pd.lease'], election), to };
+/** The faults of these members, but only if the others are too few for a majority. */
+function withoutMajority(asked: Asked, troubles: readonly (readonly Cause[])[]): Cause[] {
+  const members = pdMembers(asked.world).length;
+  const sound = members - troubles.filter((causes) => causes.length > 0).length;
+  return 2 * sound > members ? [] : troubles.flat();
 }
 
 function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
   const { node } = record.id;
   const { why } = record.event;
-  const span = leaseBefore(asked, record.at);
   const sentence = t('{member} stopped leading PD, because {reason}.', {
     member: nameIn(asked.world, node),
     reason: stepDownReason(why),
   });
   return cause('stepped-down', record, sentence, () => {
-    if (why === 'resigned')
-      return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));
-    return [
-      ...outages(asked, node, span),
-      ...othersOf(asked, node).flatMap((other) => silence(asked, node, other, span)),
-      ...pdMembers(asked.world).flatMap((each) => diskTroubles(asked, each, span, SLOW_DISK)),
+    if (why === 'resigned') return commandBehind(asked, record);
+    const { at } = record;
+    if (why === 'slow-disk') return diskTroubles(asked, node, { from: at, to: at }, SLOW_DISK);
+    // No majority answered for a whole lease, or a member heard nothing for up to two election timeouts.
+    const lease = leaseOf(asked.world.settings);
+    const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
+    const own = outages(asked, node, span);
+    if (own.length > 0) return own;
+    const troubles = (other: NodeId): Cause[] => [
+      ...silence(asked, node, other, span),
+      ...diskTroubles(asked, other, span, SLOW_DISK),
     ];
+    const lost = withoutMajority(asked, othersOf(asked, node).map(troubles));
+    const rival = why === 'lost-raft' ? withId(asked, 'network/sent', record, record.cause) : null;
+    return lost.length > 0 || rival === null ? lost : troubles(rival.event.from);
   });
 }
 
-/** How the leadership that began with this record ended, up to a time. */
-function endOf(asked: Asked, elected: Elected, to: number): Cause[] {
+/** How the leadership that began with this record ended. A pause that was over before this time did not end it. */
+function endOf(asked: Asked, elected: Elected, { from, to }: Span): Cause[] {
   const { node } = elected.id;
   const span = { from: elected.at, to };
   const [stopped] = during(asked, 'pd/stepped-down', span, ({ id }) => id.node === node);
-  return stopped === undefined ? outages(asked, node, span) : [pdStepDown(asked, stopped)];
+  const death = stopsOf(asked, node, span).find(({ event }) => event.type !== 'node/paused');
+  if (stopped !== undefined && stopped.n < (death?.n ?? Infinity))
+    return [pdStepDown(asked, stopped)];
+  return death
+    ? whyStopped(asked, death, node)
+    : outages(asked, node, { from: Math.min(from, to), to });
 }
 
 function pdElection(asked: Asked, record: Elected): Cause {
@@ -78,7 +98,7 @@ function pdElection(asked: Asked, record: Elected): Cause {
     record,
     t('{member} became PD’s leader in term {term}.', { member, term: record.event.term }),
     () => [
-      ...endOf(asked, before, record.at),
+      ...endOf(asked, before, { from: record.at, to: record.at }),
       ...(awaited === undefined ? [] : [leaseWait(asked, awaited)]),
     ],
   );
@@ -95,7 +115,7 @@ function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
       '{member} had to wait {time} after its election, because the lease of {holder} could still be valid.',
       { member, time: duration(record.event.wait), holder },
     ),
-    () => (before === null ? [] : endOf(asked, before, record.at)),
+    () => (before === null ? [] : endOf(asked, before, { from: record.at, to: record.at })),
   );
 }
 
@@ -114,14 +134,16 @@ export function pdVacancies(asked: Asked, span: Span): Cause[] {
     ...(first === null ? [] : [first]),
     ...during(asked, 'pd/became-leader', span, () => true),
   ];
-  return all.flatMap((elected, i) => endOf(asked, elected, all[i + 1]?.at ?? span.to));
+  return all.flatMap((elected, i) =>
+    endOf(asked, elected, { ...span, to: all[i + 1]?.at ?? span.to }),
+  );
 }
 
 /** Why PD did not serve at some point in this time. */
 export function pdOutages(asked: Asked, span: Span): Cause[] {
   if (!isPdGroup(asked.world)) return outages(asked, PD_NODE, span);
-  const down = pdMembers(asked.world).flatMap((member) => outages(asked, member, span));
-  return [...pdVacancies(asked, span), ...down];
+  const down = pdMembers(asked.world).map((member) => outages(asked, member, span));
+  return [...pdVacancies(asked, span), ...withoutMajority(asked, down)];
 }
 
 /** Null if the record is not about the leadership of a PD group. */

@@ -3,11 +3,9 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { pdLeader } from '../cluster/pd-group.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { peerName } from '../cluster/region.ts';
 import { nameIn, nodeName } from '../state/format.ts';
-import { operatorOn } from '../state/pd.ts';
 import { linkKey } from '../state/world.ts';
 import type { Cause, Root } from './cause.ts';
 import { gapEffect } from './delay-words.ts';
@@ -46,11 +44,8 @@ const TOPICS: ByType<Layered, Topic, [asked: Asked, roots: Roots]> = {
     region,
     concerns: (violation) => mentions(violation, ['region', 'regions'], region),
   }),
-  route: ({ region }, asked, roots) => routeTopic(asked, region, roots.at(-1) ?? roots[0]),
-  member: ({ member }, asked, [own, group = own]) => ({
-    ...groupTopic(asked, group),
-    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
-  }),
+  route: (_subject, _asked, [answer]) => ({ question: '', answer }),
+  member: (_subject, _asked, [answer]) => ({ question: '', answer }),
   link: (way, asked, [answer]) => linkTopic(asked, way, answer),
   message: ({ sent }, asked, [answer]) => messageTopic(asked, sent, answer),
   event: ({ n }, asked, [answer]) => eventTopic(asked, n, answer),
@@ -232,35 +227,6 @@ function entryTopic({ world }: Asked, region: RegionId, index: number, answer: R
     effect,
     isDecided: isForced,
   };
-}
-
-function routeTopic({ world }: Asked, region: RegionId, answer: Root): Topic {
-  const isMoving = pdLeader(world) !== null && operatorOn(world.pd, region) !== null;
-  const question = isMoving
-    ? t('Why is PD changing Region {region}?', { region })
-    : t('Why is PD not moving Region {region}?', { region });
-  const plans = ofKind(answer.because(), 'operator');
-  const causes = plans.length > 0 ? plans : answer.because();
-  return {
-    question,
-    answer,
-    region,
-    causes,
-    effect: answer.gist?.effect,
-    plain: answer.gist?.plain,
-    orElse: t('PD is working on it'),
-  };
-}
-
-function groupTopic({ world }: Asked, answer: Root): Topic {
-  const leader = pdLeader(world);
-  return leader === null
-    ? {
-        question: t('Why does PD have no leader?'),
-        answer,
-        effect: t('no other member has taken over'),
-      }
-    : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }), answer };
 }
 
 function linkTopic({ world }: Asked, way: { from: NodeId; to: NodeId }, answer: Root): Topic {

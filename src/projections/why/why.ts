@@ -50,9 +50,8 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   message: (subject, asked) => layered(asked, subject, [whyMessage(asked, subject.sent)]),
   event: (subject, asked) => layered(asked, subject, [whyEvent(asked, subject.n)]),
 
-  route: (subject, asked) => layered(asked, subject, whyRoute(asked, subject.region)),
-  member: (subject, asked) =>
-    whyDown(asked, subject.member) ?? layered(asked, subject, whyMember(asked, subject.member)),
+  route: (subject, asked) => whyRoute(asked, subject.region),
+  member: (subject, asked) => whyMember(asked, subject.member),
 
   key: ({ key, space }, asked) => whyKey(asked, key, space),
 

@@ -1,0 +1,192 @@
+// The verdicts of PD's filters in words, each with the commands and faults behind it.
+
+import { t } from '../../language/translate.ts';
+import type { SettingName } from '../../tikv/config.ts';
+import { storeNode, type StoreId } from '../../tikv/ids.ts';
+import type { Bar } from '../../tikv/pd/bar.ts';
+import { overlap, type PlacementRule } from '../../tikv/pd/placement-rules.ts';
+import type { SchedulerName } from '../../tikv/pd/schedulers.ts';
+import { isMember } from '../../tikv/pd/stores.ts';
+import type { LimitedKind } from '../../tikv/pd/view.ts';
+import { present } from '../journal/search.ts';
+import { ruleGroupWords } from '../pd/rule-group-words.ts';
+import { nodeNames } from '../state/format.ts';
+import type { Cause } from './cause.ts';
+import { diskTroubles, silence, SLOW_DISK } from './obstacles.ts';
+import {
+  whyDeleted,
+  whyIsolated,
+  whyLabeled,
+  whyPinned,
+  whyRuled,
+  whyScheduler,
+  whySet,
+} from './pd-commands.ts';
+import type { Probe } from './pd-view.ts';
+import { unheardByPd, whySlow } from './scheduling.ts';
+
+/** Something in PD's way, as a complete clause. */
+export interface Hindrance {
+  readonly clause: string;
+  readonly causes: readonly Cause[];
+}
+
+/** A filter's verdict about a store. */
+export interface Filtered {
+  readonly store: StoreId;
+  readonly bar: Bar | null;
+}
+
+export const storeNames = (stores: readonly StoreId[]): string => nodeNames(stores.map(storeNode));
+
+/** One hindrance for each kind of bar. `rules` are the placement rules that the filters went by. */
+export function hindrances(
+  probe: Probe,
+  verdicts: readonly Filtered[],
+  rules: readonly PlacementRule[] = probe.view.rulesOf(probe.known),
+): Hindrance[] {
+  const byKind = new Map<Kind, Set<StoreId>>();
+  for (const { store, bar } of verdicts) {
+    const kind = bar === null ? null : kindOf(probe, bar, store);
+    if (kind !== null) byKind.set(kind, (byKind.get(kind) ?? new Set()).add(store));
+  }
+  return [...byKind].map(([kind, set]) => {
+    const stores = [...set].toSorted((a, b) => a - b);
+    const values = { stores: storeNames(stores), count: stores.length };
+    const own = stores.flatMap((store) => causesOf(probe, kind, store));
+    const isOfRules = kind === 'labels' || kind === 'nearer';
+    const ruled = isOfRules ? rules.flatMap((rule) => groupOf(probe, rule)?.causes ?? []) : [];
+    return { clause: CLAUSES[kind](values), causes: [...ruled, ...own] };
+  });
+}
+
+/** Two bars each have two explanations. */
+type Kind = Bar | 'deleted' | 'slow';
+
+function kindOf({ view }: Probe, bar: Bar, id: StoreId): Kind {
+  const store = view.stores.get(id);
+  if (bar === 'absent' && store !== undefined && !isMember(store)) return 'deleted';
+  return bar === 'evicted' && view.isSlow(id) ? 'slow' : bar;
+}
+
+const CLAUSES: Readonly<Record<Kind, (values: { stores: string; count: number }) => string>> = {
+  absent: (values) => t('PD gets no heartbeats from {stores}', values),
+  deleted: (values) => t('{stores} {count, plural, one {is} other {are}} deleted', values),
+  unmeasured: (values) => t('PD has no figures from {stores} yet', values),
+  full: (values) => t('{stores} {count, plural, one {is} other {are}} short of disk space', values),
+  limit: (values) => t('the store limit of {stores} is used up', values),
+  copying: (values) => t('too many snapshots are under way on {stores}', values),
+  backlog: (values) => t('too many replicas on {stores} lag behind', values),
+  evicted: (values) => t('evict-leader-scheduler keeps leaders off {stores}', values),
+  slow: (values) => t('PD has evicted {stores} as slow', values),
+  granted: (values) => t('grant-leader-scheduler keeps leaders on {stores}', values),
+  holds: (values) =>
+    t('{stores} already {count, plural, one {has} other {have}} a replica', values),
+  learner: (values) => t('{stores} {count, plural, one {has} other {have}} only a learner', values),
+  unwell: (values) =>
+    t(
+      '{count, plural, one {the replica on {stores} lags or does not answer} other {the replicas on {stores} lag or do not answer}}',
+      values,
+    ),
+  labels: (values) => t('the labels of {stores} do not meet the placement rule', values),
+  isolation: (values) => t('the isolation level rules out {stores}', values),
+  nearer: (values) =>
+    t(
+      'the placement rules bar {stores}, which {count, plural, one {is} other {are}} nearer to the other replicas',
+      values,
+    ),
+  'second-best': (values) =>
+    t('PD waits for a store that is farther from the other replicas than {stores}', values),
+  misplaced: () => t('the Region’s replicas do not match its placement rules'),
+  hot: () => t('the Region is hot, so only balance-hot-region-scheduler balances it'),
+  pinned: () => t('the Region’s keys are pinned'),
+};
+
+function causesOf({ asked, view, known }: Probe, kind: Kind, store: StoreId): Cause[] {
+  const { at, pd } = asked.world;
+  const node = storeNode(store);
+  const now = present(asked);
+  switch (kind) {
+    case 'absent':
+      return unheardByPd(asked, store, { at });
+    case 'deleted':
+      return whyDeleted(asked, at, store);
+    case 'full':
+      return whySet(asked, at, 'raftstore.capacity');
+    case 'evicted':
+    case 'granted': {
+      const name = kind === 'evicted' ? 'evict-leader-scheduler' : 'grant-leader-scheduler';
+      return whyScheduler(asked, at, { type: 'add-scheduler', name, store });
+    }
+    case 'slow':
+      return whySlow(asked, store, at);
+    case 'unwell':
+      return [
+        ...silence(asked, storeNode(known.leader?.storeId ?? store), node, now),
+        ...diskTroubles(asked, node, now, SLOW_DISK),
+      ];
+    case 'isolation':
+      return [...whyIsolated(asked, at), ...whyLabeled(asked, at, store)];
+    case 'labels':
+    case 'nearer':
+    case 'second-best':
+      return view.stores.get(store)?.labels.length ? whyLabeled(asked, at, store) : [];
+    case 'pinned':
+      return pd.pinned
+        .filter((range) => overlap(range, known.region))
+        .flatMap(({ id }) => whyPinned(asked, at, id));
+    default:
+      return [];
+  }
+}
+
+/** A placement rule as a noun phrase, and the command that set it. Null for the default rule. */
+function groupOf({ asked }: Probe, rule: PlacementRule): { name: string; causes: Cause[] } | null {
+  const { pd, at } = asked.world;
+  const group = pd.rules.find(({ rules }) => rules.includes(rule))?.id;
+  if (group === undefined) return null;
+  const name = t('the placement rule {group} ({rule})', {
+    group,
+    rule: ruleGroupWords({ rules: [rule] }),
+  });
+  return { name, causes: whyRuled(asked, at, group) };
+}
+
+/** The same for any rule. */
+export const namedRule = (probe: Probe, rule: PlacementRule): { name: string; causes: Cause[] } =>
+  groupOf(probe, rule) ?? {
+    name: t('the default rule ({rule})', { rule: `max-replicas=${rule.count}` }),
+    causes: whySet(probe.asked, probe.asked.world.at, 'replication.max-replicas'),
+  };
+
+export const settingBar = ({ asked }: Probe, setting: SettingName): Hindrance => ({
+  clause: t('{name} is {value}', { name: setting, value: String(asked.world.settings[setting]) }),
+  causes: whySet(asked, asked.world.at, setting),
+});
+
+/** Empty if the limit of this kind allows one more operator. */
+export function slotBar(probe: Probe, kind: LimitedKind): Hindrance[] {
+  const setting = `schedule.${kind}-schedule-limit` as const;
+  const limit = probe.view.settings[setting];
+  if (probe.view.hasSlot(kind)) return [];
+  if (limit === 0) return [settingBar(probe, setting)];
+  return [
+    {
+      clause: t('other operators take up all of {setting}, which is {limit}', { setting, limit }),
+      causes: [],
+    },
+  ];
+}
+
+/** Empty if the scheduler runs. PD ends a pause by its own clock, and says so. */
+export function schedulerBar({ asked }: Probe, name: SchedulerName): Hindrance[] {
+  const { pd, at } = asked.world;
+  const scheduler = pd.schedulers.find((each) => each.name === name);
+  if (scheduler?.pausedUntil === null) return [];
+  const type = scheduler === undefined ? 'remove-scheduler' : 'pause-scheduler';
+  const clause =
+    scheduler === undefined
+      ? t('{scheduler} is removed', { scheduler: name })
+      : t('{scheduler} is paused', { scheduler: name });
+  return [{ clause, causes: whyScheduler(asked, at, { type, name }) }];
+}
