@@ -66,6 +66,8 @@ test('one transfer, three protocols, and the client dies in all of them', async 
   const picture = page.getByRole('region', { name: 'The same transfer, committed in three ways' });
   await expect(picture.locator('.compare-trips strong')).toHaveText(['3', '2', '2']);
   await expect(sidePanel(page)).toContainText('The same transfer takes 3 or 2 round trips.');
+  await picture.getByRole('treeitem', { name: /^Commit ann and bob in one phase/ }).click();
+  await expect(picture.getByRole('treeitem', { name: /^The request travels/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Kill c1 in all three' }).click();
   await expect(picture.getByText(/^c2 read both in/)).toHaveCount(3);

@@ -151,7 +151,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
-  // Who is waited for is one click away, and the timeline shows the phases of the chosen transaction.
+  // Who is waited for is one click away, and the timeline shows the chosen transaction among the others.
   const panel = page.getByRole('region', { name: 'Transactions', exact: true });
   const lock = panel.getByRole('row', { name: /^max B 2.* C$/ });
   for (const name of ['C', 'B']) {

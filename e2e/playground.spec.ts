@@ -45,10 +45,12 @@ const writerOf =
       expect((await client.store(route, 'RawGet', { key })).value).toBe(value);
     }).toPass({ intervals: [200] });
 
-const callsOn = (page: Page): Promise<string[]> => page.locator('.calls-call').allTextContents();
+const CALL = '.calls [aria-level="1"]:has([data-fate])';
+
+const callsOn = (page: Page): Promise<string[]> => page.locator(CALL).allTextContents();
 
 /** The row of a call, without those of its requests. */
-const callRow = (page: Page, words: string) => page.locator('.calls-call', { hasText: words });
+const callRow = (page: Page, words: string) => page.locator(CALL, { hasText: words });
 
 /** No compression makes this fit into a link. */
 const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
@@ -69,7 +71,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await expect(page.getByText('Your program is connected')).toBeVisible();
 
     await fromBar(page.locator(LEADER), 'Kill');
-    await expect(page.getByRole('row', { name: /was killed/ })).toBeVisible();
+    await expect(page.getByRole('treeitem', { name: /was killed/ })).toBeVisible();
     expect(Object.values(playground.lab.world.nodes).map(({ status }) => status)).toContain('down');
     await showView(page, 'Keys');
     await expect(page.locator('.keys-row[data-key="before"]')).toBeVisible();
@@ -80,17 +82,17 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     for (let i = 0; i < 10; i++) await put(`hidden${i}`);
     expect(await page.evaluate(() => window.lab.now())).toBeLessThan(playground.lab.now());
     await setHidden(page, false);
-    await expect(page.getByRole('row', { name: /put hidden9/ })).toBeVisible();
+    await expect(page.getByRole('treeitem', { name: /put hidden9/ })).toBeVisible();
 
     await page.getByRole('searchbox').fill('before');
-    await expect(page.getByRole('row', { name: /hidden9/ })).toHaveCount(0);
+    await expect(page.getByRole('treeitem', { name: /hidden9/ })).toHaveCount(0);
     await page
-      .getByRole('row', { name: /put before/ })
+      .getByRole('treeitem', { name: /put before/ })
       .first()
       .focus();
     for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     // A lookup belongs to the call only if the put follows within 200 ms, which a busy machine can miss.
-    const firstRequest = page.getByRole('row', { selected: true, level: 2 });
+    const firstRequest = page.getByRole('treeitem', { selected: true, level: 2 });
     await expect(firstRequest).toContainText(/GetRegion|RawPut/);
     await expect(page.getByText('The cluster keeps running.').first()).toBeVisible();
     await put('meanwhile');
@@ -111,7 +113,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
 
     const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
     await phone.goto(server.address);
-    await phone.getByRole('row', { name: /put meanwhile/ }).tap();
+    await phone.getByRole('treeitem', { name: /put meanwhile/ }).tap();
     await expect(sidePanel(phone).getByText(/^One put/)).toBeInViewport({ ratio: 1 });
     await expect.poll(() => hashOf(phone)).toBe(hash);
     await phone.close();
@@ -124,7 +126,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await page.evaluate(() => window.lab.stop());
     expect(await page.evaluate((text) => window.lab.import(text), file)).toEqual({ ok: true });
     expect(await hashOf(page)).toBe(hash);
-    await expect(page.getByRole('row', { name: /put meanwhile/ })).toBeVisible();
+    await expect(page.getByRole('treeitem', { name: /put meanwhile/ })).toBeVisible();
   } finally {
     await server.close();
     await close();
@@ -143,7 +145,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   const file = info.outputPath('run.loom.json');
   /** Pauses the playground once the page lists the read of this key, and gives what the page shows then. */
   const pauseAfter = async (key: string) => {
-    await expect(callRow(page, `get ${key}`)).toHaveAttribute('data-fate', 'ok');
+    await expect(callRow(page, `get ${key}`).locator('[data-fate="ok"]')).toBeVisible();
     await press(page, 'Space');
     await expect(page.getByRole('heading', { name: /^Paused at/ })).toBeVisible();
     const hash = playground.lab.hash();
@@ -246,7 +248,7 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await past.getByRole('button', { name: 'Back to live' }).click();
 
     await fromBar(page.locator(LEADER), 'Kill');
-    await expect(late.getByRole('row', { name: /was killed/ })).toBeVisible();
+    await expect(late.getByRole('treeitem', { name: /was killed/ })).toBeVisible();
     await press(late, 'Space');
     await expect(late.getByRole('heading', { name: /^Paused at/ })).toBeVisible();
     for (const tab of [page, past, late])

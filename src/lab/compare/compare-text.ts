@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { duration, listed, shown } from '../../projections/state/format.ts';
 import type { CommitPath } from '../../tikv/client/request.ts';
-import type { Call, ComparedWay, Comparison } from './compare.ts';
+import type { ComparedWay, Comparison } from './compare.ts';
 
 export const WAYS: Readonly<Record<CommitPath, () => string>> = {
   '2pc': () => t('Two-phase commit'),
@@ -11,22 +11,9 @@ export const WAYS: Readonly<Record<CommitPath, () => string>> = {
   '1pc': () => t('One-phase commit'),
 };
 
-export const SHORT_WAYS: typeof WAYS = {
-  '2pc': () => t('Two-phase'),
-  async: () => t('Async'),
-  '1pc': () => t('One-phase'),
-};
-
-/** Requests that are sent at the same moment, in the order of these moments. */
-export function tripsOf({ calls }: ComparedWay): Call[][] {
-  const trips = new Map<number, Call[]>();
-  for (const call of calls) trips.set(call.sentAt, [...(trips.get(call.sentAt) ?? []), call]);
-  return [...trips.values()];
-}
-
-/** Until the client hears yes, or would have heard it. */
-export const roundTrips = (way: ComparedWay): number =>
-  tripsOf(way).filter(([first]) => (first?.sentAt ?? 0) < (way.answeredAt ?? Infinity)).length;
+/** Counts the calls in a row until the client hears yes, or would have heard it. */
+export const roundTrips = ({ trace }: ComparedWay): number =>
+  trace.spans.filter(({ isDeciding, kind }) => isDeciding && kind !== 'wait').length;
 
 /** The answer to `compare`. */
 export function comparisonText({ transfer, ways }: Comparison): string {
@@ -39,20 +26,18 @@ export function comparisonText({ transfer, ways }: Comparison): string {
 }
 
 function wayLine(way: ComparedWay): string {
-  const { answeredAt, reader } = way;
+  const { trace, reader } = way;
   const protocol = WAYS[way.path]();
-  if (answeredAt !== null)
+  if (reader === null)
     return t('{protocol}: {trips, plural, one {# round trip} other {# round trips}}, {time}', {
       protocol,
       trips: roundTrips(way),
-      time: duration(answeredAt),
+      time: duration(trace.to - trace.from),
     });
-  const pairs = listed(
-    reader?.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`) ?? [],
-  );
+  const pairs = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));
   return t('{protocol}: c1 died after the commit point; c2 needed {time} to read {pairs}', {
     protocol,
-    time: duration(reader?.took ?? 0),
+    time: duration(reader.took),
     pairs,
   });
 }

@@ -1,9 +1,14 @@
-// Runs the same transfer in three separate clusters, with two-phase, async and one-phase commit. The result is a
-// timeline as plain data, read from the journals.
+// Runs the same transfer in three separate clusters, with two-phase, async and one-phase commit. The result is the
+// trace of each commit.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { recordsOf } from '../../projections/journal/search.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import { traceOperation } from '../../projections/trace/operation-trace.ts';
+import type { Trace } from '../../projections/trace/trace.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -25,41 +30,15 @@ export interface TransferToCompare {
   readonly kill: boolean;
 }
 
-/** All times are microseconds since the client began to commit. */
 export interface ComparedWay {
   readonly path: CommitPath;
-  readonly calls: readonly Call[];
-  readonly keys: readonly KeyWay[];
+  /** Both accounts, the primary first. */
+  readonly keys: readonly Bytes[];
+  /** It ends when the client hears yes, or dies. */
+  readonly trace: Trace;
   /** From here on the transfer can no longer fail. */
   readonly committedAt: Micros;
-  /** When the client heard yes; null: it died before. */
-  readonly answeredAt: Micros | null;
-  readonly killedAt: Micros | null;
   readonly reader: Reader | null;
-}
-
-/** One request of the client, and its answer. */
-export interface Call {
-  readonly what: 'timestamp' | 'prewrite' | 'commit';
-  readonly keys: readonly Bytes[];
-  readonly sentAt: Micros;
-  readonly arrivedAt: Micros;
-  /** When the answer left and when it came; null: the client was dead by then. */
-  readonly answeredAt: Micros;
-  readonly heardAt: Micros | null;
-}
-
-export interface KeyWay {
-  readonly key: Bytes;
-  readonly stretches: readonly Stretch[];
-}
-
-/** `copying`: the log entry that changes the key is on its way to a majority. */
-export interface Stretch {
-  readonly state: 'copying' | 'locked' | 'committed';
-  readonly from: Micros;
-  /** Null: to the end. */
-  readonly to: Micros | null;
 }
 
 /** What another client found, and how long it took. */
@@ -138,25 +117,23 @@ async function playWay(
   const commit = await write('A', [balance - amount, balance + amount]);
   await run.pass(CALM);
 
-  const begun = run.begin();
+  const begun = run.records.length;
   const op = await run.give({ type: 'request', client: 'c1', request: commit });
-  const isDecided = () => commitPoint(run.records, path, both) !== null;
-  await run.until(isDecided);
+  await run.until(() => isDecided(run.records.slice(begun), path, both));
+  const committedAt = run.now;
   let reader: Reader | null = null;
-  const killedAt = kill ? run.now - begun : null;
   if (kill) {
     await run.give({ type: 'kill', node: 'c1' });
-    const at = run.now;
     const found = await run.ask('c2', { type: 'read', keys: both, at: null });
-    reader = { took: run.now - at, pairs: found.type === 'read' ? found.pairs : [] };
+    reader = { took: run.now - committedAt, pairs: found.type === 'read' ? found.pairs : [] };
   } else {
     await run.result(op);
     await run.pass(CALM);
   }
-  return { ...timelineOf(run.records, { begun, killedAt, path, keys: both }), killedAt, reader };
+  return { path, keys: both, trace: run.trace(op), committedAt, reader };
 }
 
-/** A cluster in memory, and its records since `begin`. */
+/** A cluster in memory, and its records. */
 class Run {
   readonly records: JournalRecord[];
   readonly #conductor: Conductor;
@@ -181,10 +158,11 @@ class Run {
     return this.#conductor.now;
   }
 
-  /** Forgets what was before. */
-  begin(): Micros {
-    this.records.length = 0;
-    return this.now;
+  trace(op: number): Trace {
+    const { records, now } = this;
+    const world = newWorld();
+    for (const record of records) foldRecord(world, record);
+    return must(traceOperation({ world, records: recordsOf(records), now }, op), 'a trace');
   }
 
   async pass(micros: Micros): Promise<void> {
@@ -226,84 +204,15 @@ class Run {
   }
 }
 
-/** When the transfer could no longer fail; null: not yet. */
-function commitPoint(
+/** Whether these records of a commit have reached its commit point. */
+function isDecided(
   records: readonly JournalRecord[],
   path: CommitPath,
   keys: readonly Bytes[],
-): Micros | null {
-  const first = (type: 'mvcc/lock-written' | 'mvcc/write-written', key: Bytes | undefined) =>
-    records.find(({ event }) => event.type === type && event.key === key)?.at ?? Infinity;
-  const at =
-    path === 'async'
-      ? Math.max(...keys.map((key) => first('mvcc/lock-written', key)))
-      : first('mvcc/write-written', keys[0]);
-  return at === Infinity ? null : at;
-}
-
-interface Played extends Pick<ComparedWay, 'path' | 'killedAt'> {
-  readonly begun: Micros;
-  readonly keys: readonly Bytes[];
-}
-
-type Sent = Extract<JournalRecord['event'], { type: 'network/sent' }>;
-
-function timelineOf(
-  records: readonly JournalRecord[],
-  { begun, killedAt, path, keys }: Played,
-): Omit<ComparedWay, 'killedAt' | 'reader'> {
-  const sent = records.flatMap(({ at, event }) =>
-    event.type === 'network/sent' ? [{ at: at - begun, event }] : [],
-  );
-  const calls = sent.flatMap(({ at, event }): Call[] => {
-    const what = event.from === 'c1' ? callOf(event) : null;
-    if (what === null) return [];
-    const answer = sent.find(
-      (other) => other.event.to === 'c1' && idOf(other.event) === idOf(event),
-    );
-    if (answer === undefined || event.arrivesAt === null) return [];
-    const heard = answer.event.arrivesAt === null ? Infinity : answer.event.arrivesAt - begun;
-    return [
-      {
-        ...what,
-        sentAt: at,
-        arrivedAt: event.arrivesAt - begun,
-        answeredAt: answer.at,
-        heardAt: heard < (killedAt ?? Infinity) ? heard : null,
-      },
-    ];
-  });
-  const ended = records.find(({ event }) => event.type === 'client/txn-ended');
-  return {
-    path,
-    calls,
-    keys: keys.map((key) => ({ key, stretches: stretchesOf(calls, key, path) })),
-    committedAt: must(commitPoint(records, path, keys), 'a transfer that was decided') - begun,
-    answeredAt: ended === undefined ? null : ended.at - begun,
-  };
-}
-
-const idOf = ({ message }: Sent): number | null => ('id' in message ? message.id : null);
-
-function callOf({ message }: Sent): Pick<Call, 'what' | 'keys'> | null {
-  if (message.type === 'pd-request')
-    return message.call.type === 'tso' ? { what: 'timestamp', keys: [] } : null;
-  if (message.type !== 'txn-request') return null;
-  const { request } = message;
-  if (request.type === 'prewrite')
-    return { what: 'prewrite', keys: request.mutations.map(({ key }) => key) };
-  return request.type === 'commit' ? { what: 'commit', keys: request.keys } : null;
-}
-
-/** A store answers as soon as the entry is applied: until then it is being copied. */
-function stretchesOf(calls: readonly Call[], key: Bytes, path: CommitPath): Stretch[] {
-  const own = calls.filter(({ keys }) => keys.includes(key));
-  return own.flatMap(({ what, arrivedAt, answeredAt }, i): Stretch[] => [
-    { state: 'copying', from: arrivedAt, to: answeredAt },
-    {
-      state: what === 'commit' || path === '1pc' ? 'committed' : 'locked',
-      from: answeredAt,
-      to: own[i + 1]?.arrivedAt ?? null,
-    },
-  ]);
+): boolean {
+  const has = (type: 'mvcc/lock-written' | 'mvcc/write-written', key: Bytes | undefined) =>
+    records.some(({ event }) => event.type === type && event.key === key);
+  return path === 'async'
+    ? keys.every((key) => has('mvcc/lock-written', key))
+    : has('mvcc/write-written', keys[0]);
 }

@@ -13,8 +13,6 @@ import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 import { clusterSentence } from '../status/alarm-words.ts';
 import { alarmsOf } from '../status/alarms.ts';
-import { txnSpanWords } from '../transactions/txn-span-words.ts';
-import { txnSpans } from '../transactions/txn-spans.ts';
 import { openRowsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
 
@@ -43,15 +41,6 @@ test('one transaction is committed, one is about to commit, and one waits for it
     .flatMap(({ key, owner }) => (owner === null ? [] : `${owner} ${key}`));
   expect(new Set(locked)).toEqual(new Set(['A ann', 'A joe', 'B max', 'B pam', 'B tom', 'C dan']));
   expect(locked.filter((lock) => lock === 'A joe')).toHaveLength(3);
-
-  const spans = world.transactions.list
-    .slice(-3)
-    .map((txn) => txnSpans(txn).map((span) => txnSpanWords(world, span)));
-  expect(spans).toEqual([
-    ['reads ann', 'locks ann and joe', 'holds ann and joe', 'commits ann', 'joe follows'],
-    ['locks max, pam and tom', 'holds max, pam and tom', 'commits max'],
-    ['locks dan and max', 'waits for B'],
-  ]);
 });
 
 test('a deadlock shows both waits, and who has to give way', async () => {

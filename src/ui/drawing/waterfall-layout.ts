@@ -15,6 +15,12 @@ export interface DrawnSpan<S> extends Pick<
   readonly id?: string;
   /** A wait has the color of its cost. */
   readonly cost?: Cost | null;
+  /** It is an instant among the spans, and is drawn like a mark. */
+  readonly tone?: WaterfallMark['tone'];
+  /** The label's tooltip. */
+  readonly hint?: string | undefined;
+  /** If this is given, `children` is read only while the row is unfolded. */
+  readonly hasChildren?: boolean;
   readonly children: readonly S[];
 }
 
@@ -22,6 +28,8 @@ export interface WaterfallMark {
   readonly at: Micros;
   readonly label: string;
   readonly tone: 'fault' | 'election' | 'commit' | 'muted';
+  /** The label is centered on the line by default. */
+  readonly side?: 'before' | 'after';
 }
 
 export type Domain = readonly [from: Micros, to: Micros];
@@ -52,7 +60,7 @@ export function rowsOf<S extends DrawnSpan<S>>(
       depth: above === null ? 0 : above.depth + 1,
       place,
       siblings: spans.length,
-      isUnfolded: span.children.length === 0 ? undefined : unfolds(span, id),
+      isUnfolded: (span.hasChildren ?? span.children.length > 0) ? unfolds(span, id) : undefined,
     };
     return [row, ...(row.isUnfolded === true ? rowsOf(span.children, unfolds, row) : [])];
   });
@@ -88,6 +96,8 @@ export function ticksOf(
 /** More lines of labels would push the rows out of sight. */
 const MOST_LANES = 3;
 const LABEL_GAP = 12;
+/** Two labels on opposite sides of one instant fit in one line. */
+const SIDE_GAP = 7;
 
 export interface PlacedMark extends WaterfallMark {
   /** The label's start, in pixels along the axis. */
@@ -109,7 +119,9 @@ export function placeMarks(
     .toSorted((a, b) => a.at - b.at)
     .map((mark) => {
       const length = textWidth(mark.label, 12, true);
-      const left = Math.max(0, Math.min(place(mark.at) * width - length / 2, width - length));
+      const offset = { before: -length - SIDE_GAP, after: SIDE_GAP, centered: -length / 2 };
+      const wanted = place(mark.at) * width + offset[mark.side ?? 'centered'];
+      const left = Math.max(0, Math.min(wanted, width - length));
       const lane = ends.findIndex((end) => end + LABEL_GAP <= left);
       if (lane >= 0) ends[lane] = left + length;
       return { ...mark, left, lane: lane < 0 ? null : lane };

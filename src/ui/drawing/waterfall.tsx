@@ -167,6 +167,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               aria-expanded={row.isUnfolded}
               aria-selected={props.onSelect && row.id === selected}
               data-kind={row.span.kind}
+              data-color={row.span.tone}
               data-aside={!row.span.isDeciding || undefined}
               style={{ '--depth': row.depth } as CSSProperties}
               tabIndex={row === tabbed ? 0 : -1}
@@ -183,7 +184,8 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
                   {row.isUnfolded !== undefined && <Icon name="right" size={16} />}
                 </span>
                 <span className="waterfall-words">
-                  <span>{row.span.label}</span> <small>{row.span.where}</small>{' '}
+                  <span title={row.span.hint}>{row.span.label}</span>{' '}
+                  <small>{row.span.where}</small>{' '}
                   {props.trailing && <small>{props.trailing(row.span)}</small>}
                 </span>
               </span>

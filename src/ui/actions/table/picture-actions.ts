@@ -155,12 +155,15 @@ const subjectAction = (): Action =>
     run: () => ask('subject'),
   });
 
+// Untranslated: it is a console line.
+export const comparisonLine = ({ amount, from, to, kill }: TransferToCompare): string =>
+  `compare move ${amount} ${wordOf(from)} ${wordOf(to)}${kill ? ' --kill' : ''}`;
+
 export function comparisonActions(
   transfer: TransferToCompare,
 ): Record<'kill' | 'again' | 'close', Action> {
-  const { amount, from, to, kill } = transfer;
-  // Untranslated: it is a console line.
-  const line = `compare move ${amount} ${wordOf(from)} ${wordOf(to)}${kill ? '' : ' --kill'}`;
+  const { kill } = transfer;
+  const line = comparisonLine({ ...transfer, kill: !kill });
   return {
     kill: own({
       id: 'compare-kill',

@@ -1,26 +1,32 @@
-// The timeline of a chosen transaction: a row for it, and for those that it waits for or that wait for it, or were under way
-// with it. Plain data, made from a world.
+// The timeline of a chosen transaction: a row for it, and for those that it waits for, that wait for it, or that ran beside it.
+// It changes with every record, so it reads only the world, and leaves the rest to the transaction's trace.
 
-import { besideBlockers, txnOf } from '../../../projections/transactions/transaction.ts';
-import { txnSpans, type TxnSpan } from '../../../projections/transactions/txn-spans.ts';
+import { t } from '../../../language/translate.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { txnSpanWords } from '../../../projections/transactions/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { besideBlockers, txnOf } from '../../../projections/transactions/transaction.ts';
+import { txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-export interface TimelineTxn {
-  readonly startTs: number;
-  readonly name: string;
-  readonly spans: readonly (Pick<TxnSpan, 'does' | 'from' | 'to'> & { readonly words: string })[];
-  readonly committedAt: Micros | null;
+export interface TxnBar {
+  readonly from: Micros;
+  /** It is null while the bar goes on. */
+  readonly to: Micros | null;
+  readonly words: string;
+  readonly isWait: boolean;
+}
+
+export interface TimelineTxn extends Pick<Transaction, 'startTs' | 'name' | 'committedAt'> {
+  /** Its life, divided at its waits for locks. The last bar says how far it is. */
+  readonly bars: readonly TxnBar[];
 }
 
 const SECOND: Micros = 1_000_000;
-/** Where a transaction has long begun, the timeline is of all again. */
+/** Once the transaction is too old for the longest of these, the timeline shows the cluster again. */
 const STRETCHES: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
-/** Null: it is unknown, or began too long ago. */
+/** Returns null if the transaction is unknown, or began too long ago. */
 export function timelineTxns(
   world: World,
   now: Micros,
@@ -42,12 +48,16 @@ export function timelineTxns(
   return { txns: rows.map((each) => rowOf(world, each)), stretch };
 }
 
-const rowOf = (world: World, txn: Transaction): TimelineTxn => ({
-  startTs: txn.startTs,
-  name: txn.name,
-  spans: txnSpans(txn).map((span) => {
-    const { does, from, to } = span;
-    return { does, from, to, words: txnSpanWords(world, span) };
-  }),
-  committedAt: txn.committedAt,
-});
+function rowOf(world: World, txn: Transaction): TimelineTxn {
+  const { startTs, name, committedAt, waited, waits, endedAt } = txn;
+  const bars: TxnBar[] = [];
+  const add = (to: Micros | null, words = '', isWait = false): void =>
+    void bars.push({ from: bars.at(-1)?.to ?? txn.begunAt, to, words, isWait });
+  for (const { since, until, lockTs } of waited) {
+    add(since);
+    add(until, t('waits for {holder}', { holder: txnName(world, lockTs) }), true);
+  }
+  if (waits !== null) add(waits.since);
+  add(endedAt, txnStateWords(world, txn), waits !== null);
+  return { startTs, name, committedAt, bars };
+}

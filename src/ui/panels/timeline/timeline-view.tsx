@@ -105,9 +105,6 @@ export const TimelineView = memo(function TimelineView({
             height={rows.foot - rows.band}
           />
         )}
-        {txns !== null && (
-          <TxnRows {...txns} chosen={chosen} layout={layout} rows={rows} labelled={!phone} />
-        )}
         {writes !== null && <RegionRows {...part} counts={writes.counts} phone={phone} />}
         <Ticks {...part} />
         <Axis layout={layout} rows={rows} />
@@ -125,7 +122,14 @@ export const TimelineView = memo(function TimelineView({
       {writes !== null && (
         <WritesRow model={writes} layout={layout} rows={rows} explained={explained} phone={phone} />
       )}
+      {txns !== null && <TxnRows txns={txns.txns} layout={layout} rows={rows} />}
       <svg className="timeline-above" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+        {commit !== undefined && commit.committedAt !== null && (
+          <path
+            className="commit-line"
+            d={`M${layout.x(commit.committedAt)} ${rows.marks}V${rows.foot}`}
+          />
+        )}
         <Playhead layout={layout} rows={rows} discs={discs} />
       </svg>
       {marks !== null && <WhySteps marks={marks} places={places} layout={layout} rows={rows} />}

@@ -1,15 +1,16 @@
-// The program's calls and the requests behind them, as a tree with a bar for each. A row leads to its moment.
+// The program's calls and the requests behind them, as a waterfall. A row leads to its moment.
 
-import { memo, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { memo, useLayoutEffect, useRef, useState } from 'react';
+import type { ReactNode, UIEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { CallItem } from '../../../projections/programs/call.ts';
+import { hasRetries, type CallItem } from '../../../projections/programs/call.ts';
 import type { CallLog } from '../../../projections/programs/program-calls.ts';
 import { duration } from '../../../projections/state/format.ts';
 import { callsMatching, type CallFilter } from '../../../projections/programs/program-words.ts';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
-import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
-import { axisAround, otherRows, placeOn, rowsOf, type Axis, type Row } from './call-rows.ts';
+import { Waterfall } from '../../drawing/waterfall.tsx';
+import { useLive, useSessionState } from '../../state/cluster/live.ts';
+import { domainAround, OTHERS, othersSpan, spanOf, type CallSpan } from './call-spans.ts';
 import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
 
 /** The list shows this many calls at a time, or fewer while they fly by. */
@@ -21,12 +22,11 @@ const OPEN_UP_TO = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 
 /** It renders at the pace of `useCallLog`, and not with each change of the screen around it. */
-export const CallList = memo(function CallList({ bars }: { readonly bars: boolean }) {
+export const CallList = memo(function CallList({ phone }: { readonly phone: boolean }) {
   const live = useLive();
   const log = useCallLog();
   const { chosen } = useChosen();
   const [filter, setFilter] = useState(NO_FILTER);
-  const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
   /** The last item that is listed, once you have paged back or are pointing at a list that flies by. */
   const [last, setLast] = useState<{ item: CallItem; isPointed: boolean } | null>(null);
   const now = live.source.liveAt();
@@ -40,38 +40,65 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
   const items = matching.slice(from, to);
   const newest = items.findLast((item) => item.type === 'call') ?? null;
   const focus = chosen?.call ?? (isBusy ? null : notableCall(log, now));
-  const source = { world: live.source.live, now, toggled, focus, isShort: log.calls <= OPEN_UP_TO };
-  const rows = items.flatMap((item) => rowsOf(item, source));
-  if (to === matching.length && matching === log.items) rows.push(...otherRows(log.others, source));
+  const source = { world: live.source.live, now, kept: live.session.kept() };
+  const spans = items.map((item) => spanOf(item, source));
+  if (to === matching.length && matching === log.items && log.others.length > 0)
+    spans.push(othersSpan(log.others, source));
   const timed = focus !== null && items.includes(focus) ? focus : newest;
   const page = (item: CallItem | undefined) => setLast(item ? { item, isPointed: false } : null);
   const holdStill = () => {
     const item = items.at(-1);
     if (isBusy && last === null && item !== undefined) setLast({ item, isPointed: true });
   };
+  const select = ({ call, request, at }: CallSpan, row: string) => {
+    if (row !== OTHERS) choose(live, { call, request, row }, at);
+  };
+  const startsUnfolded = ({ call, request }: CallSpan) =>
+    call !== null &&
+    request === null &&
+    (log.calls <= OPEN_UP_TO || call === focus || hasRetries(call));
+  const { box, onScroll } = useScrolling(chosen?.row ?? null);
   return (
-    <section className="calls" aria-label={t('Your calls')} data-bars={bars || undefined}>
+    <section className="calls" aria-label={t('Your calls')}>
       <header className="calls-head">
         <h2>{t('Your calls, and the requests behind them.')}</h2>
         {log.calls > FILTERS_FROM ? (
           <Filters log={log} filter={filter} onChange={setFilter} />
         ) : (
-          rows.length > 0 && (
+          spans.length > 0 && (
             <p>
-              {bars ? t('Click a row to go to that moment.') : t('Tap a row to go to that moment.')}
+              {phone
+                ? t('Tap a row to go to that moment.')
+                : t('Click a row to go to that moment.')}
             </p>
           )
         )}
       </header>
-      {rows.length === 0 ? (
+      {spans.length === 0 ? (
         <NoRows log={log} isFiltered={log.calls > 0} />
       ) : (
-        <Tree
-          rows={rows}
-          axis={bars && timed !== null ? axisAround(items, timed, now) : null}
-          onToggle={({ row, isOpen }) => setToggled({ ...toggled, [row]: isOpen !== true })}
-          onPoint={(isIn) => (isIn ? holdStill() : last?.isPointed === true && setLast(null))}
-        />
+        <div
+          className="calls-rows"
+          ref={box}
+          onScrollCapture={onScroll}
+          onPointerEnter={holdStill}
+          onPointerLeave={({ pointerType }) =>
+            pointerType === 'mouse' && last?.isPointed === true && setLast(null)
+          }
+          onFocus={holdStill}
+        >
+          <Waterfall
+            label={t('Calls and requests')}
+            spans={spans}
+            domain={domainAround(items, timed, now)}
+            zero={0}
+            hasPlayhead
+            selected={chosen?.row ?? null}
+            onSelect={select}
+            startsUnfolded={startsUnfolded}
+            trailing={answerOf}
+          />
+        </div>
       )}
       {(from > 0 || to < matching.length) && (
         <footer className="calls-foot">
@@ -149,70 +176,12 @@ const Filters = ({ log, filter, onChange }: FiltersProps) => (
   </div>
 );
 
-interface TreeProps {
-  readonly rows: readonly Row[];
-  readonly axis: Axis | null;
-  readonly onToggle: (row: Row) => void;
-  /** The pointer or the focus has entered the list, or left it. */
-  readonly onPoint: (isIn: boolean) => void;
-}
-
-function Tree({ rows, axis, onToggle, onPoint }: TreeProps) {
-  const live = useLive();
-  const chosen = useChosen((state) => state.chosen?.row ?? null);
-  const [focused, setFocused] = useState<string | null>(null);
-  const { box, onScroll } = useScrolling(chosen);
-  const tabbed = rows.find(({ row }) => row === (focused ?? chosen)) ?? rows.at(-1);
-  const open = (row: Row) =>
-    row.kind === 'others'
-      ? onToggle(row)
-      : choose(live, row, row.kind === 'note' ? row.from : undefined);
-  const onKey = (event: KeyboardEvent<HTMLElement>, row: Row) => {
-    const { key, currentTarget: self } = event;
-    const next = { ArrowDown: self.nextElementSibling, ArrowUp: self.previousElementSibling }[key];
-    if (next !== undefined) (next as HTMLElement | null)?.focus();
-    else if (key === 'Enter' || key === ' ') open(row);
-    else if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
-    else if (row.isOpen === (key === 'ArrowLeft')) onToggle(row);
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  return (
-    <div
-      className="calls-scroll"
-      ref={box}
-      onScroll={onScroll}
-      onPointerEnter={() => onPoint(true)}
-      onPointerLeave={({ pointerType }) => pointerType === 'mouse' && onPoint(false)}
-      onFocus={() => onPoint(true)}
-    >
-      <div className="calls-tree" role="treegrid" aria-label={t('Calls and requests')}>
-        <Heads axis={axis} />
-        <div role="rowgroup" className="calls-body">
-          {rows.map((row) => (
-            <div
-              key={row.row}
-              role="row"
-              className={`calls-row calls-${row.kind}`}
-              aria-level={row.kind === 'request' ? 2 : 1}
-              aria-expanded={row.isOpen ?? undefined}
-              aria-selected={row.row === chosen}
-              data-fate={row.fate ?? undefined}
-              data-color={row.tone}
-              tabIndex={row === tabbed ? 0 : -1}
-              onFocus={() => setFocused(row.row)}
-              onClick={() => open(row)}
-              onKeyDown={(event) => onKey(event, row)}
-            >
-              <Cells row={row} axis={axis} onToggle={onToggle} />
-            </div>
-          ))}
-        </div>
-        {axis !== null && <Lines axis={axis} />}
-      </div>
-    </div>
+const answerOf = ({ answer, fate }: CallSpan): ReactNode =>
+  answer !== undefined && (
+    <span className="calls-answer" data-fate={fate}>
+      {answer}
+    </span>
   );
-}
 
 /** A note this many rows above a call may be its cause. */
 const CAUSE_WITHIN = 4;
@@ -224,7 +193,7 @@ function reveal(row: Element | null): void {
   const above = rows.slice(0, rows.indexOf(row)).slice(-CAUSE_WITHIN);
   const cause = row.matches(':focus')
     ? undefined
-    : above.find((each) => each.matches('.calls-note'));
+    : above.find((each) => each.matches('[data-color]'));
   for (const each of [cause, row]) each?.scrollIntoView({ block: 'nearest' });
 }
 
@@ -233,103 +202,16 @@ function useScrolling(chosen: string | null) {
   const box = useRef<HTMLDivElement>(null);
   const sticks = useRef(true);
   useLayoutEffect(() => {
-    if (sticks.current && chosen === null) box.current?.scrollTo({ top: box.current.scrollHeight });
+    const list = box.current?.firstElementChild;
+    if (sticks.current && chosen === null) list?.scrollTo({ top: list.scrollHeight });
   });
   useLayoutEffect(() => {
     if (chosen === null) sticks.current = true;
     else reveal(box.current?.querySelector('[aria-selected="true"]') ?? null);
   }, [chosen]);
-  const onScroll = () => {
-    const { scrollTop = 0, clientHeight = 0, scrollHeight = 0 } = box.current ?? {};
+  const onScroll = ({ target }: UIEvent) => {
+    const { scrollTop, clientHeight, scrollHeight } = target as Element;
     sticks.current = scrollTop + clientHeight >= scrollHeight - 8;
   };
   return { box, onScroll };
-}
-
-const Heads = ({ axis }: { readonly axis: Axis | null }) => (
-  <div role="row" className="calls-row calls-heads">
-    <span role="columnheader" className="calls-what">
-      {t('Call or request')}
-    </span>
-    <span role="columnheader">{t('To')}</span>
-    <span role="columnheader">{t('Answer')}</span>
-    <span className="calls-time" aria-hidden="true">
-      {axis?.ticks.map(({ at, label }) => (
-        <span key={at} style={{ left: `${placeOn(axis, at)}%` }}>
-          {label}
-        </span>
-      ))}
-    </span>
-    <span role="columnheader" className="calls-took">
-      {t('Took')}
-    </span>
-  </div>
-);
-
-function Cells({ row, axis, onToggle }: { row: Row } & Pick<TreeProps, 'axis' | 'onToggle'>) {
-  const { name, subject, isOpen } = row;
-  return (
-    <>
-      <span role="gridcell" className="calls-what ellipsis">
-        {isOpen !== null && (
-          <button
-            type="button"
-            className="calls-arrow"
-            tabIndex={-1}
-            aria-label={isOpen ? t('Close (context: fold)') : t('Open (context: unfold)')}
-            onClick={(event) => {
-              event.stopPropagation();
-              onToggle(row);
-            }}
-          >
-            <Icon name={isOpen ? 'down' : 'right'} size={14} />
-          </button>
-        )}
-        {name !== '' && <code title={row.tip ?? undefined}>{name}</code>} {subject}
-      </span>
-      {row.kind !== 'note' && (
-        <>
-          <span role="gridcell" className="calls-to">
-            {row.to}
-          </span>
-          <span role="gridcell" className="calls-answer ellipsis" title={row.answer}>
-            {row.answer}
-          </span>
-        </>
-      )}
-      <span className="calls-time" aria-hidden="true">
-        {axis !== null && <Bar row={row} axis={axis} />}
-      </span>
-      <span role="gridcell" className="calls-took">
-        {row.took}
-      </span>
-    </>
-  );
-}
-
-function Bar({ row, axis }: { readonly row: Row; readonly axis: Axis }) {
-  if (!(row.until >= axis.from && row.from <= axis.to)) return null;
-  const left = Math.max(0, placeOn(axis, row.from));
-  const width = Math.min(100, placeOn(axis, row.until)) - left;
-  return <i style={{ left: `${left}%`, width: `${width}%` }} />;
-}
-
-/** The grid behind the bars, and the moment on the screen. */
-function Lines({ axis }: { readonly axis: Axis }) {
-  const head = useRef<HTMLElement>(null);
-  useFrameAndLayout((now) => {
-    if (head.current === null) return;
-    head.current.hidden = now < axis.from || now > axis.to;
-    head.current.style.left = `${placeOn(axis, now)}%`;
-  });
-  return (
-    <div className="calls-row calls-lines" aria-hidden="true">
-      <span className="calls-time">
-        {axis.ticks.map(({ at }) => (
-          <i key={at} style={{ left: `${placeOn(axis, at)}%` }} />
-        ))}
-        <b ref={head} />
-      </span>
-    </div>
-  );
 }

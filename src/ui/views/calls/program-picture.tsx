@@ -8,18 +8,19 @@ import { programWork } from '../../../projections/picture/client-card.ts';
 import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
 import { storeRemark } from '../../../projections/picture/remarks.ts';
 import { stepOf } from '../../../projections/picture/txn-work.ts';
+import { requestKind } from '../../../projections/programs/request-steps.ts';
 import { answerWords, subjectOf } from '../../../projections/programs/wire-words.ts';
 import { fateOf, regionAsked } from '../../../projections/programs/wire.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
+import type { SpanKind } from '../../../projections/trace/trace.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useIsPast, useSessionState, usePacedModel } from '../../state/cluster/live.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { FittedPicture } from '../cluster/fitted-picture.tsx';
 import type { Arrow } from '../cluster/layout/lines.ts';
 import type { Tags } from '../cluster/parts/tags.tsx';
-import { toneOf } from './call-rows.ts';
 import { useChosen, type Chosen } from './program-store.ts';
 
 /** An answer stays drawn for this long after it has arrived. */
@@ -76,19 +77,20 @@ function programCard(world: World, exchange: Exchange | undefined): ClientCard {
   };
 }
 
-/** A request has the color of its bar in the list. */
-const TONES: Readonly<Record<string, Tone>> = {
-  replication: 'data',
+const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
+  read: 'data',
   lock: 'wait',
+  resolve: 'wait',
+  write: 'good',
   commit: 'good',
-  fault: 'fault',
+  rollback: 'fault',
 };
 
 /** The arrow is the request, until the answer is on its way back. */
 function arrowsOf(world: World, now: Micros, client: NodeId, exchange: Exchange): Arrow[] {
   const { to, rpc, answer } = exchange;
   const endedAt = exchange.endedAt ?? Infinity;
-  const tone = TONES[toneOf({ exchange })] ?? 'plain';
+  const tone = TONES[requestKind(exchange)] ?? 'plain';
   const isAnswering = world.flights.some(
     ({ message }) => 'id' in message && message.id === answer?.id && message.type === answer.type,
   );

@@ -38,7 +38,7 @@ export function CallsView() {
       <Saying />
       {/* A phone gives the list all of its room until a row is chosen. */}
       {(!phone || isChosen) && <ProgramPicture />}
-      <CallList bars={!phone} />
+      <CallList phone={phone} />
     </div>
   );
 }
@@ -61,7 +61,7 @@ export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
         {parts}
       </div>
       <ProgramPicture />
-      <CallList bars />
+      <CallList phone={false} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// What the comparison says beside the lanes: whom a reader has to ask after the client's death, and when a transfer counts.
+// What the comparison says beside the traces: whom a reader has to ask after the client's death, and when a transfer counts.
 
 import type { ComparedWay } from '../../../lab/compare/compare.ts';
 import { t } from '../../../language/translate.ts';
@@ -15,7 +15,7 @@ interface WayWords {
 }
 
 export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): WayWords {
-  const names = keys.map(({ key }) => shown(key));
+  const names = keys.map(shown);
   const [first = '', second = ''] = names;
   switch (path) {
     case '2pc':

@@ -1,0 +1,176 @@
+// A program's calls and requests as spans, and the stretch of time that their bars share.
+
+import { perLanguage, t } from '../../../language/translate.ts';
+import { atNow, recordsOf } from '../../../projections/journal/search.ts';
+import {
+  fateOfCall,
+  tookOf,
+  type Call,
+  type CallItem,
+  type CallNote,
+  type CallRequest,
+} from '../../../projections/programs/call.ts';
+import {
+  callAnswer,
+  callSubject,
+  noteWords,
+  requestAnswer,
+  requestSubject,
+} from '../../../projections/programs/program-words.ts';
+import { requestKind, requestSteps } from '../../../projections/programs/request-steps.ts';
+import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
+import { fateOf, type Fate } from '../../../projections/programs/wire.ts';
+import { commas, nodeName } from '../../../projections/state/format.ts';
+import type { Exchange } from '../../../projections/state/program.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { TraceSpan } from '../../../projections/trace/trace.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Domain, DrawnSpan } from '../../drawing/waterfall.tsx';
+
+/** A call, a request, a step of a request, or a note. */
+export interface CallSpan extends DrawnSpan<CallSpan> {
+  readonly call: Call | null;
+  readonly request: CallRequest | null;
+  readonly answer?: string;
+  readonly fate?: Fate;
+  /** The moment to show, if it is not the request's. */
+  readonly at?: Micros;
+}
+
+export interface SpanSource {
+  readonly world: World;
+  readonly now: Micros;
+  /** The records that the page still has. */
+  readonly kept: readonly JournalRecord[];
+}
+
+const BLANK = {
+  kind: 'operation',
+  where: '',
+  isOpen: false,
+  isDeciding: true,
+  children: [],
+  call: null,
+  request: null,
+} as const;
+
+export function spanOf(item: CallItem, source: SpanSource): CallSpan {
+  if (item.type === 'note') return noteSpan(item, source.world);
+  const id = `${item.id}`;
+  const fate = fateOfCall(item);
+  return {
+    ...BLANK,
+    id,
+    kind: fate === 'error' || fate === 'retry' ? 'failed' : 'operation',
+    label: `${item.name} ${callSubject(item)}`,
+    from: item.at,
+    to: item.at + tookOf(item, source.now),
+    isOpen: fate === 'open',
+    children: item.requests.map((request) => requestSpan(id, item, request, source)),
+    call: item,
+    answer: callAnswer(source.world, item),
+    fate,
+  };
+}
+
+function noteSpan(note: CallNote, world: World): CallSpan {
+  const { id, what, at } = note;
+  const isFault = what === 'killed' || what === 'paused';
+  const tone = what === 'leads' ? 'election' : isFault ? 'fault' : 'muted';
+  return { ...BLANK, id: `${id}`, label: noteWords(world, note), tone, from: at, to: at, at };
+}
+
+export const OTHERS = 'others';
+/** Of the other requests, the list shows the newest. */
+const OTHERS_SHOWN = 30;
+
+/** The requests that belong to no call. Their row lies before every axis, so it has no bar. */
+export function othersSpan(others: readonly CallRequest[], source: SpanSource): CallSpan {
+  const counts = new Map<string, number>();
+  for (const { exchange } of others) counts.set(exchange.rpc, (counts.get(exchange.rpc) ?? 0) + 1);
+  return {
+    ...BLANK,
+    id: OTHERS,
+    label: t('Other requests'),
+    from: -1,
+    to: -1,
+    isDeciding: false,
+    children: others.slice(-OTHERS_SHOWN).map((each) => requestSpan(OTHERS, null, each, source)),
+    answer: [...counts].map(([rpc, count]) => `${rpc} × ${commas(count)}`).join(', '),
+  };
+}
+
+function requestSpan(
+  parent: string,
+  call: Call | null,
+  request: CallRequest,
+  source: SpanSource,
+): CallSpan {
+  const { world, now, kept } = source;
+  const { exchange } = request;
+  const { op, rpc, to, sentAt, endedAt } = exchange;
+  const fate = fateOf(exchange);
+  const stepOf = (step: TraceSpan): CallSpan => ({
+    ...step,
+    children: step.children.map(stepOf),
+    call,
+    request,
+    at: Math.floor((step.from + step.to) / 2),
+  });
+  return {
+    id: `${parent} ${op}`,
+    kind: fate === 'error' || fate === 'retry' ? 'failed' : requestKind(exchange),
+    label: `${rpc} ${requestSubject(request)}`,
+    where: nodeName(to),
+    hint: purposeOf(exchange) ?? undefined,
+    from: sentAt,
+    to: endedAt ?? now,
+    isOpen: endedAt === null,
+    isDeciding: request.part !== 'cleanup',
+    hasChildren: sentAt > (kept[0]?.at ?? Infinity) && sentAt < (endedAt ?? now),
+    // Only a request that the reader unfolds is traced.
+    get children() {
+      return stepsOf(exchange, source).map(stepOf);
+    },
+    call,
+    request,
+    answer: requestAnswer(world, call, request),
+    fate,
+  };
+}
+
+const traced = perLanguage(() => new WeakMap<Exchange, readonly TraceSpan[]>());
+
+/** The list is drawn several times a second, so a request that has ended is traced only once. */
+function stepsOf(exchange: Exchange, { world, now, kept }: SpanSource): readonly TraceSpan[] {
+  const steps =
+    traced().get(exchange) ??
+    requestSteps(atNow({ world, now, records: recordsOf(kept) }), exchange);
+  if (exchange.endedAt !== null) traced().set(exchange, steps);
+  return steps;
+}
+
+/** Neighbors join the axis until it would be this many times as long as the calls on it. */
+const SPARSEST = 3;
+const NEIGHBORS = 8;
+
+/** The stretch around one call. A program may rest for minutes between calls that take milliseconds. */
+export function domainAround(items: readonly CallItem[], focus: Call | null, now: Micros): Domain {
+  if (focus === null) return [0, now];
+  const calls = items.filter((item) => item.type === 'call');
+  const place = calls.indexOf(focus);
+  let busy = Math.max(tookOf(focus, now), 1000);
+  let from = focus.at;
+  let to = focus.at + busy;
+  for (let step = 1; step <= NEIGHBORS; step++)
+    for (const call of [calls[place - step], calls[place + step]]) {
+      if (call === undefined) continue;
+      const took = tookOf(call, now);
+      const wider = [Math.min(from, call.at), Math.max(to, call.at + took)] as const;
+      if (wider[1] - wider[0] > SPARSEST * (busy + took)) continue;
+      [from, to] = wider;
+      busy += took;
+    }
+  return [from, to];
+}

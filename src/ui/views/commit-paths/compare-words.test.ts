@@ -1,0 +1,27 @@
+// The words beside the traces, over what the engine has measured.
+
+import { beforeAll, expect, test } from 'vitest';
+import { compareTransfer, type ComparedWay } from '../../../lab/compare/compare.ts';
+import { settingsFrom } from '../../../tikv/config.ts';
+import { readerWords, wordsFor } from './compare-words.ts';
+
+const MOVE = { amount: 30, from: 'ann', to: 'bob' } as const;
+let lived: readonly ComparedWay[];
+let died: readonly ComparedWay[];
+
+async function play(kill: boolean): Promise<readonly ComparedWay[]> {
+  const comparison = await compareTransfer(settingsFrom({}), { ...MOVE, kill });
+  if (typeof comparison === 'string') throw new Error(comparison);
+  return comparison.ways;
+}
+
+beforeAll(async () => {
+  lived = await play(false);
+  died = await play(true);
+});
+
+test('the words say whom a reader asks, and what it found', () => {
+  expect(lived.map((way) => wordsFor(way).asked)).toEqual([['ann'], ['ann', 'bob'], []]);
+  expect(lived.map(readerWords)).toEqual([null, null, null]);
+  for (const way of died) expect(readerWords(way)?.found).toBe('It found ann = 70 and bob = 130.');
+});
