@@ -31,6 +31,16 @@ export type Claim =
       readonly op: number | null;
       readonly at: Micros;
     }
+  /**
+   * The operation failed because of what had come onto the key since its transaction began: another transaction's lock, another
+   * transaction's commit, or a `record` of anybody's commit or rollback.
+   */
+  | {
+      readonly type: 'preceded';
+      readonly op: number;
+      readonly key: Bytes;
+      readonly by: 'lock' | 'commit' | 'record';
+    }
   /** The operation began at `from`. At `to` it ended or lost its client, or was still open. */
   | { readonly type: 'took'; readonly op: number; readonly from: Micros; readonly to: Micros }
   /** The operation spent this stretch in one wait. For `queue`, `behind` is the operation that was running. */

@@ -2,11 +2,13 @@
 
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { PlainTxnError } from '../../tikv/txn/error.ts';
-import { during, last, type Asked } from '../journal/search.ts';
+import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../tikv/txn/error.ts';
+import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { shown } from '../state/format.ts';
+import { conflictKind } from '../transactions/refusal-words.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { cause, type Cause } from './cause.ts';
+import type { Claim } from './claims.ts';
 import { requestOf } from './requests.ts';
 
 /** Empty unless the error is about another transaction's write. */
@@ -40,4 +42,24 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
     : t('that transaction got to {key} first', { key: names.key });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
   return [{ ...cause(['conflict', key], record, sentence, because), gist: { effect } }];
+}
+
+type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;
+
+const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>> = {
+  LockTsMismatch: 'lock',
+  LockMissingAmendFail: 'record',
+  NonLockKeyConflict: 'commit',
+  'later-lock': 'lock',
+  'later-commit': 'commit',
+  rollback: 'record',
+};
+
+/** What the sentence of an operation's error says about other transactions. */
+export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): Claim[] {
+  if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return [];
+  const { error } = outcome.why;
+  if (error.kind !== 'WriteConflict' && error.kind !== 'PessimisticLockNotFound') return [];
+  const by = PRECEDED_BY[error.kind === 'WriteConflict' ? conflictKind(error) : error.reason];
+  return by === undefined ? [] : [{ type: 'preceded', op, key: error.key, by }];
 }

@@ -16,6 +16,7 @@ import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
 import { answer, explained, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
+import { errorClaims } from './conflicts.ts';
 import { dearestDelay, type Dearest } from './costs.ts';
 import { delayEffect, gapEffect } from './delay-words.ts';
 import { handled, journeyOf, type Journey } from './delays.ts';
@@ -88,6 +89,7 @@ export function whyOperation(asked: Asked, op: number): Explanation {
     claims: [
       { type: 'took', op, from: trace.from, to: trace.to },
       ...journey.delays.flatMap((delay) => delay.claims),
+      ...(journey.ended === null ? [] : errorClaims(journey.ended)),
       ...claims,
     ],
   };

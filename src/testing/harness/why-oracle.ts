@@ -9,6 +9,8 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { overlap, within, type Operation, type Truth } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
 
+type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
+
 /** With the default settings, a message takes at most 40 ms, and a store's work on a call a few messages more. */
 const SLOWEST_HOP = 40_000;
 const SLOWEST_CALL = 600_000;
@@ -42,6 +44,18 @@ const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks)
   const found = truth.operations.get(op);
   return found === undefined ? { 'there is no such operation': false } : check(found);
 };
+
+/** While a store works on the prewrite of an async or one-phase commit, it locks the keys in its memory. */
+const isLockedInMemory = (truth: Truth, { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>) =>
+  [...truth.operations.values()]
+    .filter((each) => (op ?? each.op) === each.op)
+    .flatMap(({ calls }) => calls)
+    .some(({ request: { sent, to }, answer }) => {
+      const asked = sent.message.type === 'txn-request' ? sent.message.request : null;
+      if (asked?.type !== 'prewrite' || !(asked.useAsyncCommit || asked.tryOnePc)) return false;
+      const isOfKey = asked.startTs === startTs && asked.mutations.some((one) => one.key === key);
+      return isOfKey && to <= at && at <= (answer?.from ?? Infinity);
+    });
 
 /** How long after a question the journal must reach to refute what it says about PD's next step. */
 export const PD_DUE_WITHIN = 15_000_000;
@@ -87,12 +101,33 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
     const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
     if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
     const own = tenures.find((tenure) => tenure.startTs === startTs);
+    if (own === undefined && isLockedInMemory(truth, { key, startTs, op, at })) return {};
     return {
       'that transaction had no lock then': own !== undefined,
       'another operation asked for the lock':
         op === null || own === undefined || own.ops.some((by) => by.op === op && by.at <= at),
     };
   },
+  preceded: ({ op, key, by }, truth) =>
+    onOperation(truth, op, ({ to, transactions }) => {
+      const startTs = Number([...transactions].at(-1));
+      const records = truth
+        .all('mvcc/write-written')
+        .filter(
+          ({ at, event }) => at <= to && event.key === key && Number(event.commitTs) >= startTs,
+        );
+      const begun = truth.all('client/txn-begun').find(({ event }) => event.startTs === startTs);
+      const found = {
+        lock: (truth.locks.get(key) ?? []).some(
+          (lock) => lock.startTs !== startTs && overlap(lock, { from: begun?.at ?? 0, to }),
+        ),
+        commit: records.some(
+          ({ event }) => event.startTs !== startTs && event.writeType !== 'Rollback',
+        ),
+        record: records.length > 0,
+      };
+      return { [`the key has had no such ${by}`]: found[by] };
+    }),
   took: (claim, truth, now) =>
     onOperation(truth, claim.op, ({ from, to }) => ({
       [`it took another time (${from} to ${to})`]:

@@ -180,6 +180,15 @@ const FAULTS: readonly Lines[] = [
     `kill ${a}`,
     `restart ${a}`,
   ],
+  // A lock expires while its client is paused, and another transaction takes the key.
+  ({ of, wait }, { a, b, x }) => [
+    ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 90`, wait(400, 600)),
+    `pause ${a}`,
+    ...by(b, wait(4000, 6000), 'begin pessimistic', `lock ${x}`, wait(1500, 2500)),
+    ...by(b, of(`put ${x} 30`, `get ${x}`), of('commit', 'rollback', `get ${x}`), wait(0, 600)),
+    `resume ${a}`,
+    `${a}: commit`,
+  ],
   () => ['kill pd1', 'restart pd1'],
   ({ region }, { other }) => [`campaign ${other} ${region()}`, `snapshot ${other} ${region()}`],
 ];
