@@ -209,7 +209,8 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     if (telling === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && (answer.look?.type === 'why' || answer.look?.type === 'trace')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
-      say(answer.text.replace(/^/gm, ' '.repeat(11)));
+      // People search this output, and would not type a no-break space between a number and its unit.
+      say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));
       continue;
     }
     const shown =

@@ -35,7 +35,7 @@ import { heldSafePoint } from './safe-point.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
 import { commandOf, isWork, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
-import { topicBrief } from './topic-brief.ts';
+import { explain } from './topic-brief.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -48,17 +48,10 @@ export function whyClient(asked: Asked, id: NodeId): Explanation {
     state === undefined
       ? t('There is no client {client}.', { client })
       : t('{client} has not sent a request yet.', { client });
-  return stated(asked, t('Why is {client} idle?', { client }), sentence, []);
-}
-
-function stated(
-  asked: Asked,
-  question: string,
-  sentence: string,
-  claims: readonly Claim[],
-): Explanation {
-  const root = answer(null, sentence);
-  return { brief: topicBrief(asked, { question, answer: root }), roots: [root], claims };
+  return explain(asked, {
+    question: t('Why is {client} idle?', { client }),
+    answer: answer(null, sentence),
+  });
 }
 
 /** What one of the ways to answer adds to the question and the trace. */
@@ -104,9 +97,11 @@ function forgotten(asked: Asked, op: number): Explanation {
           endedSentence(found),
           t('Its records are no longer kept, so Loom cannot tell more.'),
         ]);
-  return stated(asked, t('What became of operation {op}?', { op }), sentence, [
-    { type: 'cannot-tell', isKept: false },
-  ]);
+  return explain(asked, {
+    question: t('What became of operation {op}?', { op }),
+    answer: answer(null, sentence),
+    claims: [{ type: 'cannot-tell', isKept: false }],
+  });
 }
 
 const KINDS: readonly (readonly [RegExp, string])[] = [

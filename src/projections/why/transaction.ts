@@ -16,7 +16,7 @@ import { withPositions } from './key.ts';
 import { whyOperation } from './operation.ts';
 import { mentions } from './rule-causes.ts';
 import { shareWords } from './time-words.ts';
-import { topicBrief } from './topic-brief.ts';
+import { explain } from './topic-brief.ts';
 import type { Topic } from './topic.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
@@ -27,7 +27,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   const question = t('What became of transaction {txn}?', { txn: name });
   if (txn === undefined) {
     const root = answer(null, t('There is no transaction {txn}.', { txn: name }));
-    return { brief: topicBrief(asked, { question, answer: root }), roots: [root], claims: [] };
+    return explain(asked, { question, answer: root });
   }
   const isOurs = ({ event }: { event: { startTs: unknown } }): boolean =>
     event.startTs === txn.startTs;
@@ -62,7 +62,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
       }),
     }),
   };
-  return { brief: topicBrief(asked, topic), roots: [root], claims: [] };
+  return explain(asked, topic);
 }
 
 /** The brief beside a transaction's trace. Its reason is that of the operation that waited longest. */
