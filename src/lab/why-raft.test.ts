@@ -1,5 +1,9 @@
 // Each answer about a store, an entry or a Region says only what the records prove.
 import { expect, test } from 'vitest';
+import type { RecordOf } from '../projections/journal/search.ts';
+import { leaderGaps } from '../projections/why/leader-gaps.ts';
+import { why, whyText } from '../projections/why/why.ts';
+import { kindOf } from '../sim/network.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { plainSpaces, whyOf } from '../testing/harness/why-of.ts';
 import type { Lab } from './lab.ts';
@@ -31,7 +35,9 @@ test('a voter that waits for a snapshot is out of reach', async () => {
   const lab = await after(`${S3_NEEDS_SNAPSHOT}; wait 1s; kill s2; put ann 1; wait 600ms`);
   const answer = await told(lab, newestEntry(lab));
   expect(answer).toContain('S1 needed a majority, and had to wait for S2 and S3.');
-  expect(answer).toMatch(/S3 first needed a snapshot.*\n.*You started to hold back snapshot-chunk/);
+  expect(answer).toMatch(
+    /S3 has waited .* for a snapshot.*\n.*You started to hold back snapshot-chunk/,
+  );
 });
 
 test('a hold counts only for the messages that were awaited', async () => {
@@ -54,4 +60,76 @@ test('a node that was paused and then killed is down because of the kill alone',
   const answer = await told(await after('pause s2; wait 1s; kill s2; wait 1s'), 'why s2');
   expect(answer).toMatch(/^You killed S2, and it has been down for 1.0 s/);
   expect(answer).not.toContain('paused');
+});
+
+test('a follower says how long it has waited for a snapshot, and then forgets it', async () => {
+  const lab = await after(`${S3_NEEDS_SNAPSHOT}; wait 8s`);
+  expect(await told(lab, 'why s3')).toMatch(
+    /^You started to hold back snapshot-chunk, and S3 has waited 7\.\d s for a snapshot\./,
+  );
+  await runAll(lab, ['release all', 'wait 3s']);
+  expect(await told(lab, 'why s3')).not.toMatch(/snapshot|rejected/);
+});
+
+test('an entry of an earlier term is committed by the rule about terms', async () => {
+  const onAll = "wait until {peer('s2').persisted == 7 && peer('s3').persisted == 7}";
+  const lab = await after(`put ann 1; ${onAll}`);
+  expect(await told(lab, 'why entry 7')).toMatch(/^Nothing has gone wrong so far: S1 appended/);
+  await runAll(lab, ['kill s1', 'wait 300ms']);
+  expect(await told(lab, 'why s2')).toContain('S2 last heard from S1, which led term 6');
+  await runAll(lab, ['wait 5s']);
+  const answer = await told(lab, 'why entry 7');
+  expect(answer).toContain('committed it only along with entry 8');
+  expect(answer).toContain('rule raft/commit-current-term');
+});
+
+test('a store that refused entries no longer says so once it has caught up', async () => {
+  const lab = await after('isolate s1; put ann 1; wait 4s; heal; wait 3s');
+  expect(await told(lab, 'why entry 500')).toMatch(/^There is no entry 500/);
+  await runAll(lab, ['kill s1', 'c2: put ann 2', 'wait 4s', 'restart s1', 'wait 3s']);
+  expect(await told(lab, 'why s1')).not.toMatch(/rejected|ignored|refused/);
+});
+
+test('the first election names the tie before it', async () => {
+  const lab = await labOf(3, { settings: { 'raftstore.prevote': false } });
+  await runAll(lab, ['wait 300ms', 'set-timer s1 1500ms s2 1500ms s3 1500ms', 'wait 5s']);
+  const answer = await told(lab, 'why r1');
+  expect(answer).toMatch(/^You .* won the election after a split vote/);
+  expect(answer).toMatch(/\d {2}S\d, S\d and S\d asked for votes in the same term/);
+});
+
+test('a Region that is frozen, merged away or given up says so, and has no gap afterward', async () => {
+  const about = (lab: Lab): string =>
+    whyText(why({ world: lab.world, records: lab.journal }, { type: 'region', region: 1001 }));
+  const gaps = (lab: Lab): unknown[] =>
+    leaderGaps({ world: lab.world, records: lab.journal }, 1001, {
+      from: lab.world.at - 1,
+      to: lab.world.at,
+    });
+  const merging = await after(
+    "split m; wait 1s; merge r1001 r1; wait until {seen('raftstore/merge-prepared')}",
+  );
+  expect(about(merging)).toMatch(/^You asked PD to merge .* was frozen for a merge/);
+  await runAll(merging, ['wait 3s', 'kill s1', 'wait 1s']);
+  expect(about(merging)).toMatch(/^You asked PD to merge .* was merged into Region 1/);
+  const recovered = await after(
+    'isolate s3; split m; wait 1s; destroy s1; destroy s2; heal; wait 4s; unsafe remove-failed-stores s1,s2; wait 6s',
+  );
+  expect(about(recovered)).toMatch(/^You .* the unsafe recovery gave up Region 1001/);
+  expect([...gaps(merging), ...gaps(recovered)]).toEqual([]);
+});
+
+test('an answer follows the request that caused it, also across a disk write', async () => {
+  const lab = await after("put ann 1; wait until {peer('s1').commit == 7}");
+  const sent = lab.journal.ofType('network/sent') as RecordOf<'network/sent'>[];
+  const ack = sent.findLast(({ event }) => kindOf(event.message) === 'MsgAppendResponse');
+  expect(await told(lab, `why event ${ack?.n}`)).toMatch(
+    /^S\d had finished the disk write for MsgAppend from S1\.[^]*You asked c1 to write ann = 1/,
+  );
+});
+
+test('a link that holds messages back is impaired before it has met one', async () => {
+  const lab = await after('hold MsgRequestVote from s2');
+  expect(await told(lab, 'why link s2 s3')).toMatch(/^You started to hold back MsgRequestVote/);
+  expect(await told(lab, 'why link s3 s2')).toMatch(/^Nothing is wrong/);
 });

@@ -1,8 +1,7 @@
 // Why a replica cannot acknowledge new entries yet: it first needs a snapshot, or the entries that it missed.
 
 import { t } from '../../language/translate.ts';
-import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import type { Peer } from '../../tikv/raftstore/region.ts';
+import { storeNode, type Micros, type NodeId, type PeerId } from '../../tikv/ids.ts';
 import {
   during,
   isOf,
@@ -14,6 +13,8 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { duration, nodeName } from '../state/format.ts';
+import type { Replica } from '../state/raft.ts';
+import { asSentence } from '../wording/line.ts';
 import { cause, type Cause } from './cause.ts';
 import {
   cuts,
@@ -30,7 +31,7 @@ import { whyOrdered } from './scheduling.ts';
 type Growth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
 /** The last time that a replica's log grew. */
-const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
+export const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
   latest<Growth>([
     last(asked, 'raft/appended', at, isOf(member)),
     last(asked, 'raftstore/snapshot-installed', at, isOf(member)),
@@ -43,10 +44,16 @@ export function lastIndexAt(asked: Asked, member: Member, at: Micros): number {
 }
 
 /** Says so if, as its leader saw it, a follower was catching up during this time. One that is cut off or down is not. */
-export function catchingUp(asked: Asked, leader: Member, peer: Peer, span: Span): Cause[] {
-  const member = { store: storeNode(peer.storeId), region: leader.region };
+export function catchingUp(
+  asked: Asked,
+  leader: Member,
+  follower: Pick<Replica, 'store' | 'peer'>,
+  span: Span,
+): Cause[] {
+  const { peer } = follower;
+  const member = { store: follower.store, region: leader.region };
   const isOurs = (each: RecordOf<'raft/progress-changed'>): boolean =>
-    isOf(leader)(each) && each.event.peer === peer.id;
+    isOf(leader)(each) && each.event.peer === peer;
   const stalled = [
     last(asked, 'raft/progress-changed', span.from, isOurs),
     ...during(asked, 'raft/progress-changed', span, isOurs),
@@ -57,13 +64,6 @@ export function catchingUp(asked: Asked, leader: Member, peer: Peer, span: Span)
   const committed = last(asked, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
   if (wanted === null && lastIndexAt(asked, member, span.from) >= committed) return [];
   const store = nodeName(member.store);
-  const sentence =
-    wanted === null
-      ? t('{store} first had to catch up on the entries that it had missed.', { store })
-      : t('{store} first needed a snapshot, and had waited {time} for it.', {
-          store,
-          time: duration(installedAt(asked, member, { from: wanted.at, to: span.to }) - wanted.at),
-        });
   const because = (): Cause[] => {
     const wait = { from: wanted?.at ?? span.from, to: span.to };
     const awaited = wanted === null ? ofRegion(member) : ofSnapshot(member);
@@ -73,8 +73,27 @@ export function catchingUp(asked: Asked, leader: Member, peer: Peer, span: Span)
     ];
     return held.length > 0 ? held : whyBehind(asked, member, leader.store, span.from);
   };
-  const kind = wanted === null ? 'behind' : 'snapshot-wait';
-  return [cause([kind, member.store], wanted ?? stalled, sentence, because)];
+  if (wanted === null) {
+    const sentence = t('{store} first had to catch up on the entries that it had missed.', {
+      store,
+    });
+    return [cause(['behind', member.store], stalled, sentence, because)];
+  }
+  const until = installedAt(asked, member, { from: wanted.at, to: span.to });
+  const effect = t(
+    '{store} {isOver, select, true {waited} other {has waited}} {time} for a snapshot',
+    {
+      store,
+      isOver: until < asked.world.at,
+      time: duration(until - wanted.at),
+    },
+  );
+  return [
+    {
+      ...cause(['snapshot-wait', member.store], wanted, asSentence(effect), because),
+      gist: { effect },
+    },
+  ];
 }
 
 function isAway(asked: Asked, leader: NodeId, store: NodeId, at: Micros): boolean {
@@ -91,12 +110,12 @@ function isAway(asked: Asked, leader: NodeId, store: NodeId, at: Micros): boolea
 function snapshotWanted(
   asked: Asked,
   member: Member,
-  peer: Peer,
+  peer: PeerId,
   span: Span,
 ): RecordOf<'raft/snapshot-postponed' | 'raft/snapshot-sent'> | null {
   const since = { from: (lastGrowth(asked, member, span.from)?.at ?? -1) + 1, to: span.to };
   const isFor = ({ event }: { event: { region: number; to: number } }): boolean =>
-    event.region === member.region && event.to === peer.id;
+    event.region === member.region && event.to === peer;
   const begun = during(asked, 'raft/snapshot-postponed', since, isFor).find(
     ({ event }) => event.reason === 'not-ready',
   );
@@ -126,13 +145,7 @@ export function whyBehind(
 ): Cause[] {
   const { store, region } = member;
   const had = lastGrowth(asked, member, at - 1);
-  const added = last(
-    asked,
-    'raftstore/region-changed',
-    at,
-    ({ event }) =>
-      event.region === region && event.to.peers.some(({ storeId }) => storeNode(storeId) === store),
-  );
+  const added = membershipChange(asked, member, at);
   if (had === null && added !== null)
     return [
       cause(
@@ -152,4 +165,22 @@ export function whyBehind(
   return missed
     .slice(0, 1)
     .map(({ record }) => cause(['behind', store], record, sentence, () => missed));
+}
+
+/** The change that gave a store its replica, or took it away if it has none by then, as the first replica applied it. */
+export function membershipChange(
+  asked: Asked,
+  { store, region }: Member,
+  at: Micros,
+): RecordOf<'raftstore/region-changed'> | null {
+  const changes = during(
+    asked,
+    'raftstore/region-changed',
+    { from: 0, to: at },
+    ({ event }) => event.region === region,
+  ).toSorted((a, b) => a.event.index - b.event.index);
+  const has = changes.map(({ event }) =>
+    event.to.peers.some(({ storeId }) => storeNode(storeId) === store),
+  );
+  return changes[has.lastIndexOf(!has.at(-1)) + 1] ?? null;
 }

@@ -20,10 +20,12 @@ export type CauseKind =
   | 'stopped'
   | 'disk-wait'
   | 'sent'
+  | 'synced'
   | 'routine'
   // Elections
   | 'last-heard'
   | 'campaign'
+  | 'ordered-tie'
   | 'elected'
   | 'stepped-down'
   | 'vacancy'
@@ -60,6 +62,7 @@ export type CauseKind =
   | 'recovery-stage'
   | 'recovery-wait'
   | 'recovery-effect'
+  | 'region-given-up'
   | 'lost-entry';
 
 type Detail = string | number;

@@ -2,11 +2,11 @@
 
 import { t } from '../../language/translate.ts';
 import { isPdNode } from '../../tikv/ids.ts';
+import type { Asked } from '../journal/search.ts';
 import { planWords } from '../pd/operator-words.ts';
 import { nameIn, nodeName, shown } from '../state/format.ts';
-import type { Cause, CauseKind } from './cause.ts';
-import { lastElection } from './elections.ts';
-import type { Asked } from '../journal/search.ts';
+import { isWhole, type Cause, type CauseKind } from './cause.ts';
+import { lastElection, splitVotes } from './elections.ts';
 import { commandOf } from './suspects.ts';
 
 /** The effect that is nearest to the question. Null if no cause on the way says more than the question does. */
@@ -15,8 +15,10 @@ export function effectAlong(asked: Asked, path: readonly Cause[]): string | null
   if (first?.kind === 'elected' && path.some(({ kind }) => kind === 'recovery-stage'))
     return t('an unsafe recovery made {node} the leader', { node: nodeName(first.record.id.node) });
   for (const cause of path) {
-    const effect = EFFECTS[cause.kind](cause, nameIn(asked.world, cause.record.id.node), asked);
-    if (effect !== null) return effect;
+    const effect =
+      cause.gist?.effect ??
+      EFFECTS[cause.kind]?.(cause, nameIn(asked.world, cause.record.id.node), asked);
+    if (effect) return effect;
   }
   return null;
 }
@@ -24,25 +26,14 @@ export function effectAlong(asked: Asked, path: readonly Cause[]): string | null
 /** `node` is where the cause's record was made. */
 type Effect = (cause: Cause, node: string, asked: Asked) => string | null;
 
-const none: Effect = () => null;
-
 const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
   typeof store === 'string' ? nodeName(store) : otherwise;
 
-const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
-  answer: none,
-  action: none,
-  'timeout-drawn': none,
-  'split-vote': none,
-  'first-pd-election': none,
+const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'messages-lost': ({ details: [count = 1] }) =>
     t('it lost {count, plural, one {# message} other {# messages}}', { count }),
-  stopped: none,
   'disk-wait': (cause, node) =>
     t('{store} had to wait for its disk', { store: storeIn(cause, node) }),
-  sent: none,
-  routine: none,
-  'last-heard': none,
   campaign: ({ because }, store) =>
     because().some((each) => commandOf(each)?.type === 'campaign')
       ? null
@@ -52,21 +43,15 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
     isPdNode(record.id.node)
       ? t('{node} stopped leading PD', { node })
       : t('{node} stepped down', { node }),
-  vacancy: none,
   'lease-wait': (_, member) => t('{member} had to wait for the old lease to end', { member }),
   'no-majority': (cause, node) =>
     cause.details.length === 1
       ? t('{store} had to wait for its own disk', { store: storeIn(cause, node) })
       : t('{store} had to wait for a majority', { store: storeIn(cause, node) }),
   appended: appendedEffect,
-  acknowledged: none,
-  committed: none,
-  applied: none,
   replaced: ({ details: [index = 0] }, store) =>
     t('{store} could not commit entry {index} before another leader replaced it', { store, index }),
   behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),
-  'snapshot-wait': (cause, node) =>
-    t('{store} had to wait for a snapshot', { store: storeIn(cause, node) }),
   waited: (_, client) => t('{client} had to wait', { client }),
   'no-answer': (_, client) => t('{client} got no answer', { client }),
   refused: (_, store) => t('{store} turned the request away', { store }),
@@ -86,19 +71,17 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
       ? null
       : t('PD planned to {operation}', { operation: planWords(act.plan.regionId, act.plan.steps) }),
   'region-changed': regionEffect,
-  'merge-step': none,
   frozen: ({ record: { event } }) =>
     event.type === 'raftstore/merge-prepared'
       ? t('Region {region} was frozen for a merge', { region: event.region })
       : null,
-  grown: none,
   unreported: () => t('PD had to wait for a store’s report'),
   'slow-store': () => t('PD evicted the store as slow'),
-  away: none,
-  'recovery-stage': none,
   'recovery-wait': ({ details: [region = 0] }) =>
     t('Region {region} had to wait for an unsafe recovery', { region }),
   'recovery-effect': () => t('an unsafe recovery changed the Region'),
+  'region-given-up': ({ details: [region = 0] }) =>
+    t('the unsafe recovery gave up Region {region}', { region }),
   'lost-entry': ({ details: [, index = 0] }) =>
     t('the unsafe recovery lost entry {index}, which no survivor had', { index }),
 };
@@ -107,7 +90,10 @@ function electedEffect({ record }: Cause, node: string, asked: Asked): string {
   const { event } = record;
   if (event.type === 'raftstore/leader-forced') return t('{node} forced its leadership', { node });
   if (event.type !== 'raft/became-leader') return t('{node} took over', { node });
-  return lastElection(asked, event.region, record) === null
+  const before = lastElection(asked, event.region, record);
+  if (splitVotes(asked, { ...record, event }, { from: before?.at ?? 0, to: record.at }).length > 0)
+    return t('{node} won the election after a split vote', { node });
+  return before === null && isWhole(asked)
     ? t('{node} won the Region’s first election', { node })
     : t('{node} won the next election', { node });
 }

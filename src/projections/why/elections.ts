@@ -3,26 +3,9 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
-import { storeOfPeer } from '../cluster/region.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import { hasManyRegions } from '../cluster/questions.ts';
-import { duration, nodeName, nodeNames } from '../state/format.ts';
-import { cause, type Cause } from './cause.ts';
-import { recoveryOf } from './recovery-waits.ts';
-import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
-import { messagesFor, noMajority, regionAt } from './majority.ts';
-import {
-  clockTroubles,
-  commandBehind,
-  commandCause,
-  diskTroubles,
-  FULL_DISK,
-  linkTroubles,
-  outages,
-  outagesThrough,
-  SLOW_DISK,
-} from './obstacles.ts';
-import { whyOrdered, whySlow, whySplit } from './scheduling.ts';
+import { storeOfPeer } from '../cluster/region.ts';
 import {
   during,
   isOf,
@@ -36,6 +19,24 @@ import {
   type RecordOf,
   type Span,
 } from '../journal/search.ts';
+import { duration, nodeName, nodeNames } from '../state/format.ts';
+import { cause, isWhole, type Cause } from './cause.ts';
+import { lastRole, messagesFor, noMajority, regionAt } from './majority.ts';
+import {
+  clockTroubles,
+  commandBehind,
+  commandCause,
+  diskTroubles,
+  FULL_DISK,
+  linkTroubles,
+  outages,
+  outagesThrough,
+  SLOW_DISK,
+  stopsOf,
+} from './obstacles.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
+import { whyOrdered, whySlow, whySplit } from './scheduling.ts';
 
 type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -110,7 +111,28 @@ export function lastCampaign(asked: Asked, member: Member, limit: Limit): Cause[
   return found === null ? [] : [campaign(asked, found)];
 }
 
-export function campaign(asked: Asked, asking: Campaign): Cause {
+/** A campaign that follows a pre-vote has the reasons of that pre-vote. */
+function firstRound(asked: Asked, asking: Campaign): Campaign {
+  const trigger = withId(asked, 'network/sent', asking, asking.cause)?.event.message;
+  const isSecond =
+    asking.event.type === 'raft/became-candidate' &&
+    trigger?.type === 'raft' &&
+    trigger.message.msgType === 'MsgRequestPreVoteResponse';
+  return (
+    (isSecond && last(asked, 'raft/became-pre-candidate', asking, isOf(memberOf(asking)))) || asking
+  );
+}
+
+/** The command that made a store start this election at once, if one did. */
+function orderFor(asked: Asked, asking: Campaign): Cause[] {
+  const given = withId(asked, 'command/given', asking, asking.cause);
+  return given?.event.command.type === 'campaign' && given.at === asking.at
+    ? commandCause(given)
+    : [];
+}
+
+export function campaign(asked: Asked, round: Campaign): Cause {
+  const asking = firstRound(asked, round);
   const member = memberOf(asking);
   const store = nodeName(member.store);
   const trigger = withId(asked, 'network/sent', asking, asking.cause);
@@ -127,16 +149,9 @@ export function campaign(asked: Asked, asking: Campaign): Cause {
       started === null ? [] : whyTransfer(asked, started),
     );
   }
-  const preVote =
-    asking.event.type === 'raft/became-candidate' && type === 'MsgRequestPreVoteResponse'
-      ? last(asked, 'raft/became-pre-candidate', asking, isOf(member))
-      : null;
-  if (preVote !== null) return campaign(asked, preVote);
-  const given = withId(asked, 'command/given', asking, asking.cause);
-  if (given?.event.command.type === 'campaign' && given.at === asking.at)
-    return cause('campaign', asking, t('{store} started an election.', { store }), () =>
-      commandCause(given),
-    );
+  const ordered = orderFor(asked, asking);
+  if (ordered.length > 0)
+    return cause('campaign', asking, t('{store} started an election.', { store }), () => ordered);
   const released = forceEndedAt(asked, member, asking.at);
   if (released !== null)
     return cause(
@@ -208,12 +223,23 @@ export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-start
     : commandCause(given);
 }
 
+/** The split that made a Region, as the first replica applied it. */
+export const splitOff = (
+  asked: Asked,
+  region: RegionId,
+  at: Micros,
+): RecordOf<'raftstore/region-split'> | null =>
+  during(asked, 'raftstore/region-split', { from: 0, to: at }, ({ event }) =>
+    event.regions.some(({ id }) => id === region && id !== event.region),
+  )[0] ?? null;
+
 function firstCampaign(asked: Asked, asking: Campaign): Cause {
   const { store, region } = memberOf(asking);
-  const split = last(asked, 'raftstore/region-split', asking, ({ event }) =>
-    event.regions.some(({ id }) => id === region && id !== event.region),
-  );
-  if (split !== null)
+  const split = splitOff(asked, region, asking.at);
+  const born =
+    split &&
+    last(asked, 'raftstore/region-split', asking, isOf({ store, region: split.event.region }));
+  if (split !== null && born?.at === asking.at)
     return cause(
       'campaign',
       asking,
@@ -234,14 +260,20 @@ function firstCampaign(asked: Asked, asking: Campaign): Cause {
       () => [stageCause(asked, plan)],
     );
   // Without the start of the history, an earlier leader may simply no longer be on record.
-  if (asked.records.ofType('world/started').length === 0) return timedOut(asked, asking);
+  if (split === null && !isWhole(asked)) return timedOut(asked, asking);
+  const span = { from: split?.at ?? 0, to: asking.at };
   return cause(
     'campaign',
     asking,
     t('{store} started an election, because the Region had no leader yet.', {
       store: nodeName(store),
     }),
-    () => whyFirst(asked, asking, 0),
+    () => [
+      ...(split === null ? [] : whySplit(asked, split)),
+      ...slowElection(asked, asking, span),
+      ...splitVotes(asked, asking, span),
+      ...whyFirst(asked, asking, span.from),
+    ],
   );
 }
 
@@ -328,28 +360,46 @@ function slowElection(asked: Asked, asking: Campaign, span: Span): Cause[] {
     : noMajority(asked, member, { from: first.at, to: asking.at }, 'votes');
 }
 
-/** Earlier terms of this vacancy in which several stores asked for votes. None of them won, or the vacancy would have ended. */
-function splitVotes(asked: Asked, asking: Campaign, span: Span): Cause[] {
+/**
+ * Earlier terms of this vacancy in which several stores asked for votes, each with a majority in reach. None of them won,
+ * or the vacancy would have ended.
+ */
+export function splitVotes(asked: Asked, before: Won | Campaign, span: Span): Cause[] {
+  const { region, term: own, type } = before.event;
   const rivals = during(
     asked,
     'raft/became-candidate',
     span,
-    ({ n, event }) => event.region === asking.event.region && n < asking.n,
+    (rival) =>
+      rival.event.region === region &&
+      rival.event.term < (type === 'raft/became-pre-candidate' ? own + 1 : own),
   );
   return [...new Set(rivals.map(({ event }) => event.term))].flatMap((term) => {
-    const [first, ...others] = rivals.filter(({ event }) => event.term === term);
-    if (first === undefined || others.length === 0) return [];
-    const stores = nodeNames([first, ...others].map(({ id }) => id.node));
-    return [
-      cause(
-        ['split-vote', others.length],
-        first,
-        t('By chance, {stores} asked for votes in the same term, {term}, and split the vote.', {
-          stores,
-          term,
-        }),
-      ),
-    ];
+    const tied = rivals.filter(({ event }) => event.term === term);
+    const [first, second] = tied;
+    if (first === undefined || second === undefined) return [];
+    const instant = { from: second.at, to: second.at, whole: span };
+    if (tied.some((rival) => noMajority(asked, memberOf(rival), instant, 'votes').length > 0))
+      return [];
+    const stores = nodeNames(tied.map(({ id }) => id.node));
+    const ordered = tied
+      .map((rival) => firstRound(asked, rival))
+      .flatMap((rival) =>
+        [...orderFor(asked, rival), ...whyFirst(asked, rival, span.from)].slice(0, 1),
+      )
+      .filter(({ kind }) => kind === 'action');
+    if (ordered.length === tied.length) {
+      const sentence = t('{stores} asked for votes in the same term, {term}, and split the vote.', {
+        stores,
+        term,
+      });
+      return [cause('ordered-tie', first, sentence, () => ordered)];
+    }
+    const sentence = t(
+      'By chance, {stores} asked for votes in the same term, {term}, and split the vote.',
+      { stores, term },
+    );
+    return [cause('split-vote', first, sentence)];
   });
 }
 
@@ -375,82 +425,89 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   return [cause('timeout-drawn', set.at < since ? asking : set, sentence)];
 }
 
-/** Why the winner of that election stopped acting as the leader during this time. Empty if it did not. */
-export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
+/** The record with which the winner of an election left its office, if it did by then. */
+function officeLeft(asked: Asked, won: Won, to: Micros): JournalRecord | undefined {
   const member = memberOf(won);
-  const since = { from: won.at, to: span.to };
-  const ended = [
-    ...during(asked, 'node/killed', since, ({ event }) => event.node === member.store),
-    ...during(asked, 'raft/became-follower', since, isOf(member)),
+  const term = { from: won.at, to };
+  return [
+    ...stopsOf(asked, member.store, term).filter(({ event }) => event.type !== 'node/paused'),
+    ...during(asked, 'raft/became-follower', term, isOf(member)),
+    ...during(asked, 'raftstore/peer-destroyed', term, isOf(member)),
   ]
     .filter(({ n }) => n > won.n)
     .toSorted((a, b) => a.n - b.n)[0];
-  const until = Math.min(span.to, ended?.at ?? span.to);
-  const stopped = outagesThrough(asked, member.store, {
-    from: Math.min(span.from, until),
-    to: until,
+}
+
+export const officeEnd = (asked: Asked, won: Won, to: Micros): Micros | null =>
+  officeLeft(asked, won, to)?.at ?? null;
+
+/** Why the winner of that election stopped acting as the leader during this time. Empty if it did not. */
+export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
+  const { store, region } = memberOf(won);
+  const ended = officeLeft(asked, won, span.to);
+  const until = ended?.at ?? span.to;
+  const stopped = outagesThrough(asked, store, { from: Math.min(span.from, until), to: until });
+  if (ended?.event.type === 'raft/became-follower')
+    return [...stopped, stepDown(asked, { ...ended, event: ended.event })];
+  if (ended?.event.type !== 'raftstore/peer-destroyed') return stopped;
+  const sentence = t('{store} stopped leading, because its replica was removed.', {
+    store: nodeName(store),
   });
-  if (ended?.event.type !== 'raft/became-follower') return stopped;
-  return [...stopped, stepDown(asked, ended as RecordOf<'raft/became-follower'>)];
+  return [cause('stepped-down', ended, sentence, () => whyOrdered(asked, region, ended))];
 }
 
 /** Why a leader or a candidate became a follower. */
 export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>): Cause {
   const member = memberOf(record);
   const store = nodeName(member.store);
-  const { term } = record.event;
+  const { term, leader } = record.event;
   const released = forceEndedAt(asked, member, record.at);
   if (released !== null) return released;
-  const trigger = withId(asked, 'network/sent', record, record.cause);
-  const message = trigger?.event.message;
-  if (trigger !== null && message?.type === 'raft' && message.message.term >= term) {
+  const because = (sentence: string, causes: Cause['because']): Cause =>
+    cause('stepped-down', record, sentence, causes);
+  const before = lastRole(asked, member, record)?.event;
+  const isSameTerm = before?.term === term && leader === 0;
+  const trigger = withId(asked, 'network/sent', record, record.cause)?.event;
+  if (!isSameTerm && trigger?.message.type === 'raft' && trigger.message.message.term >= term) {
     const inTerm = ({ event }: { event: { region: RegionId; term: number } }): boolean =>
       event.region === member.region && event.term === term;
     const won = last(asked, 'raft/became-leader', record, inTerm);
     const asking = last(asked, 'raft/became-candidate', record, inTerm);
-    if (won?.id.node !== member.store)
-      return cause(
-        'stepped-down',
-        record,
-        t('{store} became a follower, because {sender} told it of term {term}.', {
-          store,
-          sender: nodeName(trigger.event.from),
-          term,
-        }),
-        () => {
-          if (won !== null) return [election(asked, won)];
-          return asking === null ? [] : [campaign(asked, asking)];
-        },
-      );
-  }
-  const span = { from: record.at - electionTimeout(asked), to: record.at };
-  const alone = [
-    ...outages(asked, member.store, span),
-    ...noMajority(asked, member, span, 'answers'),
-  ];
-  if (alone.length > 0)
-    return cause(
-      'stepped-down',
-      record,
-      t('{store} stepped down, because no majority had answered it for an election timeout.', {
+    return because(
+      t('{store} became a follower, because {sender} told it of term {term}.', {
         store,
+        sender: nodeName(trigger.from),
+        term,
       }),
-      () => alone,
+      () => (won ? [election(asked, won)] : asking ? [campaign(asked, asking)] : []),
     );
-  const changed = last(asked, 'raftstore/region-changed', record.at, isOf(member));
-  return changed?.at === record.at
-    ? cause(
-        'stepped-down',
-        record,
-        t('{store} stepped down, because it was no longer a voter.', { store }),
-        () => whyOrdered(asked, member.region, changed),
-      )
-    : cause(
-        'stepped-down',
-        record,
-        t('{store} became a follower in term {term}.', { store, term }),
-        () => commandBehind(asked, record),
-      );
+  }
+  const instant = { from: record.at, to: record.at };
+  if (during(asked, 'raft/vote-received', instant, isOf(member)).length > 0)
+    return because(
+      t('{store} gave up its election, because too many voters had refused.', { store }),
+      () => lastCampaign(asked, member, record),
+    );
+  const wasLeader = isSameTerm && before.type === 'raft/became-leader';
+  const [changed] = during(asked, 'raftstore/region-changed', instant, isOf(member));
+  if (wasLeader && changed !== undefined)
+    return because(t('{store} stepped down, because it was no longer a voter.', { store }), () =>
+      whyOrdered(asked, member.region, changed),
+    );
+  // Apart from a merge and a recovery, only the check of its majority takes a leader's office within its term.
+  const isForced = forceOrder(asked, member, record.at) !== null;
+  const isMerging = during(asked, 'raftstore/merge-catching-up', instant, isOf(member)).length > 0;
+  if (!wasLeader || isForced || isMerging)
+    return because(t('{store} became a follower in term {term}.', { store, term }), () =>
+      commandBehind(asked, record).filter((each) => each.record.at === record.at),
+    );
+  const span = { from: record.at - electionTimeout(asked), to: record.at };
+  return because(
+    t('{store} stepped down, because no majority had answered it for an election timeout.', {
+      store,
+    }),
+    () => [...outages(asked, member.store, span), ...noMajority(asked, member, span, 'answers')],
+  );
 }
 
 /** Why a Region had the leader that it had at this moment, or why it had none. */

@@ -3,13 +3,23 @@
 import { t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../cluster/region.ts';
+import {
+  during,
+  isOf,
+  last,
+  newest,
+  withId,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
+import type { Replica } from '../state/raft.ts';
 import { cause, type Cause } from './cause.ts';
-import { election, lastElection, leaderLost, leadership } from './elections.ts';
+import { election, lastElection, leaderLost, leadership, officeEnd } from './elections.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { whyRecovering } from './recovery.ts';
+import { requestOfCall } from './requests.ts';
 import { whyOrdered } from './scheduling.ts';
-import { during, isOf, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 
 export interface Entry {
   readonly region: RegionId;
@@ -34,7 +44,10 @@ function lastAppend(
       record.at,
       ({ event }) => event.region === region && event.term === entry.term,
     );
-    return won === null || won.id.node === record.id.node;
+    if (won !== null) return won.id.node === record.id.node;
+    // The election is no longer on record, but only a follower appends because of a MsgAppend.
+    const trigger = withId(asked, 'network/sent', record, record.cause)?.event.message;
+    return trigger?.type !== 'raft' || trigger.message.msgType !== 'MsgAppend';
   });
 }
 
@@ -42,33 +55,58 @@ function lastAppend(
 const isDecision = ({ by }: RecordOf<'raft/committed'>['event']): boolean =>
   by === 'quorum' || by === 'force';
 
-/** The first commit in this time that a leader decided and that covers the entry. */
-export const decisionOn = (
+type Appended = RecordOf<'raft/appended'>;
+type Committed = RecordOf<'raft/committed'>;
+
+/** A leader's append of the entry, and the first commit after it that a leader decided and that covers its index. */
+export function historyOf(
   asked: Asked,
-  { region, index }: Entry,
-  span: Span,
-): RecordOf<'raft/committed'> | null =>
-  during(
+  entry: Entry,
+  at: Micros,
+): { appended: Appended | null; committed: Committed | null } {
+  const appended = lastAppend(asked, entry, at);
+  if (appended === null) return { appended, committed: null };
+  const [committed = null] = during(
     asked,
     'raft/committed',
-    span,
-    ({ event }) => event.region === region && isDecision(event) && event.index >= index,
-  )[0] ?? null;
+    { from: appended.at, to: at },
+    ({ event }) => event.region === entry.region && isDecision(event) && event.index >= entry.index,
+  );
+  return { appended, committed };
+}
+
+/** The term of the appended entries, if a majority committed them only in a later one. */
+export function olderTerm(appended: Appended | null, { event }: Committed): number | null {
+  const term = appended?.event.entries.at(-1)?.term ?? event.term;
+  return term < event.term && event.by === 'quorum' ? term : null;
+}
+
+/** The commit that a leader is holding back, because the entry is from an earlier term. */
+export function heldCommit(asked: Asked, replica: Replica): RecordOf<'raft/commit-held'> | null {
+  const held = replica.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(replica)) : null;
+  return held !== null && held.at >= replica.since && held.event.index > replica.commit
+    ? held
+    : null;
+}
 
 /** How an entry was committed, or what has kept it from being committed up to `at`. */
 export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const { region, index } = entry;
-  const appended = lastAppend(asked, entry, at);
+  const { appended, committed } = historyOf(asked, entry, at);
   if (appended === null) return [];
-  const committed = decisionOn(asked, entry, { from: appended.at, to: at });
   // A later leader may have put another entry at this index.
   const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
   const isReplaced = successor !== null && successor !== appended;
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
   const won = lastElection(asked, region, appended.at);
+  const heir = lastElection(asked, region, span.to);
+  const left = (won && officeEnd(asked, won, span.to)) ?? span.to;
   const delays = (): Cause[] => [
-    ...noMajority(asked, { store: appended.id.node, region }, span, { index }),
+    ...noMajority(asked, { store: appended.id.node, region }, { ...span, to: left }, { index }),
     ...(won === null ? [] : leaderLost(asked, won, span)),
+    ...(heir === null || heir === won || isReplaced
+      ? []
+      : noMajority(asked, { store: heir.id.node, region }, { ...span, from: heir.at })),
   ];
   if (isReplaced) {
     const sentence = t(
@@ -82,16 +120,25 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
     return found.length > 0 || won !== null ? found : leadership(asked, region, at);
   }
   const store = nodeName(committed.id.node);
+  const counted = olderTerm(appended, committed) === null ? index : committed.event.index;
   const sentence =
     committed.event.by === 'force'
       ? t(
           '{store} committed entry {index}, because an unsafe recovery let it do so without a majority.',
           { store, index },
         )
-      : t('{store} committed entry {index}, because a majority had it on disk.', { store, index });
+      : counted !== index
+        ? t(
+            '{store} committed entry {index}, because a majority had entry {own} from its own term on disk.',
+            { store, index, own: counted },
+          )
+        : t('{store} committed entry {index}, because a majority had it on disk.', {
+            store,
+            index,
+          });
   return [
     cause(['committed', index], committed, sentence, () => [
-      ...acknowledgments(asked, index, appended, committed),
+      ...acknowledgments(asked, counted, appended, committed),
       ...delays(),
       ...(committed.event.by === 'force' ? whyRecovering(asked, committed) : []),
     ]),
@@ -137,13 +184,8 @@ function acknowledgments(
   return [...found.values()].toSorted((a, b) => a.record.n - b.record.n);
 }
 
-/** Why the log has this entry. `request` explains a client's call. */
-export function sourceOf(
-  asked: Asked,
-  entry: Entry,
-  at: Micros,
-  request: (proposed: RecordOf<'raftstore/proposed'>) => Cause[],
-): Cause[] {
+/** Why the log has this entry. */
+export function sourceOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const appended = lastAppend(asked, entry, at);
   if (appended === null) return [];
   const leader = { store: appended.id.node, region: entry.region };
@@ -162,7 +204,7 @@ export function sourceOf(
           index,
           client: nodeName(proposed.event.client),
         }),
-        () => request(proposed),
+        () => requestOfCall(asked, proposed.event.client, proposed.event.request, proposed),
       ),
     ];
   const admin = during(asked, 'raftstore/admin-proposed', instant, isOf(leader)).find(isThis);

@@ -1,14 +1,26 @@
 // Why any record of the journal came about, by the kind of thing that it belongs to.
 
 import { t } from '../../language/translate.ts';
+import { sameId } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { type Micros } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../cluster/region.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  withId,
+  type Asked,
+  type Member,
+  type RecordOf,
+} from '../journal/search.ts';
 import { rpcName } from '../network/rpc-name.ts';
-import { nodeName } from '../state/format.ts';
-import { whyMergeStep } from './merges.ts';
-import { whyBehind } from './catching-up.ts';
+import { duration, nameIn, nodeName } from '../state/format.ts';
+import { inputOf, recordsIn } from '../trace/inputs.ts';
+import { membershipChange, whyBehind } from './catching-up.ts';
 import { cause, type Cause } from './cause.ts';
+import { whyLocked } from './delays.ts';
+import { diskWaits, operatorWaits } from './disk-waits.ts';
 import {
   campaign,
   election,
@@ -18,29 +30,23 @@ import {
   stepDown,
   whyTransfer,
 } from './elections.ts';
-import { diskWaits, operatorWaits } from './disk-waits.ts';
-import { commitOf, sourceOf, type Entry } from './entries.ts';
+import { commitOf, sourceOf } from './entries.ts';
 import { regionAt } from './majority.ts';
-import { commandBehind, commandCause, linkTroubles, outages, whyStopped } from './obstacles.ts';
-import { operationCauses } from './failures.ts';
-import { refusal } from './refusals.ts';
+import { whyMergeStep } from './merges.ts';
+import {
+  commandBehind,
+  commandCause,
+  cuts,
+  losses,
+  outages,
+  stallerOf,
+  whyStopped,
+} from './obstacles.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
-import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
+import { refusal } from './refusals.ts';
+import { operationOfMessage, requestOf } from './requests.ts';
 import { operator, unheardByPd, whyOrdered, whySlow, whySplit } from './scheduling.ts';
-import { last, withId, type Asked, type Member, type RecordOf } from '../journal/search.ts';
-import { whyLocked } from './delays.ts';
-
-/** Why an entry is in the log, and how it was committed or why it is not. */
-export const entry = (asked: Asked, which: Entry, at: Micros): Cause[] => [
-  ...commitOf(asked, which, at),
-  ...origin(asked, which, at),
-];
-
-const origin = (asked: Asked, which: Entry, at: Micros): Cause[] =>
-  sourceOf(asked, which, at, (proposed) =>
-    requestOfCall(asked, proposed.event.client, proposed.event.request, proposed),
-  );
 
 /** TypeScript narrows an event by its type, but not the record around it. */
 const as = <T extends JournalRecord['event']['type']>(
@@ -105,13 +111,15 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raft/transfer-started':
       return whyTransfer(asked, as(record, what));
     case 'raft/appended':
-      return origin(asked, { region: what.region, index: what.from }, at);
+      return sourceOf(asked, { region: what.region, index: what.from }, at);
     case 'raftstore/proposed':
     case 'raftstore/admin-proposed':
-      return origin(asked, what, at);
+      return sourceOf(asked, what, at);
     case 'raft/committed':
     case 'raftstore/applied':
-      return entry(asked, { region: what.region, index: what.index }, at);
+      return [commitOf, sourceOf].flatMap((find) =>
+        find(asked, { region: what.region, index: what.index }, at),
+      );
     case 'raft/truncated':
     case 'raft/append-rejected':
       return [
@@ -140,8 +148,13 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raftstore/region-split':
       return whySplit(asked, as(record, what));
     case 'raftstore/peer-destroyed':
-    case 'raftstore/region-changed':
     case 'raftstore/peer-created':
+      return whyOrdered(
+        asked,
+        what.region,
+        membershipChange(asked, { store: id.node, region: what.region }, at) ?? record,
+      );
+    case 'raftstore/region-changed':
     case 'raftstore/order-received':
       return whyOrdered(asked, what.region, record);
     case 'raftstore/slow-leader-resigning':
@@ -149,26 +162,46 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'client/op-started':
       return requestOf(asked, what.op);
     default:
-      if ('op' in what) return operationCauses(asked, what.op);
       if ('startTs' in what && what.startTs !== null)
         return whyLocked(asked, what.startTs, { from: at, to: at });
       return triggered(asked, record);
   }
 }
 
-/** For the rest, the trigger is the reason: a command, or a message that has just arrived. */
-function triggered(asked: Asked, record: JournalRecord): Cause[] {
+/** For the rest, the trigger is the reason: a command, a message that has just arrived, or a write that has just been synced. */
+export function triggered(asked: Asked, record: JournalRecord): Cause[] {
+  const [first] = inputOf(asked, record);
+  if (first.event.type === 'disk/durable') return synced(asked, { ...first, event: first.event });
   const sent = withId(asked, 'network/sent', record, record.cause);
   if (sent === null)
     return commandBehind(asked, record).filter((each) => each.record.at === record.at);
-  const arrival = last(
+  const arrivals = during(
     asked,
     'network/delivered',
-    record,
-    (each) => each.event.sent.n === sent.id.n && each.event.sent.node === sent.id.node,
+    { from: record.at, to: record.at },
+    ({ event }) => sameId(event.sent, sent.id),
   );
   // A timer inherits the cause of the step that set it, which says nothing about why it fires.
-  return arrival?.at === record.at ? [sending(asked, sent)] : [];
+  return arrivals.length > 0 ? [sending(asked, sent)] : [];
+}
+
+function synced(asked: Asked, durable: RecordOf<'disk/durable'>): Cause[] {
+  const { id, event: what } = durable;
+  const started = last(
+    asked,
+    'disk/write-started',
+    durable,
+    (each) =>
+      each.id.node === id.node &&
+      each.event.queue === what.queue &&
+      each.event.write === what.write,
+  );
+  if (started === null) return [];
+  const sentence = t('{node} had to finish a disk write first, which took {time}.', {
+    node: nameIn(asked.world, id.node),
+    time: duration(durable.at - started.at),
+  });
+  return [cause('synced', durable, sentence, () => triggered(asked, started))];
 }
 
 export function sending(asked: Asked, sent: RecordOf<'network/sent'>): Cause {
@@ -191,59 +224,40 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
   if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
   if (content.type === 'snapshot-chunk')
     return behind(asked, { store: to, region: content.regionId }, sent.at);
-  if (content.type !== 'raft') {
-    const op = operationOfMessage(asked, sent);
-    if (op !== null)
-      return from.startsWith('c') ? requestOf(asked, op) : operationCauses(asked, op);
-    return from.startsWith('s') && content.type === 'pd-request'
-      ? [
-          cause(
-            'routine',
-            sent,
-            t(
-              '{store} reports to PD on a timer, so that PD knows where each Region is and which stores are alive.',
-              { store: nodeName(from) },
-            ),
-          ),
-        ]
-      : triggered(asked, sent);
+  const op = content.type === 'raft' ? null : operationOfMessage(asked, sent);
+  const trigger = triggered(asked, sent);
+  if (op !== null) return [...(from.startsWith('c') ? [] : trigger), ...requestOf(asked, op)];
+  const store = nodeName(from);
+  if (
+    content.type === 'pd-request' &&
+    content.call.type.endsWith('heartbeat') &&
+    trigger.length === 0
+  ) {
+    const sentence = t(
+      '{store} reports to PD on a timer, so that PD knows where each Region is and which stores are alive.',
+      { store },
+    );
+    return [cause('routine', sent, sentence)];
   }
+  if (content.type !== 'raft' || content.extra !== undefined) return trigger;
   const { regionId: region, message: raft } = content;
   const [first] = raft.entries;
   if (raft.msgType === 'MsgAppend' && first !== undefined)
-    return origin(asked, { region, index: first.index, term: first.term }, sent.at);
-  if (raft.msgType === 'MsgAppend') return commitOf(asked, { region, index: raft.commit }, sent.at);
+    return sourceOf(asked, { region, index: first.index, term: first.term }, sent.at);
+  if (raft.msgType === 'MsgAppend' && recordsIn(inputOf(asked, sent), 'raft/committed').length > 0)
+    return commitOf(asked, { region, index: raft.commit }, sent.at);
   if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
     return lastCampaign(asked, { store: from, region }, sent);
-  if (raft.msgType !== 'MsgHeartbeat') return answer(asked, sent);
+  // A leader also sends heartbeats to confirm a read.
+  if (raft.msgType !== 'MsgHeartbeat' || trigger.length > 0) return trigger;
   const sentence = t(
     '{store} sends heartbeats as the leader, so that the others do not start an election.',
-    { store: nodeName(from) },
+    { store },
   );
   const won = lastElection(asked, region, sent);
   return [
     cause('routine', sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : [])),
   ];
-}
-
-/** An answer leaves when the request arrives, or when the write that the request caused is on disk. */
-function answer(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
-  const { from, to, message: content } = sent.event;
-  const wanted = rpcName(content).replace(/Response$/, '');
-  const request = last(
-    asked,
-    'network/sent',
-    sent,
-    ({ event: { message: other, ...way } }) =>
-      way.from === to &&
-      way.to === from &&
-      (way.arrivesAt ?? Infinity) <= sent.at &&
-      rpcName(other) === wanted &&
-      other.type === 'raft' &&
-      content.type === 'raft' &&
-      other.regionId === content.regionId,
-  );
-  return request === null ? triggered(asked, sent) : [sending(asked, request)];
 }
 
 function fate(
@@ -254,16 +268,24 @@ function fate(
   if (sent === null) return [];
   const { event: what } = record;
   if (what.type === 'network/delivered') return [sending(asked, sent)];
+  if (what.type === 'network/held')
+    return commandCause(stallerOf(asked, { ...record, event: what }));
   const instant = { from: record.at, to: record.at };
-  if (
-    what.type === 'network/lost' &&
-    ['receiver-down', 'receiver-full', 'power-cut'].includes(what.reason)
-  )
-    return outages(asked, what.to, instant);
-  return linkTroubles(asked, sent.event, {
-    from: what.type === 'network/lost' && what.reason === 'cut' ? sent.at : record.at,
-    to: record.at,
-  });
+  switch (what.reason) {
+    case 'cut':
+      // The link was cut either when the message was sent, or while it was under way.
+      return [sent.at, record.at]
+        .flatMap((at) => cuts(asked, sent.event, { from: at, to: at }))
+        .slice(0, 1);
+    case 'chance':
+      return losses(asked, sent.event, instant);
+    case 'dropped':
+      return commandCause(lastCommand(asked, record, ({ type }) => type.startsWith('drop')));
+    case 'power-cut':
+      return commandCause(lastCommand(asked, record, ({ type }) => type === 'power-cut'));
+    default:
+      return outages(asked, what.to, instant).slice(-1);
+  }
 }
 
 const behind = (asked: Asked, member: Member, at: Micros): Cause[] =>

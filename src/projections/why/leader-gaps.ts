@@ -1,12 +1,32 @@
 // The times in which a Region had no leader, or none that could work.
 
+import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import type { Cause } from './cause.ts';
-import { election, electionTimeout, lastElection, leaderLost, leadership } from './elections.ts';
+import {
+  during,
+  isOf,
+  last,
+  newest,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
+import { cause, isWhole, type Cause } from './cause.ts';
+import {
+  election,
+  electionTimeout,
+  lastElection,
+  leaderLost,
+  leadership,
+  officeEnd,
+  splitOff,
+} from './elections.ts';
 import { noMajority } from './majority.ts';
-import { outages, stopsOf } from './obstacles.ts';
-import { during, isOf, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { mergeCause } from './merges.ts';
+import { outages } from './obstacles.ts';
+import { whyRecovering } from './recovery.ts';
 import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';
 
 type Won = RecordOf<'raft/became-leader'>;
@@ -30,37 +50,70 @@ export function leaderGaps(asked: Asked, region: RegionId, span: Span): LeaderGa
     { from: span.from + 1, to: asked.world.at },
     ({ event }) => event.region === region,
   );
+  const end = regionEnd(asked, region)?.record.at ?? Infinity;
   return [lastElection(asked, region, span.from), ...later]
     .flatMap((won, i) => {
       if (won !== null && won.at > span.to) return [];
       const next = later[i] ?? null;
       return (won === null ? firstGap(asked, region, next) : gapAfter(asked, won, next)) ?? [];
     })
+    .map((gap) => ({ ...gap, to: Math.min(gap.to, end) }))
     .filter(({ from, to }) => from < span.to && to >= span.from && from < to);
+}
+
+/** The merge or the recovery that ended a Region. Null if it exists, or if its end is not on record. */
+export function regionEnd(asked: Asked, region: RegionId): Cause | null {
+  if (asked.world.regions[region] !== undefined) return null;
+  const birth = splitOff(asked, region, asked.world.at);
+  const since = {
+    from: lastElection(asked, region, asked.world.at)?.at ?? birth?.at ?? 0,
+    to: asked.world.at,
+  };
+  const [merged] = during(
+    asked,
+    'raftstore/region-merged',
+    { ...since, from: 0 },
+    ({ event }) => event.source.id === region,
+  );
+  if (merged !== undefined) return mergeCause(asked, merged);
+  const keys =
+    birth?.event.regions.find(({ id }) => id === region) ??
+    newest(asked, 'raftstore/peer-started', ({ event }) => event.region.id === region)?.event
+      .region;
+  const [taken] = (
+    ['raftstore/leader-forced', 'raftstore/region-recreated', 'raftstore/region-salvaged'] as const
+  )
+    .flatMap((type) => during(asked, type, since, ({ event }) => event.region !== region))
+    .filter(({ event }) => keys !== undefined && regionsOverlap(event.described, keys))
+    .toSorted((a, b) => a.n - b.n);
+  if (taken === undefined) return null;
+  const sentence = t(
+    'An unsafe recovery gave up Region {region}, and gave its keys to Region {heir}.',
+    {
+      region,
+      heir: taken.event.region,
+    },
+  );
+  return cause(['region-given-up', region], taken, sentence, () => whyRecovering(asked, taken));
 }
 
 function firstGap(asked: Asked, region: RegionId, next: Won | null): LeaderGap | null {
   const { world } = asked;
   if (next === null && leaderOf(world, region) !== null) return null;
   const to = next?.at ?? world.at;
-  const split = last(asked, 'raftstore/region-split', to, ({ event }) =>
-    event.regions.some(({ id }) => id === region && id !== event.region),
-  );
+  const split = splitOff(asked, region, to);
+  const made =
+    split ??
+    during(
+      asked,
+      'raftstore/peer-started',
+      { from: 0, to },
+      ({ event }) => event.region.id === region,
+    )[0];
   // Without the start of the history, an earlier leader may simply no longer be on record.
-  if (split === null && asked.records.ofType('world/started').length === 0) return null;
+  if (made === undefined || (split === null && !isWhole(asked))) return null;
   const causes = next === null ? leadership(asked, region, to) : [election(asked, next)];
-  return { region, kind: 'vacant', leader: null, from: split?.at ?? 0, to, next, causes };
-}
-
-/** When the winner of an election died or stepped down, if it did by then. */
-function officeEnd(asked: Asked, won: Won, to: Micros): Micros | null {
-  const member = { store: won.id.node, region: won.event.region };
-  const term = { from: won.at, to };
-  const ends = [
-    ...stopsOf(asked, member.store, term).filter(({ event }) => event.type !== 'node/paused'),
-    ...during(asked, 'raft/became-follower', term, isOf(member)),
-  ].filter(({ n }) => n > won.n);
-  return ends.length === 0 ? null : Math.min(...ends.map(({ at }) => at));
+  return { region, kind: 'vacant', leader: null, from: made.at, to, next, causes };
 }
 
 function gapAfter(asked: Asked, won: Won, next: Won | null): LeaderGap | null {

@@ -3,20 +3,29 @@
 import { t } from '../../language/translate.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
-import { nodeName, nodeNames } from '../state/format.ts';
-import { catchingUp, lastIndexAt } from './catching-up.ts';
-import { cause, type Cause } from './cause.ts';
-import { diskTroubles, FULL_DISK, silence, SLOW_DISK, type Awaited } from './obstacles.ts';
-import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import {
   during,
   isOf,
   last,
   latest,
   type Asked,
+  type Limit,
   type Member,
+  type RecordOf,
   type Span,
 } from '../journal/search.ts';
+import { nodeName, nodeNames } from '../state/format.ts';
+import { catchingUp, lastIndexAt } from './catching-up.ts';
+import { cause, type Cause } from './cause.ts';
+import {
+  diskTroubles,
+  FULL_DISK,
+  silence,
+  SLOW_DISK,
+  type Awaited,
+  type Waiting,
+} from './obstacles.ts';
+import { forceOrder, stageCause, type Stage } from './recovery.ts';
 
 /** The Region as this store knew it then; as it is now, if those records are gone. */
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
@@ -53,8 +62,7 @@ export const messagesFor =
 function needOf(asked: Asked, member: Member, span: Span): Need {
   const isOurs = isOf(member);
   const before = Math.max(span.from, span.to - 1);
-  const role = latest(ROLES.map((type) => last(asked, type, before, isOurs)));
-  if (role?.event.type.endsWith('candidate')) return 'votes';
+  if (lastRole(asked, member, before)?.event.type.endsWith('candidate')) return 'votes';
   const instant = { from: span.to, to: span.to };
   if (during(asked, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
   const committed = last(asked, 'raft/committed', span.to, isOurs);
@@ -70,7 +78,15 @@ const ROLES = [
   'raft/became-pre-candidate',
 ] as const;
 
-type Needing = Span & { readonly need: Need };
+/** The record with which a replica took its newest role. */
+export const lastRole = (
+  asked: Asked,
+  member: Member,
+  limit: Limit,
+): RecordOf<(typeof ROLES)[number]> | null =>
+  latest(ROLES.map((type) => last(asked, type, limit, isOf(member))));
+
+type Needing = Waiting & { readonly need: Need };
 
 /** What kept one voter from giving a store what it needed. Nothing that began after it had given it counts. */
 function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[] {
@@ -79,11 +95,20 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[
   const other = storeNode(peer.storeId);
   const to = givenAt(asked, member, peer, span) ?? span.to;
   if (to <= span.from && span.from < span.to) return [];
-  const wait = { from: span.from, to, whole: span, awaited: messagesFor(region, need) };
+  const wait = {
+    from: span.from,
+    to,
+    whole: span.whole ?? span,
+    awaited: messagesFor(region, need),
+  };
   const disk = diskTroubles(asked, other, wait, SLOW_DISK);
-  if (other === store) return disk;
+  // A leader counts itself as having answered, whatever its disk does.
+  if (other === store) return need === 'answers' ? [] : disk;
   const silent = silence(asked, store, other, wait);
-  const behind = typeof need === 'object' ? catchingUp(asked, member, peer, wait) : [];
+  const behind =
+    typeof need === 'object'
+      ? catchingUp(asked, member, { store: other, peer: peer.id }, wait)
+      : [];
   return [...behind, ...silent, ...disk];
 }
 
@@ -110,7 +135,7 @@ function givenAt(asked: Asked, member: Member, peer: Peer, span: Needing): Micro
 export function noMajority(
   asked: Asked,
   member: Member,
-  span: Span,
+  span: Waiting,
   need: Need = needOf(asked, member, span),
 ): Cause[] {
   const { store } = member;
@@ -175,4 +200,11 @@ function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Ca
       stageCause(asked, order),
     ]),
   ];
+}
+
+/** A lack of a majority that goes on, as what a fault led to. Any other cause says its own effect. */
+export function shortfallWords({ kind, details: [store, ...others] }: Cause): string | undefined {
+  return kind !== 'no-majority' || others.length === 0
+    ? undefined
+    : t('{store} is waiting for a majority', { store: nodeName(String(store)) });
 }

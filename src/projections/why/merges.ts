@@ -3,10 +3,10 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionId } from '../../tikv/ids.ts';
+import { last, latest, type Asked, type RecordOf } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { whyOrdered, whySplit } from './scheduling.ts';
-import { last, latest, type Asked, type RecordOf } from '../journal/search.ts';
 
 /** Null for an event that is no step of a merge. */
 export function whyMergeStep(asked: Asked, record: JournalRecord): Cause[] | null {
@@ -103,12 +103,7 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
       ),
     ];
   if (newest === merged) return [mergeCause(asked, merged)];
-  if (newest === frozen)
-    return [
-      cause('frozen', frozen, t('Region {region} was frozen for a merge.', { region }), () =>
-        whyFrozen(asked, region, frozen),
-      ),
-    ];
+  if (newest === frozen) return [frozenCause(asked, frozen)];
   if (newest === thawed)
     return [
       cause(
@@ -126,6 +121,24 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
       () => whyOrdered(asked, region, newest),
     ),
   ];
+}
+
+function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
+  const { region } = frozen.event;
+  return cause('frozen', frozen, t('Region {region} was frozen for a merge.', { region }), () =>
+    whyFrozen(asked, region, frozen),
+  );
+}
+
+/** Why a Region that is frozen now is so. */
+export function freezeOf(asked: Asked, region: RegionId): Cause[] {
+  const frozen = last(
+    asked,
+    'raftstore/merge-prepared',
+    asked.world.at,
+    ({ event }) => event.region === region,
+  );
+  return frozen === null ? [] : [frozenCause(asked, frozen)];
 }
 
 export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {

@@ -4,7 +4,7 @@
 import { t } from '../../language/translate.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { LossReason } from '../../sim/event.ts';
-import { isHeldBy, kindOf } from '../../sim/network.ts';
+import { isHeldBy, kindOf, sameHold } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -227,7 +227,7 @@ export const regionOf = (message: Message): RegionId | null =>
   'regionId' in message ? message.regionId : null;
 
 /** The command that held or delayed a message: one for this very message, or a hold of its kind. */
-function stallerOf(asked: Asked, stall: Fate): RecordOf<'command/given'> | null {
+export function stallerOf(asked: Asked, stall: Fate): RecordOf<'command/given'> | null {
   const own = withId(asked, 'command/given', stall, stall.cause);
   if (own !== null) return own;
   const sent = sentOf(asked, stall);
@@ -238,7 +238,7 @@ function stallerOf(asked: Asked, stall: Fate): RecordOf<'command/given'> | null 
   );
 }
 
-function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
+export function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
   const lost = lostBy(asked, way, span, 'chance');
   const [first] = lost;
   if (first === undefined) return [];
@@ -254,10 +254,19 @@ function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
   ];
 }
 
-/** The command that makes a link lose messages now, even if it has lost none at this instant. */
-export function lossiness(asked: Asked, way: Way): Cause[] {
-  const set = settingOf(asked, way, asked.world.at, 'lossPerMillion');
-  return set === null || set.event.lossPerMillion === 0 ? [] : commandBehind(asked, set);
+/** The commands that make a link lose or hold messages now, even if they have met none at this instant. */
+export function standingFaults(asked: Asked, way: Way): Cause[] {
+  const { at, holds } = asked.world;
+  const set = settingOf(asked, way, at, 'lossPerMillion');
+  const held = holds
+    .filter(({ from, to }) => (from ?? way.from) === way.from && (to ?? way.to) === way.to)
+    .map((hold) =>
+      lastCommand(asked, at, (each) => each.type === 'hold-kind' && sameHold(each, hold)),
+    );
+  return [
+    ...(set === null || set.event.lossPerMillion === 0 ? [] : commandBehind(asked, set)),
+    ...held.flatMap(commandCause),
+  ];
 }
 
 /** A link counts as slow from this multiple of the cluster's latency on. */

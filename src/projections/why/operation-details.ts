@@ -15,7 +15,7 @@ import type { TraceSpan } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { answer, decided, type Root } from './cause.ts';
 import { handled, type Journey } from './delays.ts';
-import { entryProgress } from './entry-answers.ts';
+import { entryProgress } from './entry.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): [Root, ...Root[]] {
   const { op, client, ended, trace } = journey;

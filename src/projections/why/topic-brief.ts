@@ -36,7 +36,12 @@ export function explain(asked: Asked, topic: Topic): Explanation {
   const { root } = brief.reason;
   const claims = [...(topic.claims ?? [])];
   if (root.kind === 'command')
-    claims.push({ type: 'caused', command: root.n, from: root.at, to: asked.world.at });
+    claims.push({
+      type: 'caused',
+      command: root.n,
+      from: root.at,
+      to: topic.until ?? asked.world.at,
+    });
   return { brief, roots: topic.roots ?? [topic.answer], claims };
 }
 

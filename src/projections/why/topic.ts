@@ -28,6 +28,8 @@ export interface Topic {
   readonly region?: RegionId | null;
   /** Since when something has been stuck. A written rule that has said no since then is the reason. */
   readonly since?: Micros | undefined;
+  /** When the thing in question happened, if it is over. */
+  readonly until?: Micros | undefined;
   /** Whether a judge's finding is about this thing. */
   readonly concerns?: (violation: Violation) => boolean;
 }

@@ -1,30 +1,28 @@
 // Why something is as it is. One search gives a tree: its roots are the answer, with the rule that blocks or decided, and the
 // rest is the chain. The engine wrote its verdicts into the journal, so nothing is decided again here.
 
-import { must } from '../../base/assert.ts';
 import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { clock, series } from '../state/format.ts';
-import { reasonedRule } from '../rules/rule-words.ts';
-import { reasonSentence, type Brief } from './brief.ts';
-import type { Root } from './cause.ts';
-import { chainOf, type Step } from './chain.ts';
-import { whyClient, whyOperation } from './operation.ts';
-import { whyEntry } from './entry-answers.ts';
-import { whyEvent, whyLink, whyMessage } from './event-answers.ts';
-import { whyKey } from './key.ts';
-import { whyMember, whyRoute } from './pd-answers.ts';
 import { atNow, type Asked } from '../journal/search.ts';
+import { reasonedRule } from '../rules/rule-words.ts';
+import { clock, series } from '../state/format.ts';
+import { reasonSentence, type Brief } from './brief.ts';
+import { chainOf, type Step } from './chain.ts';
 import type { Claim } from './claims.ts';
+import { whyEntry } from './entry.ts';
+import { whyEvent, whyMessage } from './event.ts';
 import type { Explanation } from './explanation.ts';
-import { whyRegion, whyStore, whyVote } from './store-answers.ts';
+import { whyKey } from './key.ts';
+import { whyLink } from './link.ts';
+import { whyClient, whyOperation } from './operation.ts';
+import { whyMember, whyRoute } from './pd-answers.ts';
+import { whyRegion } from './region.ts';
+import { whyStore } from './store.ts';
 import type { WhySubject } from './subject.ts';
-import { topicBrief } from './topic-brief.ts';
-import { topicOf, type Layered } from './topics.ts';
 import { whyTransaction } from './transaction.ts';
-import { whyDown } from './why-down.ts';
+import { whyVote } from './vote.ts';
 import { writtenAnswers } from './written-rules.ts';
 
 export interface WhyAnswer {
@@ -41,14 +39,13 @@ export interface WhyAnswer {
 }
 
 const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
-  store: (subject, asked) =>
-    whyDown(asked, subject.store) ?? layered(asked, subject, whyStore(asked, subject)),
-  vote: (subject, asked) => layered(asked, subject, [whyVote(asked, subject)]),
-  entry: (subject, asked) => layered(asked, subject, [whyEntry(asked, subject)]),
-  region: (subject, asked) => layered(asked, subject, [whyRegion(asked, subject.region)]),
-  link: (subject, asked) => layered(asked, subject, [whyLink(asked, subject)]),
-  message: (subject, asked) => layered(asked, subject, [whyMessage(asked, subject.sent)]),
-  event: (subject, asked) => layered(asked, subject, [whyEvent(asked, subject.n)]),
+  store: (subject, asked) => whyStore(asked, subject),
+  vote: (subject, asked) => whyVote(asked, subject),
+  entry: (subject, asked) => whyEntry(asked, subject),
+  region: ({ region }, asked) => whyRegion(asked, region),
+  link: (subject, asked) => whyLink(asked, subject),
+  message: ({ sent }, asked) => whyMessage(asked, sent),
+  event: ({ n }, asked) => whyEvent(asked, n),
 
   route: (subject, asked) => whyRoute(asked, subject.region),
   member: (subject, asked) => whyMember(asked, subject.member),
@@ -84,20 +81,6 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
     chain: chain.steps,
     claims: [...claims, ...roots.flatMap((root) => root.claims ?? []), ...chain.claims],
   };
-}
-
-function layered(asked: Asked, subject: Layered, roots: readonly Root[]): Explanation {
-  const [first, ...rest] = roots;
-  const event = subject.type === 'event' ? asked.records.numbered(subject.n)?.event : undefined;
-  if (
-    event?.type.startsWith('client/') &&
-    event.type !== 'client/op-started' &&
-    'op' in event &&
-    event.op !== null
-  )
-    return whyOperation(asked, event.op);
-  const brief = topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]));
-  return { brief, roots, claims: [] };
 }
 
 /** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
