@@ -9,6 +9,7 @@ import type { Cost, SpanKind, Trace } from '../../projections/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { Icon } from '../components/icon.tsx';
 import { typeScale, useSize } from '../components/use-size.ts';
+import { useLooking } from '../state/cluster/live.ts';
 import { placeMarks, rowsOf, scaleOf, ticksOf } from './waterfall-layout.ts';
 import type { Domain, DrawnSpan, WaterfallMark, WaterfallRow } from './waterfall-layout.ts';
 
@@ -59,8 +60,8 @@ export interface WaterfallProps<S> {
   /** The axis counts from here. It is the start of the domain by default, and 0 gives the cluster's clock. */
   readonly zero?: Micros;
   readonly marks?: readonly WaterfallMark[];
-  /** A line stands at this moment, which is usually `useLooking()?.at`. */
-  readonly playhead?: Micros | undefined;
+  /** A line marks the past moment that is on the screen. */
+  readonly hasPlayhead?: boolean;
   /** The id of the selected row. */
   readonly selected?: string | null;
   readonly onSelect?: (span: S, id: string) => void;
@@ -74,15 +75,7 @@ export interface WaterfallProps<S> {
 
 /** It scrolls by itself, so its parent only has to limit its height. */
 export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
-  const {
-    label,
-    spans,
-    domain,
-    zero = domain[0],
-    marks = [],
-    selected = null,
-    playhead = -1,
-  } = props;
+  const { label, spans, domain, zero = domain[0], marks = [], selected = null } = props;
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
   const [focused, setFocused] = useState<string | null>(null);
   const tree = useRef<HTMLDivElement>(null);
@@ -201,9 +194,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             {placed.map(({ at, tone }, i) => (
               <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
             ))}
-            {playhead >= domain[0] && playhead <= domain[1] && (
-              <b style={{ left: percent(place(playhead)) }} />
-            )}
+            {props.hasPlayhead === true && <Playhead domain={domain} />}
           </div>
         </div>
       </div>
@@ -267,4 +258,10 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
       </div>
     </div>
   );
+}
+
+/** It can move with every frame, so it is drawn apart from the rows. */
+function Playhead({ domain }: { readonly domain: Domain }) {
+  const at = useLooking()?.at ?? -1;
+  return at >= domain[0] && at <= domain[1] && <b style={{ left: percent(scaleOf(domain)(at)) }} />;
 }

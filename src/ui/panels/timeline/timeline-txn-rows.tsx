@@ -25,7 +25,7 @@ export function TxnRows({ txns, layout, rows }: RowsProps) {
           key={startTs}
           type="button"
           title={t('Show where {txn}’s time went', { txn: name })}
-          onClick={() => openTrace({ type: 'transaction', name })}
+          onClick={() => openTrace({ type: 'transaction', name, startTs })}
         >
           <b className="timeline-txn-name ellipsis" style={{ width: px(layout.left) }}>
             {name}

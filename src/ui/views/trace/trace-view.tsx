@@ -13,7 +13,7 @@ import type { ViewProps } from '../../drawing/view-props.ts';
 import { TraceBar, Waterfall, type WaterfallMark } from '../../drawing/waterfall.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench, tracedIn } from '../../navigation/route.ts';
-import { useLive, useLooking } from '../../state/cluster/live.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -80,7 +80,6 @@ function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly trace
   const live = useLive();
   const scene = useScene();
   const selected = useStep(key)?.id ?? null;
-  const playhead = useLooking()?.at;
   const box = useRef<HTMLDivElement>(null);
   const isAsked = useRoute(tracedIn) !== undefined;
   useEffect(() => {
@@ -102,7 +101,7 @@ function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly trace
         domain={[trace.from, Math.min(end, trace.to + BACKGROUND * lengthOf(trace))]}
         marks={marks}
         timeOf={(span) => spanTime(span, trace.from)}
-        playhead={playhead}
+        hasPlayhead
         selected={selected}
         onSelect={(span, id) => selectStep(live, { key, id, span })}
         startsUnfolded={(span, id) =>
