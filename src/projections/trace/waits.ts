@@ -185,7 +185,8 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
     const children = span.children.map((child, i) => {
       if (i === place) return { ...child, facts: lock };
       if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);
-      return before === null ? child : counted(child, 'lock', before);
+      // The lock's holder takes the key's latch as it commits.
+      return before === null ? child : counted(child, 'lock', before, 'latch');
     });
     return { row: { ...row, span: { ...span, children } }, lock };
   });

@@ -433,25 +433,25 @@ function lockCause(
   };
 }
 
-/** A client that already knows what became of a lock's owner deals with the lock without waiting. */
-function locksRefused(
-  asked: Asked,
-  { op, started, to }: Course,
-  delays: readonly Delay[],
-): Cause[] {
-  const [met] = during(
-    asked,
-    'client/lock-met',
-    { from: started.at, to },
-    ({ event }) => event.op === op,
-  );
-  if (met === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
-  const { key, lockTs: startTs } = met.event;
-  return [
-    lockCause(asked, met, { key, startTs }, () =>
-      whyLocked(asked, startTs, { from: met.at, to: met.at }, key),
+/** A lock can end a request without any wait: the client knows what became of its owner, or waiting would be a deadlock. */
+function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): Cause[] {
+  const { op, started, to } = course;
+  const span = { from: started.at, to };
+  const [locking] = during(asked, 'client/txn-locking', span, ({ event }) => event.op === op);
+  const [met] = [
+    ...during(
+      asked,
+      'txn/deadlock-found',
+      span,
+      ({ event }) => event.startTs === locking?.event.startTs,
     ),
+    ...during(asked, 'client/lock-met', span, ({ event }) => event.op === op),
   ];
+  if (met === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
+  const { key, lockTs } = met.event;
+  const because = (): Cause[] =>
+    ofKind(whyLocked(asked, lockTs, { from: met.at, to: met.at }, key), 'action');
+  return [lockCause(asked, met, { key, startTs: Number(lockTs) }, because)];
 }
 
 /** What killed a node during this time. */
