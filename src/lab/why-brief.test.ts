@@ -61,7 +61,7 @@ test('the cause that cost the most is named, and the others are counted', async 
   const lab = await after(['kill s2', 'put a 1', DONE, 'disk s3 slow 600ms', 'put a 2', DONE]);
   expect(await said(lab, 'why op 2')).toMatch(/^Nothing went wrong/);
   expect(await said(lab, 'why op 3')).toMatch(
-    /^You slowed S3’s disk by 600 ms, and c1 waited 0\.6\d s for a disk write \(and one more cause\)\.$/,
+    /^You slowed down the disk of S3 by 600 ms, and c1 waited 0\.6\d s for a disk write \(and one more cause\)\.$/,
   );
 });
 
@@ -129,7 +129,7 @@ test('a lossy link says so between two losses', async () => {
 
 test('of two slow disks, the one that completed the majority is named', async () => {
   const lab = await after(['disk s2 slow 400ms', 'disk s3 slow 800ms', 'put a 1', DONE]);
-  expect(await said(lab, 'why op 2')).toMatch(/^You slowed S2’s disk by 400 ms/);
+  expect(await said(lab, 'why op 2')).toMatch(/^You slowed down the disk of S2 by 400 ms/);
 });
 
 test('a disk that is slower by a millisecond does not hold up a Region', async () => {

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import type { RecordOf } from '../projections/journal/search.ts';
 import { leaderGaps } from '../projections/why/leader-gaps.ts';
-import { why, whyText } from '../projections/why/why.ts';
 import { kindOf } from '../sim/network.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { plainSpaces, whyOf } from '../testing/harness/why-of.ts';
@@ -34,6 +33,7 @@ const S3_NEEDS_SNAPSHOT =
 test('a voter that waits for a snapshot is out of reach', async () => {
   const lab = await after(`${S3_NEEDS_SNAPSHOT}; wait 1s; kill s2; put ann 1; wait 600ms`);
   const answer = await told(lab, newestEntry(lab));
+  expect(answer).toContain('S2 is down, S3 is waiting for a snapshot.');
   expect(answer).toContain('S1 needed a majority, and had to wait for S2 and S3.');
   expect(answer).toMatch(
     /S3 has waited .* for a snapshot.*\n.*You started to hold back snapshot-chunk/,
@@ -99,8 +99,6 @@ test('the first election names the tie before it', async () => {
 });
 
 test('a Region that is frozen, merged away or given up says so, and has no gap afterward', async () => {
-  const about = (lab: Lab): string =>
-    whyText(why({ world: lab.world, records: lab.journal }, { type: 'region', region: 1001 }));
   const gaps = (lab: Lab): unknown[] =>
     leaderGaps({ world: lab.world, records: lab.journal }, 1001, {
       from: lab.world.at - 1,
@@ -109,13 +107,19 @@ test('a Region that is frozen, merged away or given up says so, and has no gap a
   const merging = await after(
     "split m; wait 1s; merge r1001 r1; wait until {seen('raftstore/merge-prepared')}",
   );
-  expect(about(merging)).toMatch(/^You asked PD to merge .* was frozen for a merge/);
+  expect(await told(merging, 'why r1001')).toMatch(
+    /^You asked PD to merge .* was frozen for a merge/,
+  );
   await runAll(merging, ['wait 3s', 'kill s1', 'wait 1s']);
-  expect(about(merging)).toMatch(/^You asked PD to merge .* was merged into Region 1/);
+  expect(await told(merging, 'why r1001')).toMatch(
+    /^You asked PD to merge .* was merged into Region 1/,
+  );
   const recovered = await after(
     'isolate s3; split m; wait 1s; destroy s1; destroy s2; heal; wait 4s; unsafe remove-failed-stores s1,s2; wait 6s',
   );
-  expect(about(recovered)).toMatch(/^You .* the unsafe recovery gave up Region 1001/);
+  expect(await told(recovered, 'why r1001')).toMatch(
+    /^You .* the unsafe recovery gave up Region 1001/,
+  );
   expect([...gaps(merging), ...gaps(recovered)]).toEqual([]);
 });
 

@@ -67,7 +67,12 @@ function subjectOf(args: Args): WhySubject {
     return args.done
       ? { type: 'key', key: 'event' }
       : { type: 'event', n: args.count('event-number', MOST, 0) };
-  if (/^r\d+$/.test(args.peek() ?? '')) return { type: 'region', region: args.region() };
+  // A Region that no longer exists has an answer too.
+  if (/^r\d{1,9}$/.test(args.peek() ?? ''))
+    return {
+      type: 'region',
+      region: Number(args.take('region', { type: 'region' }).text.slice(1)),
+    };
   if (args.isWord('leader'))
     return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
   const token = args.take('subject', { type: 'subject' });

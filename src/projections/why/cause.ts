@@ -41,7 +41,6 @@ export type CauseKind =
   | 'snapshot-wait'
   // Requests and transactions
   | 'waited'
-  | 'no-answer'
   | 'refused'
   | 'no-route'
   | 'earlier-failure'
@@ -78,8 +77,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly rule?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
-  /** The same for a brief: as what a cause led to, or in one sentence without a period. */
-  readonly gist?: { readonly effect?: string; readonly plain?: string };
+  /** The same for a brief, as what a root led to. */
+  readonly gist?: { readonly effect?: string };
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }

@@ -1,9 +1,9 @@
-// A command as the first half of a sentence, and as what a replay leaves out. The event list's lines are too long for either.
+// A command as the first half of a sentence, and as what a replay leaves out.
 
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
-import type { DiskFault } from '../../sim/disk.ts';
-import { microsOf, SETTINGS, type SettingName } from '../../tikv/config.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
+import { commandLine } from '../commands/all.ts';
 import { brokenName } from '../rules/mutation-words.ts';
 import type { GivenCommand } from '../state/acts.ts';
 import { commas, counted, duration, nameIn, namesIn } from '../state/format.ts';
@@ -22,32 +22,33 @@ export function settingValue(name: SettingName, value: number | boolean): string
     : commas(value);
 }
 
-/** One clause, without a period: `You killed S1`. */
+/** The event list's lines for these commands go on to explain them, and a clause has only the part in bold. */
+const EXPLAINED: readonly Command['type'][] = [
+  'destroy',
+  'kill-at',
+  'crash',
+  'load',
+  'latency',
+  'drop',
+];
+
+/** One clause, without a period: `You killed S1`. It has the event list's wording wherever more can follow that. */
 export function deedWords(given: GivenCommand, voice: Voice): string {
   const { command } = given;
   const actor = actorSubject(voice.actor);
-  const node = 'node' in command && command.node !== null ? nameIn(given, command.node) : '';
   switch (command.type) {
-    case 'kill':
-      return t('{actor} killed {node}', { actor, node });
-    case 'pause':
-      return t('{actor} paused {node}', { actor, node });
-    case 'destroy':
-      return t('{actor} destroyed {node}', { actor, node });
-    case 'kill-at':
-      return t('{actor} set {node} to die during its commit', { actor, node });
     case 'isolate':
-      return t('{actor} cut off {node}', { actor, node });
+      return t('{actor} cut off {node}', { actor, node: nameIn(given, command.node) });
     case 'join':
-      return t('{actor} added {node}', { actor, node });
-    case 'disk':
-      return diskWords(command.fault, actor, node);
+      return t('{actor} added {node}', { actor, node: nameIn(given, command.node) });
+    case 'cut':
+      return t('{actor} cut the link from {from} to {to}', {
+        actor,
+        from: nameIn(given, command.from),
+        to: nameIn(given, command.to),
+      });
     case 'power-cut':
       return t('Closing this cluster cut its power');
-    case 'crash':
-      return t('{node} crashed', { node });
-    case 'load':
-      return t('{actor} started a load on {client}', { actor, client: command.client });
     case 'outside':
       return t('A program sent {rpc}', { rpc: command.rpc });
     case 'config-set':
@@ -61,89 +62,33 @@ export function deedWords(given: GivenCommand, voice: Voice): string {
         ? ruleOffWords()
         : t('{actor} switched off the rule {name}', { actor, name: brokenName(command.rule) });
     default:
-      return networkWords(given, actor) ?? actWords({ type: 'command', given }, voice);
+      return partitionWords(given, actor) ?? lineWords({ ...given, standing: null }, voice);
   }
 }
 
-function diskWords(fault: DiskFault, actor: string, node: string): string {
-  switch (fault.type) {
-    case 'none':
-      return t('{actor} repaired {node}’s disk', { actor, node });
-    case 'slow':
-      return t('{actor} slowed {node}’s disk by {delay}', {
-        actor,
-        node,
-        delay: duration(fault.by),
-      });
-    case 'stuck':
-      return t('{actor} made {node}’s disk hang', { actor, node });
-    case 'almost-full':
-      return t('{actor} almost filled {node}’s disk', { actor, node });
-    case 'full':
-      return t('{actor} filled {node}’s disk', { actor, node });
-    case 'lying':
-      return t('{actor} made {node}’s disk lie', { actor, node });
-  }
-}
-
-/** Null where the event list's line is short enough. */
-function networkWords(given: GivenCommand, actor: string): string | null {
+function lineWords(given: GivenCommand, voice: Voice): string {
   const { command } = given;
-  if ('latency' in command && command.latency <= microsOf(SETTINGS['network.latency'].teach))
-    return null;
-  switch (command.type) {
-    case 'partition': {
-      const [first = [], ...others] = command.oneWay
-        ? command.groups
-        : command.groups.toSorted((a, b) => a.length - b.length);
-      const nodes = namesIn(given, first);
-      const count = others.flat().length;
-      if (others.length > 1) return null;
-      if (count > 3)
-        return t('{actor} cut {nodes} off from {count} other nodes', {
-          actor,
-          nodes,
-          count: counted(count),
-        });
-      return t('{actor} cut {nodes} off from {others}', {
+  const isExplained =
+    command.type === 'disk' ? command.fault.type !== 'slow' : EXPLAINED.includes(command.type);
+  const bold = commandLine(given, voice)?.parts.find(({ tone }) => tone === 'strong');
+  return isExplained && bold ? bold.text : actWords({ type: 'command', given }, voice);
+}
+
+/** Null unless the command splits the network in two. */
+function partitionWords(given: GivenCommand, actor: string): string | null {
+  const { command } = given;
+  if (command.type !== 'partition' || command.groups.length > 2) return null;
+  const [first = [], others = []] = command.oneWay
+    ? command.groups
+    : command.groups.toSorted((a, b) => a.length - b.length);
+  const nodes = namesIn(given, first);
+  return others.length > 3
+    ? t('{actor} cut {nodes} off from {count} other nodes', {
         actor,
         nodes,
-        others: namesIn(given, others.flat()),
-      });
-    }
-    case 'cut':
-      return t('{actor} cut the link from {from} to {to}', {
-        actor,
-        from: nameIn(given, command.from),
-        to: nameIn(given, command.to),
-      });
-    case 'lag':
-      return t('{actor} slowed {node}’s links to {latency}', {
-        actor,
-        node: nameIn(given, command.node),
-        latency: duration(command.latency),
-      });
-    case 'latency':
-      return t('{actor} slowed the link between {nodes} to {latency}', {
-        actor,
-        nodes: namesIn(given, [command.a, command.b]),
-        latency: duration(command.latency),
-      });
-    case 'hold-kind':
-      return command.kind === null && command.from !== null && command.to === null
-        ? t('{actor} held back every message from {node}', {
-            actor,
-            node: nameIn(given, command.from),
-          })
-        : null;
-    case 'drop':
-      return t('{actor} dropped a message from {node}', {
-        actor,
-        node: nameIn(given, command.message.node),
-      });
-    default:
-      return null;
-  }
+        count: counted(others.length),
+      })
+    : t('{actor} cut {nodes} off from {others}', { actor, nodes, others: namesIn(given, others) });
 }
 
 /** `You killed S1, the leader`. A comma or the sentence's end must follow. */

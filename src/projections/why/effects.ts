@@ -53,7 +53,6 @@ const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
     t('{store} could not commit entry {index} before another leader replaced it', { store, index }),
   behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),
   waited: (_, client) => t('{client} had to wait', { client }),
-  'no-answer': (_, client) => t('{client} got no answer', { client }),
   refused: (_, store) => t('{store} turned the request away', { store }),
   'no-route': () => t('PD could not say where the key was'),
   'earlier-failure': () => t('the transaction had already failed'),

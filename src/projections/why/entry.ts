@@ -161,7 +161,9 @@ export function entryProgress(asked: Asked, entry: Entry): Root {
     );
   const holder = [best, ...replicas].find(({ log }) => log.lastIndex >= index);
   if (holder === undefined) return absent(asked, best, index);
-  return isCommitted(asked, entry) ? commitState(asked, entry) : uncommitted(asked, holder, index);
+  return isCommitted(asked, entry)
+    ? commitState(asked, holder, entry)
+    : uncommitted(asked, holder, index);
 }
 
 function absent(asked: Asked, { store, region, log }: Replica, index: number): Root {
@@ -187,10 +189,19 @@ function absent(asked: Asked, { store, region, log }: Replica, index: number): R
   return answer(cut, sentence);
 }
 
-function commitState(asked: Asked, entry: Entry): Root {
+function commitState(asked: Asked, { store: holder, log }: Replica, entry: Entry): Root {
   const { index } = entry;
   const { committed: decision } = historyOf(asked, entry, asked.world.at);
-  if (decision === null) return unexplained(asked, t('Entry {index} is committed.', { index }));
+  if (decision === null) {
+    const known =
+      index < log.firstIndex
+        ? t(
+            'Entry {index} is committed and applied. {store} has compacted its log up to entry {compacted}.',
+            { index, store: nodeName(holder), compacted: log.firstIndex - 1 },
+          )
+        : t('Entry {index} is committed.', { index });
+    return unexplained(asked, known);
+  }
   const { term, by, verdicts, index: highest } = decision.event;
   const store = nodeName(decision.id.node);
   const time = clock(decision.at);
@@ -228,7 +239,7 @@ function uncommitted(asked: Asked, best: Replica, index: number): Root {
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
   const silences = best.progress
     .filter(({ matched }) => matched < index)
-    .map(({ store }) => silenceWords(world, best.store, store));
+    .map(({ store }) => silenceWords(world, best, store));
   const leader = leaderOf(world, region);
   const sentence = paragraph([
     holders.length === 0

@@ -45,7 +45,7 @@ export function regionAt(asked: Asked, { store, region }: Member, at: Micros): R
 }
 
 /** What a store needs from a majority: that it has the log up to an index, that it answers at all, or its votes. */
-export type Need = { readonly index: number } | 'answers' | 'votes';
+type Need = { readonly index: number } | 'answers' | 'votes';
 
 /** The Raft messages of a Region that serve this need, in either direction. */
 export const messagesFor =

@@ -67,14 +67,6 @@ export function stopsOf(asked: Asked, node: NodeId, span: Span): Stop[] {
     .toSorted((a, b) => a.n - b.n);
 }
 
-/** The part of this time before a node died. What happened afterward cannot have kept it waiting. */
-export function whileAlive(asked: Asked, node: NodeId, span: Span): Span {
-  const death = stopsOf(asked, node, span).find(
-    ({ at, event }) => at >= span.from && event.type !== 'node/paused',
-  );
-  return { ...span, to: death?.at ?? span.to };
-}
-
 export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): Cause[] {
   if (record.event.type === 'node/panicked')
     return [

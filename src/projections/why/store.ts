@@ -321,7 +321,7 @@ function candidateState(asked: Asked, replica: Replica): Root {
   const failed = order?.event.failed.map(storeNode) ?? [];
   const silent = votersWho('coming')
     .filter((voter) => !failed.includes(voter))
-    .map((voter) => silenceWords(asked.world, replica.store, voter));
+    .map((voter) => silenceWords(asked.world, replica, voter));
   const sentence =
     silent.length === 0
       ? asSentence(tally)

@@ -36,12 +36,6 @@ export const commandOf = ({ act }: Cause): Command | null =>
 export const isWork = (command: Command | null): boolean =>
   command?.type === 'request' || command?.type === 'load' || command?.type === 'outside';
 
-/** The requests and loads in a tree. */
-export const workAmong = (causes: readonly Cause[]): Cause[] =>
-  suspectsIn(causes)
-    .map(({ cause }) => cause)
-    .filter((cause) => isWork(commandOf(cause)));
-
 export const isFault = (command: Command | null): boolean =>
   command !== null && (command.type === 'kill-at' || commandMark(command).kind === 'fault');
 

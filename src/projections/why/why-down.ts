@@ -1,9 +1,10 @@
-// Answers why a node does not run.
+// Answers why a node does not run, and says why a store is silent.
 
 import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { clock, duration, nameIn, nodeName } from '../state/format.ts';
+import type { Replica } from '../state/raft.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
 import { answer, unexplained, type Root } from './cause.ts';
@@ -38,7 +39,7 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
 }
 
 /** Only the newest stop gave the node its present status. */
-export function whyNotUp(asked: Asked, id: NodeId): Root {
+function whyNotUp(asked: Asked, id: NodeId): Root {
   const stop = stopsOf(asked, id, present(asked)).at(-1);
   if (stop !== undefined)
     return answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id));
@@ -76,7 +77,10 @@ function stopWords(asked: Asked, { event, at, cause }: Stop): string {
 }
 
 /** Why a store has not answered `asker`, as a clause. */
-export function silenceWords(world: World, asker: NodeId, silent: NodeId): string {
+export function silenceWords(world: World, replica: Replica, silent: NodeId): string {
+  const asker = replica.store;
+  const progress =
+    replica.role === 'leader' ? replica.progress.find((each) => each.store === silent) : undefined;
   const store = nodeName(silent);
   if (!isAlive(world, silent)) return t('{store} is down', { store });
   if (world.nodes[silent]?.status === 'paused') return t('{store} is paused', { store });
@@ -84,6 +88,7 @@ export function silenceWords(world: World, asker: NodeId, silent: NodeId): strin
     return t('{store} is behind a cut link', { store });
   if (world.links[linkKey(silent, asker)]?.cut === true)
     return t('{store} cannot answer, because its link is cut', { store });
+  if (progress?.state === 'snapshot') return t('{store} is waiting for a snapshot', { store });
   return world.nodes[silent]?.diskFault.type === 'stuck'
     ? t('{store} has a hung disk', { store })
     : t('{store} has not answered yet', { store });
