@@ -130,6 +130,25 @@ test('without the records, Loom says that it cannot tell', async () => {
   expect(ask(lab, 'ann', late).first).toContain('The raw key ann holds 1. Loom cannot tell');
 });
 
+test('the frequent records go first, and no key is then called unwritten', async () => {
+  const lab = await after('put ann 1;; begin;; put bob 1;; commit;; begin pessimistic;; lock cy');
+  const without = (...types: string[]) =>
+    recordsOf(lab.all.filter(({ event }) => !types.includes(event.type)));
+  const silent = without('network/sent');
+  expect(['ann', 'bob', 'cy'].map((key) => ask(lab, key, silent).first)).toEqual([
+    expect.stringMatching(/^You asked c1 to write ann = 1/),
+    expect.stringMatching(/^You asked c1 to commit/),
+    expect.stringMatching(/^You asked c1 to lock cy/),
+  ]);
+  await runAll(lab, ['rollback', 'delete-range a z --txn', 'wait 2s']);
+  expect(ask(lab, 'bob', without('mvcc/write-written')).first).toContain('cannot tell');
+});
+
+test('a value does not outlive the last of its disks', async () => {
+  const lab = await after('put ann 1;; destroy s1; destroy s2; destroy s3');
+  expect(ask(lab, 'ann').first).toMatch(/^Entry 7 .* no longer has that change/);
+});
+
 test('after a recovery, a key names the lost write and the one that survived', async () => {
   const lab = await after(
     'put ann 1;; isolate s3; put ann 2;; put bob 2;; destroy s1; destroy s2; heal; wait 4s; unsafe remove-failed-stores s1,s2; wait 5s',

@@ -39,8 +39,12 @@ test('a transfer that meets a new leader', async () => {
   await program.ask('s2', prewrite);
   expect(await program.run('locks')).toMatch(/ann: .*primary ann[^]*bob: /);
   expect(await program.run('why ann')).toMatchInlineSnapshot(`
-    "ann is locked by p1, which is locking its keys. Its primary is ann, and the lock expires in 2.3 s.
-      record s2#111, at 2.646"
+    "A program sent KvPrewrite, and transaction p1 still holds its lock on ann.
+    ann is locked by p1, which is locking its keys. Its primary is ann, whose lock expires in 2.3 s.
+      record s2#113, at 2.646
+    Because:
+      2.646  Entry 8 of Region 1 prewrote ann for transaction p1.
+        2.513  A program sent KvPrewrite."
   `);
   const commitTs = await program.tso();
   await program.ask('s2', { type: 'commit', keys: ['ann', 'bob'], startTs, commitTs });

@@ -1,7 +1,7 @@
 // What a key's Region has of it now. A replica that is down or behind may still have a value or a lock that is long gone.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
@@ -42,11 +42,14 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
 
 const termAt = ({ log, applied, term }: Replica): number => entryAt(log, applied)?.term ?? term;
 
-/** Whether a later leader lacks this applied entry. That takes a lying disk, a rule that is off, or an unsafe recovery. */
+/** Whether an applied entry is gone: with every disk that had it, or because a later leader lacks it. */
 export function undoes(
   world: World,
   { region, index, term }: { region: RegionId; index: number; term: number },
 ): boolean {
+  const peers = world.regions[region]?.region.peers;
+  if (peers?.every(({ storeId }) => world.nodes[storeNode(storeId)]?.status === 'destroyed'))
+    return true;
   const leader = leaderOf(world, region);
   if (leader === null || leader.term <= term) return false;
   return index > leader.log.lastIndex || (entryAt(leader.log, index)?.term ?? term) !== term;

@@ -19,6 +19,7 @@ export function actWords(act: Act, voice: Voice = OWN_VOICE): string {
     });
   }
   const { command } = act.given;
+  if (command.type === 'outside') return t('A program sent {rpc}', { rpc: command.rpc });
   const actor = actorSubject(voice.actor);
   if (command.type === 'request')
     return t('{actor} asked {client} to {operation}', {

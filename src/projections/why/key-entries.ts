@@ -7,6 +7,7 @@ import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { outsideCall } from '../../tikv/client/outside.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { DescribedEntry, EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
@@ -14,6 +15,7 @@ import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 import type { LostEntry } from '../state/clients.ts';
 import type { LockRow } from '../state/mvcc.ts';
 import { writesIn } from '../state/recovery.ts';
+import { isWhole } from './cause.ts';
 import { operationOfCall } from './requests.ts';
 
 /** The record with which the first replica reported an entry as applied. */
@@ -167,18 +169,24 @@ export function lossOf(
   return loss === undefined ? null : { region, index, at: loss.at };
 }
 
-/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
-export function callBehind(
+const proposalOf = (
   asked: Asked,
   { at, event: entry }: Applied,
-): { client: NodeId; op: number; does: string } | null {
-  const proposed = last(
+): RecordOf<'raftstore/proposed'> | null =>
+  last(
     asked,
     'raftstore/proposed',
     at,
     ({ event: { region, index, term } }) =>
       region === entry.region && index === entry.index && term === entry.term,
   );
+
+/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
+export function callBehind(
+  asked: Asked,
+  applied: Applied,
+): { client: NodeId; op: number; does: string } | null {
+  const proposed = proposalOf(asked, applied);
   if (proposed === null) return null;
   const { client, request } = proposed.event;
   const message = last(
@@ -194,19 +202,58 @@ export function callBehind(
   return op === null ? null : { client, op, does: message.request.type };
 }
 
-/** Whether every entry that could have written the key is on record, back to the cluster's empty disks. */
+/** Messages are the first records to go. An operation is still certain if it is the only one that asked for this. */
+export function onlyOperation(records: readonly { event: { op: number } }[]): number | null {
+  const ops = new Set(records.map(({ event }) => event.op));
+  return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
+}
+
+/** The requests that could be behind a write. */
+export function askersOf(
+  asked: Asked,
+  key: Bytes,
+  { applied, value, startTs }: KeyWrite,
+): RecordOf<'client/txn-prewriting' | 'client/op-started'>[] {
+  if (startTs !== null)
+    return soFar(asked, 'client/txn-prewriting', ({ event }) => event.startTs === startTs);
+  const client = proposalOf(asked, applied)?.event.client;
+  return soFar(asked, 'client/op-started', ({ n, id, event: { request } }) => {
+    if (id.node !== client || n > applied.n) return false;
+    if (request.type === 'put' || request.type === 'cas')
+      return request.key === key && request.value === value;
+    if (request.type === 'batch-put')
+      return request.pairs.some(([each, to]) => each === key && to === value);
+    if (value !== null) return false;
+    if (request.type === 'delete') return request.key === key;
+    if (request.type === 'batch-delete') return request.keys.includes(key);
+    return request.type === 'delete-range' && isInRange(key, request);
+  });
+}
+
+/** Whether the records show what became of every entry that names the key, back to the cluster's empty disks. */
 export function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
-  const { records } = asked;
-  const [started] = records.ofType('world/started');
-  if (started === undefined || records.ofType('raftstore/store-bootstrapped').length === 0)
-    return false;
-  if (records.numbered(started.n) !== null) return true;
-  // The frequent types of records go first. The entries themselves are enough if none of them names the key.
-  const taken = soFar(asked, 'raftstore/entries-taken', () => true);
-  const [elected] = records.ofType('raft/became-leader');
-  const namesKey = ({ content }: DescribedEntry): boolean =>
-    space === 'raw'
-      ? writesIn(content).some(([each]) => each === key)
-      : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key);
-  return taken[0]?.at === elected?.at && !taken.some(({ event }) => event.entries.some(namesKey));
+  const all = <T extends LoomEvent['type']>(type: T): RecordOf<T>[] =>
+    soFar(asked, type, () => true);
+  if (!isWhole(asked) || all('raftstore/store-bootstrapped').length === 0) return false;
+  // Each type of record is dropped from its oldest on, and the frequent types first.
+  const taken = all('raftstore/entries-taken');
+  if (taken[0]?.at !== all('raft/became-leader')[0]?.at) return false;
+  const named = taken
+    .flatMap(({ event }) => event.entries)
+    .filter(({ content }) =>
+      space === 'raw'
+        ? writesIn(content).some(([each]) => each === key)
+        : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
+    );
+  const applied = all('raftstore/applied').filter(({ event }) => event.refused !== true);
+  const [first] = applied;
+  const isFromStart =
+    !first ||
+    (first.event.region === taken[0]?.event.region &&
+      first.event.index === RAFT_INIT_LOG_INDEX + 1);
+  // An entry that commits only a Lock record names the key too.
+  const rows = soFar(asked, 'mvcc/write-written', ({ event }) => event.key === key);
+  const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
+  const ran = new Set(applied.map(({ event }) => event.digest));
+  return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));
 }

@@ -17,10 +17,12 @@ import { answer, cause, decided, decisive, type Cause, type Root } from './cause
 import type { Claim } from './claims.ts';
 import type { Explanation } from './explanation.ts';
 import {
+  askersOf,
   callBehind,
   isOnRecord,
   lockChangesOf,
   lossOf,
+  onlyOperation,
   soFar,
   writesOf,
   type Applied,
@@ -92,8 +94,8 @@ const lockIn = (asked: Asked, found: Findings): LockRow | null =>
 function valueTopic(asked: Asked, found: Findings): Topic {
   const { space, key, stored } = found;
   const write = surviving(asked, found, found.writes).at(-1);
-  const isWhole = write !== undefined || isOnRecord(asked, space, key);
-  const logged = write === undefined ? (isWhole ? null : undefined) : write.value;
+  const isKnown = write !== undefined || isOnRecord(asked, space, key);
+  const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
   const destroyed = logged === null ? null : destroyedOrigin(asked, found, write);
   const isUndone = write !== undefined && undoes(asked.world, write.applied.event);
   const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
@@ -180,23 +182,27 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite | undefined
   // Whoever resolves a lock only finishes the commit, so the value comes from the request that prewrote it.
   const isResolved = call?.does.startsWith('resolve-lock') === true;
   const prewrite = isResolved ? takers(found.locks, startTs, applied).slice(-1) : [];
-  if (call === null || (isResolved && prewrite.every((each) => lockerOf(asked, each) === null)))
+  const isTraced =
+    call !== null && (!isResolved || prewrite.some((each) => lockerOf(asked, each) !== null));
+  const op = isTraced ? call.op : onlyOperation(askersOf(asked, key, write));
+  const requests = [
+    ...(isTraced ? prewrite.map((change) => lockCause(asked, key, change)) : []),
+    ...(op === null ? [] : askerOf(asked, op)),
+  ];
+  const causes = [cause('applied', applied, sentence, () => requests)];
+  if (requests.length === 0)
     return {
-      causes: [cause('applied', applied, sentence)],
+      causes,
       claims: [{ ...wrote, op: null }, NOT_KEPT],
       remark: t(
         'Entry {index} of Region {region} changed it last. Loom no longer keeps the request behind that entry.',
         { index, region },
       ),
     };
-  const because = (): Cause[] => [
-    ...prewrite.map((change) => lockCause(asked, key, change)),
-    ...askerOf(asked, call.op),
-  ];
-  const facts = { client: nodeName(call.client), key: shown(key) };
+  const facts = { client: nodeName(call?.client ?? ''), key: shown(key) };
   return {
-    causes: [cause('applied', applied, sentence, because)],
-    claims: [{ ...wrote, op: call.op }],
+    causes,
+    claims: [{ ...wrote, op: call?.op ?? null }],
     effect: isResolved
       ? t('{client} finished that commit by resolving the lock on {key}', facts)
       : t('that made the last change to {key}', facts),
@@ -300,7 +306,13 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   const taken = takers(surviving(asked, found, found.locks), lock.startTs).filter(
     (change) => lockerOf(asked, change) !== null,
   );
-  const op = taken[0] === undefined ? null : lockerOf(asked, taken[0]);
+  const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
+  const askers = soFar(
+    asked,
+    type,
+    ({ event }) => event.startTs === lock.startTs && event.keys.includes(key),
+  );
+  const op = taken[0] === undefined ? onlyOperation(askers) : lockerOf(asked, taken[0]);
   const sentence = paragraph([
     lockWords(world, key, lock),
     op === null ? t('Loom no longer keeps the request that took the lock.') : null,
@@ -308,6 +320,7 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   const root = answer(taken[0]?.applied ?? null, sentence, () => [
     ...whyLocked(asked, lock.startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
     ...taken.map((change) => lockCause(asked, key, change)),
+    ...(taken.length === 0 && op !== null ? requestOf(asked, op) : []),
   ]);
   const holds: Claim = { type: 'holds', key, startTs: Number(lock.startTs), op, at: world.at };
   return {
@@ -329,14 +342,16 @@ function lockWords(world: World, key: Bytes, lock: LockRow): string {
           startTs: tsWord(world, lock.startTs),
         })
       : ownerWords(shown(key), owner),
-    primaryWords(world, lock),
+    primaryWords(world, key, lock),
   ]);
 }
 
 /** Heartbeats renew only the primary's lock, and whoever meets another one asks there. */
-function primaryWords(world: World, { primary: key, startTs }: LockRow): string {
-  const primary = shown(key);
-  const { lock = null, writes = [] } = storedKey(world, 'txn', key) ?? {};
+function primaryWords(world: World, key: Bytes, own: LockRow): string {
+  const { startTs } = own;
+  const primary = shown(own.primary);
+  const stored = storedKey(world, 'txn', own.primary);
+  const lock = key === own.primary ? own : stored?.lock;
   if (lock?.startTs === startTs) {
     const time = lifeLeft(world, lock);
     return time === null
@@ -345,7 +360,7 @@ function primaryWords(world: World, { primary: key, startTs }: LockRow): string 
         })
       : t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
   }
-  const end = writes.find((write) => write.startTs === startTs)?.writeType;
+  const end = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
   if (end === undefined) return t('Its primary is {primary}.', { primary });
   return end === 'Rollback'
     ? t('Its primary, {primary}, is rolled back, so any client may resolve the lock.', { primary })
