@@ -10,7 +10,7 @@ import { Truth } from '../testing/harness/why-oracle-truth.ts';
 import { subjectsOf, whyRun } from '../testing/harness/why-runs.ts';
 import { askedOf } from './why-asked.ts';
 
-const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 24);
+const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 

@@ -172,6 +172,21 @@ test('“PD moves one leader at a time”, while placement rules keep every lead
   ]);
   await later();
   expect(truth.all('pd/operator-created')).toEqual([]);
+  expect(answer.claims).toContainEqual({ type: 'pd-idle', region: 1 });
   expect(flaws(answer.claims)).toBe('');
   expect(flaws([{ type: 'pd-due', region: 1 }])).toMatch(/PD created no operator/);
+});
+
+test('an open operation is not calm once a store has refused it, although the refusal still travels', async () => {
+  const { answer } = await asking({ type: 'operation', op: 5 }, [
+    'begin pessimistic',
+    'lock amy',
+    'wait 600ms',
+    'c2: begin',
+    'c2: put amy 1',
+    'wait 200ms',
+    'c2: commit',
+    "wait until {seen('txn/prewrite-rejected')}",
+  ]);
+  expect(answer.claims).not.toContainEqual({ type: 'calm', op: 5 });
 });

@@ -69,3 +69,15 @@ export function refusalIn({ event: { message } }: Sent): string | null {
   if (answer.type === 'get-region' && answer.region === null) return 'no-region';
   return answer.type === 'refused' ? 'pd-refused' : null;
 }
+
+/** Whether a store has refused a call of this operation. The refusal may be off the deciding path, or still on its way. */
+export const wasRefused = (asked: Asked, client: NodeId, op: number, span: Span): boolean =>
+  callsOf(asked, client, span).some(({ sent, reply }) => {
+    if (reply === null) return false;
+    const { message } = reply.event;
+    const isForKeys =
+      message.type === 'txn-response' &&
+      message.result.ok &&
+      message.result.response.type === 'refused';
+    return (isForKeys || refusalIn(reply) !== null) && routeOf(asked, sent)?.event.op === op;
+  });

@@ -201,9 +201,11 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
     }),
   );
   const ours = calls.filter((call) => own.includes(call) || isAskedFor(walk, call));
+  // A transfer that starts over no longer waits for the calls of its last attempt.
+  const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
   const waiting: Leg[] = [
     ...ours
-      .filter((call) => !givenUp.has(call) && !isHeard(asked, call, now))
+      .filter((call) => call.sent.n > restart && !givenUp.has(call) && !isHeard(asked, call, now))
       .map(
         (call) => ({ type: 'call', call, start: inputOf(asked, call.sent), end: null }) as const,
       ),

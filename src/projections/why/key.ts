@@ -33,7 +33,7 @@ import { commandBehind } from './obstacles.ts';
 import { whyLost } from './recovery.ts';
 import { requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
-import { topicBrief } from './topic-brief.ts';
+import { explain } from './topic-brief.ts';
 import type { Topic } from './topic.ts';
 import { whyLocked } from './delays.ts';
 
@@ -62,11 +62,11 @@ export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
       ? [valueTopic(asked, raw).answer]
       : []),
   ];
-  const brief = topicBrief(asked, {
+  return explain(asked, {
     ...topic,
+    roots,
     concerns: (violation) => mentions(violation, ['key'], key),
   });
-  return { brief, roots, claims: [] };
 }
 
 const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({

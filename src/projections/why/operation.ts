@@ -9,6 +9,7 @@ import { endedWords } from '../clients/outcome-words.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
 import { last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { nodeName, seconds } from '../state/format.ts';
+import { wasRefused } from '../trace/calls.ts';
 import { partsOf } from '../trace/parts.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
 import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
@@ -406,7 +407,10 @@ function calm(asked: Asked, journey: Journey): Finding {
     return { reason: reasonOf(settingRoot(asked, setting, trace.from), effect), remarks, ...steps };
   }
   const isClean =
-    delays.length === 0 && journey.death === null && ofKind(causes, 'locked').length === 0;
+    delays.length === 0 &&
+    journey.death === null &&
+    ofKind(causes, 'locked').length === 0 &&
+    !wasRefused(asked, journey.client, op, trace);
   const clause = isClean ? calmWords(asked, journey) : null;
   if (clause === null)
     return { reason: reasonOf({ kind: 'none', clause: shareWords(trace) }), remarks, ...steps };

@@ -28,7 +28,7 @@ import { stageCause } from './recovery.ts';
 import { unreported } from './routes.ts';
 import { mentions } from './rule-causes.ts';
 import { operator as operatorCause } from './scheduling.ts';
-import { topicBrief } from './topic-brief.ts';
+import { explain } from './topic-brief.ts';
 import type { Topic } from './topic.ts';
 import { whyDown } from './why-down.ts';
 
@@ -49,7 +49,7 @@ export function whyMember(asked: Asked, member: NodeId): Explanation {
       : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }) }),
   };
   const own = answer(null, memberSentence(world, member));
-  return { brief: topicBrief(asked, topic), roots: [own, group], claims: [] };
+  return explain(asked, { ...topic, roots: [own, group] });
 }
 
 export function whyRoute(asked: Asked, region: RegionId): Explanation {
@@ -83,11 +83,11 @@ export function whyRoute(asked: Asked, region: RegionId): Explanation {
     causes: chief?.causes ?? [],
     ...words,
   };
-  return {
-    brief: topicBrief(asked, topic),
+  return explain(asked, {
+    ...topic,
     roots: [route, ...past.filter((root) => root !== null), ...findings.map(({ root }) => root)],
     claims,
-  };
+  });
 }
 
 /** The evidence that nothing needs to move. */

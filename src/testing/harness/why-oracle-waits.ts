@@ -91,11 +91,19 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
   idle: () => ({ 'an operation is never idle': false }),
   leader: (waited, truth) => {
     // A failed call counts as a whole, with the backoff after it, if the leader was missing for a part of it.
-    const calls = waited.op.calls.filter(
-      (call) => call.from < waited.to && (call.error !== null || call.to >= waited.op.to),
-    );
-    const first = calls.findLast(({ from }) => from <= waited.from) ?? waited;
-    const whole = { from: first.from, to: Math.max(waited.to, ...calls.map(({ to }) => to)) };
+    const { op } = waited;
+    const since = op.backoffs.find((backoff) => overlap(backoff, waited))?.from ?? Infinity;
+    const stretches = [
+      waited,
+      ...op.calls.filter(
+        ({ from, to, error }) =>
+          from < waited.to && to >= Math.min(since, waited.from) && (error !== null || to >= op.to),
+      ),
+    ];
+    const whole = {
+      from: Math.min(...stretches.map(({ from }) => from)),
+      to: Math.max(...stretches.map(({ to }) => to)),
+    };
     return {
       'one store led all that time': regionsOf(waited).some(
         (region) =>

@@ -281,8 +281,16 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
   const has = (...types: Claim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
   if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
-  if (subject.type === 'transaction' || subject.type === 'member')
-    return { 'it claims nothing': claims.length > 0 };
+  if (subject.type === 'member') return { 'it claims no leader': has('pd-leads') };
+  if (subject.type === 'transaction') {
+    // Between two requests, a transaction has no wait and no end to explain.
+    const ops = operationsOf(subject, truth);
+    const isOver = truth
+      .all('client/txn-ended')
+      .some(({ event }) => ops[0]?.transactions.has(event.startTs));
+    const isIdle = !isOver && ops.every(({ to }) => to < Infinity);
+    return { 'it claims nothing': isIdle || claims.length > 0 };
+  }
   if (subject.type === 'key') {
     const isLocked =
       subject.space !== 'raw' && truth.locks.get(subject.key)?.at(-1)?.to === Infinity;
