@@ -101,7 +101,7 @@ test('a trace opens from Why, unfolds by keys, and plays a step in the cluster',
   const bar = (await tracePanel(page).getByRole('img').getAttribute('aria-label')) ?? '';
   expect(totalMs(await rows(page, 1).allInnerTexts())).toBe(totalMs([bar]));
 
-  await page.keyboard.press('ArrowLeft');
+  for (const key of ['ArrowRight', 'Home', 'ArrowLeft']) await page.keyboard.press(key);
   await expect(rows(page, 2)).toHaveCount(0);
   for (const key of ['End', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   const selected = page.getByRole('treeitem', { selected: true });

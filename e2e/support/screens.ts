@@ -286,6 +286,11 @@ const PANELS: readonly State[] = [
     },
     shows: '.bench-side[data-job=why]',
   },
+  {
+    name: 'a trace',
+    open: (reader) => button(reader, 'Open the trace').click(),
+    shows: '.waterfall',
+  },
 ];
 
 const VIEWS: readonly State[] = [

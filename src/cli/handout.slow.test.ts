@@ -17,3 +17,18 @@ test('a handout has the narration, the cluster at each question, and the right a
   expect(next && leaderOf(next.world, 1)).toBeNull();
   expect(made.handout.questions).toHaveLength(3);
 });
+
+test('a handout’s trace is of the newest operation before the question', async () => {
+  const options = ['s1', 's2', 's3'].map((id) => ({ id, text: id }));
+  const ask = { question: 'Who leads next?', options, answer: "leader('r1')" };
+  const script = [
+    { id: 'first', do: 'put ann 100', until: 'op(1).ended', say: 'It is written.' },
+    { id: 'second', ask, do: 'put bob 5', until: 'op(2).ended', say: 'So is this.' },
+  ];
+  const { format, id, title, minutes, seed, cluster } = whoCanWin;
+  const read = readScene({ format, id, title, minutes, seed, cluster, picture: 'trace', script });
+  if (!read.ok) throw new Error(read.problem.message);
+  const made = await handoutOf(read.scene);
+  if (!made.ok) throw new Error(made.reason);
+  expect(made.handout.questions[0]?.trace).toMatchObject({ op: 1, end: 'ended' });
+});

@@ -191,10 +191,10 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             {ticks.map(({ at }) => (
               <i key={at} style={{ left: percent(place(at)) }} />
             ))}
+            {props.hasPlayhead === true && <Playhead domain={domain} />}
             {placed.map(({ at, tone }, i) => (
               <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
             ))}
-            {props.hasPlayhead === true && <Playhead domain={domain} />}
           </div>
         </div>
       </div>

@@ -26,7 +26,9 @@ export function BriefLead({ brief, trace, children }: Props) {
   const scene = useScene();
   const voices: VoiceAt = (at) => voiceAt(scene, at);
   const sentence = reasonSentence(brief.reason, voices);
-  const remarks = [...brief.remarks, ...(trace === null ? [] : bystanderWords(trace, voices))];
+  const remarks = [brief.remarks, trace === null ? [] : bystanderWords(trace, voices)]
+    .filter((sentences) => sentences.length > 0)
+    .map((sentences) => paragraph(sentences));
   return (
     <>
       <p
@@ -37,7 +39,11 @@ export function BriefLead({ brief, trace, children }: Props) {
         {unbroken(sentence)}
       </p>
       {trace !== null && <TraceBar trace={trace}>{children}</TraceBar>}
-      {remarks.length > 0 && <p className="job-note why-remarks">{unbroken(paragraph(remarks))}</p>}
+      {remarks.map((remark, i) => (
+        <p key={i} className="job-note why-remarks">
+          {unbroken(remark)}
+        </p>
+      ))}
     </>
   );
 }

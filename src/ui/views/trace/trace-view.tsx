@@ -19,6 +19,12 @@ import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
+const ROW = 34;
+/** Even on a phone, a single call begins unfolded. */
+const FEWEST_ROWS = 8;
+/** On a projector the type is this much smaller than a figure's, so that names and bars fit side by side. */
+const ON_WALL = 0.75;
+
 export function TraceView({ width, height, scale, isPresented }: ViewProps) {
   const { key, subject, found } = useTrace();
   const scene = useScene();
@@ -27,9 +33,14 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
   return (
     <div
       className="trace"
+      data-view="trace"
       data-wall={isPresented}
       // A projector's units are scaled as a whole, and the page's by `--px`.
-      style={isPresented ? { width, height, scale: `${scale}` } : undefined}
+      style={
+        isPresented
+          ? { width: width / ON_WALL, height: height / ON_WALL, scale: `${scale * ON_WALL}` }
+          : undefined
+      }
     >
       <PictureHead title={hasPanel ? <Crumbs title={title} /> : title} />
       {isPresented === true && <h2 className="picture-title">{title}</h2>}
@@ -37,7 +48,12 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
         <p className="trace-empty">{absenceWords(subject)}</p>
       ) : (
         <>
-          <Spans key={key} traceKey={key} trace={found.trace} />
+          <Spans
+            key={key}
+            traceKey={key}
+            trace={found.trace}
+            room={Math.max(FEWEST_ROWS, height / ROW)}
+          />
           {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
           <PictureVerdict
             verdict={reasonSentence(found.brief.reason, (at) => voiceAt(scene, at))}
@@ -69,14 +85,19 @@ const Crumbs = ({ title }: { readonly title: string }) => (
   </span>
 );
 
-/** A trace of this few spans begins with its longest one unfolded. */
-const FEW = 4;
 /** Work in the background may lengthen the axis by this share. */
 const BACKGROUND = 0.25;
 
 const lengthOf = ({ from, to }: Pick<TraceSpan, 'from' | 'to'>): number => to - from;
 
-function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly traceKey: string }) {
+interface SpansProps {
+  readonly trace: Trace;
+  readonly traceKey: string;
+  /** About this many rows are in sight. */
+  readonly room: number;
+}
+
+function Spans({ trace, traceKey: key, room }: SpansProps) {
   const live = useLive();
   const scene = useScene();
   const selected = useStep(key)?.id ?? null;
@@ -89,7 +110,11 @@ function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly trace
   }, [isAsked]);
   const { spans } = trace;
   const end = Math.max(trace.to, ...spans.map(({ to }) => to));
-  const longest = spans.length > FEW ? null : Math.max(...spans.map(lengthOf));
+  // A span that took most of the time begins unfolded, unless that would push the answer out of sight.
+  const isMain = (span: TraceSpan): boolean =>
+    span.isDeciding &&
+    2 * lengthOf(span) > lengthOf(trace) &&
+    spans.length + span.children.length <= room;
   const marks = trace.marks.map(({ given, at }): WaterfallMark => {
     return { at, label: deedWords(given, voiceAt(scene, at)), tone: 'fault' };
   });
@@ -104,10 +129,7 @@ function Spans({ trace, traceKey: key }: { readonly trace: Trace; readonly trace
         hasPlayhead
         selected={selected}
         onSelect={(span, id) => selectStep(live, { key, id, span })}
-        startsUnfolded={(span, id) =>
-          selected?.startsWith(`${id}.`) === true ||
-          (span.isDeciding && !id.includes('.') && lengthOf(span) === longest)
-        }
+        startsUnfolded={(span, id) => selected?.startsWith(`${id}.`) === true || isMain(span)}
       />
     </div>
   );
