@@ -1,13 +1,13 @@
 // Answers why an event happened, and why a message was sent or lost.
 
 import { t } from '../../language/translate.ts';
-import { sameId, type RecordId } from '../../sim/record-id.ts';
+import { sameId, WORLD, type RecordId } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { during, withId, type Asked, type RecordOf } from '../journal/search.ts';
 import { rpcName } from '../network/rpc-name.ts';
 import { nameIn } from '../state/format.ts';
 import { withoutStop } from '../wording/line.ts';
-import { answer, explained, unexplained, type Cause } from './cause.ts';
+import { answer, explained, unexplained, type Cause, type Root } from './cause.ts';
 import { event, message, sending, triggered } from './events.ts';
 import type { Explanation } from './explanation.ts';
 import { whyOperation } from './operation.ts';
@@ -64,8 +64,23 @@ function whySent(asked: Asked, sent: RecordOf<'network/sent'>): Explanation {
   return explain(asked, {
     ...topic,
     ...reaction(asked, sent, causes),
-    ...(causes.length === 0 && { answer: unexplained(asked, root.sentence) }),
+    ...(causes.length === 0 && { answer: unprompted(asked, sent) }),
   });
+}
+
+/** A record without a cause was a node's own work only if one of that node's own steps had set it up. */
+function unprompted(asked: Asked, record: JournalRecord): Root {
+  const { id, cause } = record;
+  const isOwn =
+    id.node !== WORLD &&
+    cause?.node === id.node &&
+    withId(asked, 'network/sent', record, cause) === null;
+  if (!isOwn) return { ...unexplained(asked, null), record };
+  const node = nameIn(asked.world, id.node);
+  return answer(
+    record,
+    t('{node} did this on its own schedule, and not for a message or a command.', { node }),
+  );
 }
 
 const lossTopic = (): Pick<Topic, 'question' | 'effect'> => ({
@@ -94,7 +109,7 @@ export function whyEvent(asked: Asked, n: number): Explanation {
       ? writtenAnswer({ ...record, event: what })
       : causes.length > 0
         ? answer(record, '')
-        : { ...unexplained(asked, null), record };
+        : unprompted(asked, record);
   return explain(asked, {
     question,
     answer: explained(root, () => causes),

@@ -181,8 +181,16 @@ export function triggered(asked: Asked, record: JournalRecord): Cause[] {
     { from: record.at, to: record.at },
     ({ event }) => sameId(event.sent, sent.id),
   );
+  const resumed = last(
+    asked,
+    'node/resumed',
+    record.at,
+    (each) => each.event.node === record.id.node,
+  );
   // A timer inherits the cause of the step that set it, which says nothing about why it fires.
-  return arrivals.length > 0 ? [sending(asked, sent)] : [];
+  return arrivals.length > 0 || (resumed?.at === record.at && sent.event.to === record.id.node)
+    ? [sending(asked, sent)]
+    : [];
 }
 
 function synced(asked: Asked, durable: RecordOf<'disk/durable'>): Cause[] {

@@ -1,11 +1,12 @@
 // The brief about anything but an operation.
 
 import { t } from '../../language/translate.ts';
+import type { Asked } from '../journal/search.ts';
 import { withoutStop } from '../wording/line.ts';
 import { blameAmong, withEffect, type Blame } from './blame.ts';
 import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
-import type { CauseKind } from './cause.ts';
+import { ofKind, type CauseKind } from './cause.ts';
 import { effectAlong } from './effects.ts';
 import type { Explanation } from './explanation.ts';
 import {
@@ -17,7 +18,6 @@ import {
   switchedOff,
   type Culprit,
 } from './rule-causes.ts';
-import type { Asked } from '../journal/search.ts';
 import type { Topic } from './topic.ts';
 
 /** These causes sum up a time, and borrow the record of another one. */
@@ -80,7 +80,9 @@ export function topicBrief(asked: Asked, topic: Topic): Brief {
       remarks: [],
       ...steps,
     };
-  const sentence = answer.sentence === '' ? causes[0]?.sentence : answer.sentence;
+  // Causes that were chosen for this question answer it better than the present state does.
+  const [chosen] = topic.isDecided === true ? [] : (topic.causes ?? []);
+  const sentence = (chosen ?? (answer.sentence === '' ? causes[0] : answer))?.sentence;
   const clause =
     topic.plain ?? (sentence === undefined ? t('No cause is on record') : withoutStop(sentence));
   return {
@@ -92,12 +94,10 @@ export function topicBrief(asked: Asked, topic: Topic): Brief {
   };
 }
 
-/** A split or a plan says enough, unless the question is about an election that followed. */
+/** A split or a plan says enough, unless the question is about an election or a plan that followed. */
 function wholeReason(asked: Asked, blame: Blame): Reason {
-  const elections = blame.suspect.path.filter(
-    ({ kind }) => kind === 'elected' || kind === 'campaign',
-  );
-  return withEffect(blame, effectAlong(asked, elections));
+  const sequels = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
+  return withEffect(blame, effectAlong(asked, sequels));
 }
 
 /** The root and what followed from it, oldest first. */
