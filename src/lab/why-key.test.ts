@@ -169,7 +169,10 @@ test('an outside program locks, commits and destroys a key', async () => {
   const { lab, leader } = program;
   const startTs = await program.tso();
   await program.ask(leader, prewriteOf(startTs, { b: '2' }));
-  expect(ask(lab, 'b').claims).toEqual([claim({ type: 'holds', startTs, op: expect.any(Number) })]);
+  expect(ask(lab, 'b').claims).toEqual([
+    claim({ type: 'caused' }),
+    claim({ type: 'holds', startTs, op: expect.any(Number) }),
+  ]);
   const commitTs = await program.tso();
   await program.ask(leader, { type: 'commit', keys: ['b'], startTs, commitTs });
   expect(ask(lab, 'b').first).toContain('last change to b');
