@@ -358,9 +358,14 @@ export class Truth {
 function backOff(op: Operation, event: EventOf<'client/backed-off'>, at: number): void {
   const { error, waitMs } = event;
   op.backoffs.push({ ...event, from: at, to: at + waitMs * 1000 });
-  const call = op.calls.find(
+  const silent = op.calls.filter(
     ({ to, store }) => to === Infinity && 'node' in error && store === error.node,
   );
+  // The oldest call times out first, but the one that could not connect is the newest that was lost.
+  const call =
+    error.type === 'unreachable'
+      ? silent.findLast(({ request }) => request.to <= at && !request.isDelivered)
+      : silent[0];
   close(call, at);
   if (call !== undefined) call.error = error.type;
 }

@@ -100,7 +100,13 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
   holds: ({ key, startTs, op, at }, truth) => {
     const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
     if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
-    const own = tenures.find((tenure) => tenure.startTs === startTs);
+    // A follower that has not yet applied the lock's removal still blocks a read with it.
+    const isMet = truth
+      .all('mvcc/read-blocked')
+      .some(({ at: then, event }) => then === at && event.key === key && event.lockTs === startTs);
+    const own = (isMet ? (truth.locks.get(key) ?? []) : tenures).findLast(
+      (tenure) => tenure.startTs === startTs && tenure.from <= at,
+    );
     if (own === undefined && isLockedInMemory(truth, { key, startTs, op, at })) return {};
     return {
       'that transaction had no lock then': own !== undefined,
