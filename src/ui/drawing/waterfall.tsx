@@ -1,7 +1,13 @@
 // Spans of time as a tree of rows on one axis, and their totals as a single bar in the same colors.
 
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { CSSProperties, KeyboardEvent, PropsWithChildren, ReactNode } from 'react';
+import type {
+  ComponentType,
+  CSSProperties,
+  KeyboardEvent,
+  PropsWithChildren,
+  ReactNode,
+} from 'react';
 import { t } from '../../language/translate.ts';
 import { duration } from '../../projections/state/format.ts';
 import { partsText, timedParts } from '../../projections/trace/trace-text.ts';
@@ -9,7 +15,6 @@ import type { Cost, SpanKind, Trace } from '../../projections/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { Icon } from '../components/icon.tsx';
 import { typeScale, useSize } from '../components/use-size.ts';
-import { useLooking } from '../state/cluster/live.ts';
 import { placeMarks, rowsOf, scaleOf, ticksOf } from './waterfall-layout.ts';
 import type { Domain, DrawnSpan, WaterfallMark, WaterfallRow } from './waterfall-layout.ts';
 
@@ -38,15 +43,19 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
   disk: 'disk',
 };
 
-type AnySpan = DrawnSpan<DrawnSpan<unknown>>;
+interface AnySpan extends DrawnSpan<AnySpan> {}
 
 const isWait = (cost: Cost | null | undefined): cost is Cost =>
   cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk';
 
-/** Retries have the color of what their pauses waited for. */
-function colorOf({ kind, cost, children }: AnySpan): string | undefined {
+const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
+  isWait(cost) ? [cost] : children.flatMap(waitsIn);
+
+/** Retries have the color of what they first waited for. */
+function colorOf(span: AnySpan): string | undefined {
+  const { kind } = span;
   if (kind !== 'wait' && kind !== 'retries') return COLORS[kind];
-  return COLORS[[cost, ...children.map((child) => child.cost)].find(isWait) ?? kind];
+  return COLORS[waitsIn(span)[0] ?? kind];
 }
 
 const percent = (share: number): string => `${100 * share}%`;
@@ -60,8 +69,8 @@ export interface WaterfallProps<S> {
   /** The axis counts from here. It is the start of the domain by default, and 0 gives the cluster's clock. */
   readonly zero?: Micros;
   readonly marks?: readonly WaterfallMark[];
-  /** A line marks the past moment that is on the screen. */
-  readonly hasPlayhead?: boolean;
+  /** It draws a line at the moment that is on the screen. */
+  readonly Playhead?: ComponentType<{ readonly domain: Domain }>;
   /** The id of the selected row. */
   readonly selected?: string | null;
   readonly onSelect?: (span: S, id: string) => void;
@@ -191,7 +200,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             {ticks.map(({ at }) => (
               <i key={at} style={{ left: percent(place(at)) }} />
             ))}
-            {props.hasPlayhead === true && <Playhead domain={domain} />}
+            {props.Playhead && <props.Playhead domain={domain} />}
             {placed.map(({ at, tone }, i) => (
               <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
             ))}
@@ -258,10 +267,4 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
       </div>
     </div>
   );
-}
-
-/** It can move with every frame, so it is drawn apart from the rows. */
-function Playhead({ domain }: { readonly domain: Domain }) {
-  const at = useLooking()?.at ?? -1;
-  return at >= domain[0] && at <= domain[1] && <b style={{ left: percent(scaleOf(domain)(at)) }} />;
 }

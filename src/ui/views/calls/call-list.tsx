@@ -10,6 +10,7 @@ import { callsMatching, type CallFilter } from '../../../projections/programs/pr
 import { Button } from '../../components/button.tsx';
 import { Waterfall } from '../../drawing/waterfall.tsx';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
+import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { domainAround, OTHERS, othersSpan, spanOf, type CallSpan } from './call-spans.ts';
 import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
 
@@ -92,7 +93,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
             spans={spans}
             domain={domainAround(items, timed, now)}
             zero={0}
-            hasPlayhead
+            Playhead={WaterfallPlayhead}
             selected={chosen?.row ?? null}
             onSelect={select}
             startsUnfolded={startsUnfolded}

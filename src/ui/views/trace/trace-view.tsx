@@ -17,6 +17,7 @@ import { useLive } from '../../state/cluster/live.ts';
 import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
 const ROW = 34;
@@ -126,7 +127,7 @@ function Spans({ trace, traceKey: key, room }: SpansProps) {
         domain={[trace.from, Math.min(end, trace.to + BACKGROUND * lengthOf(trace))]}
         marks={marks}
         timeOf={(span) => spanTime(span, trace.from)}
-        hasPlayhead
+        Playhead={WaterfallPlayhead}
         selected={selected}
         onSelect={(span, id) => selectStep(live, { key, id, span })}
         startsUnfolded={(span, id) => selected?.startsWith(`${id}.`) === true || isMain(span)}
