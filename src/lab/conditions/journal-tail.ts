@@ -41,6 +41,7 @@ export class JournalTail {
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
+  #wholeFrom = 0;
 
   /** How many records there were, in all and of each type. */
   save() {
@@ -51,6 +52,7 @@ export class JournalTail {
   /** For a tail that has taken nothing yet: the records before are counted, and not kept. */
   load({ total, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
+    this.#wholeFrom = total;
     for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
   }
 
@@ -62,6 +64,7 @@ export class JournalTail {
         countWhile(records, ({ n }) => n < this.#total),
       );
     this.#newest = before(other.#newest);
+    this.#wholeFrom = Math.min(this.#total, other.#wholeFrom);
     for (const [type, { total }] of this.#byType) {
       const kept = before(other.ofType(type));
       this.#byType.set(type, { total, kept });
@@ -75,6 +78,7 @@ export class JournalTail {
     this.#scans = new WeakMap();
     this.#total = 0;
     this.#keptByType = 0;
+    this.#wholeFrom = 0;
   }
 
   take(record: JournalRecord): void {
@@ -94,7 +98,14 @@ export class JournalTail {
     const { kept } = [...this.#byType.values()].reduce((a, b) =>
       b.kept.length > a.kept.length ? b : a,
     );
-    this.#keptByType -= kept.splice(0, Math.ceil(kept.length / 5)).length;
+    const dropped = kept.splice(0, Math.ceil(kept.length / 5));
+    this.#keptByType -= dropped.length;
+    this.#wholeFrom = Math.max(this.#wholeFrom, (dropped.at(-1)?.n ?? -1) + 1);
+  }
+
+  /** From this record on, the lists by type lack nothing. */
+  get wholeFrom(): number {
+    return this.#wholeFrom;
   }
 
   /** How many records there were in all. */

@@ -19,6 +19,8 @@ interface Records {
   ofType(type: string): readonly JournalRecord[];
   /** The record at this place in the journal, or null if it is not kept. */
   numbered(n: number): JournalRecord | null;
+  /** From this place on, no record of any type is missing. */
+  readonly wholeFrom: number;
 }
 
 /** The moment that a question is about: its state, and the records that led to it. */
@@ -125,5 +127,6 @@ export function recordsOf(kept: readonly JournalRecord[]): Records {
   return {
     ofType: (type) => byType.get(type) ?? [],
     numbered: (n) => kept[n - (kept[0]?.n ?? 0)] ?? null,
+    wholeFrom: kept[0]?.n ?? 0,
   };
 }

@@ -36,7 +36,8 @@ export interface Course {
 export function courseOf(asked: Asked, op: number): Course | null {
   const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
   const started = newest(asked, 'client/op-started', isOurs);
-  if (started === null) return null;
+  // A missing record would look like a message that never arrived.
+  if (started === null || started.n < asked.records.wholeFrom) return null;
   const client = started.id.node;
   const since = { from: started.at, to: asked.world.at };
   const [ended = null] = during(asked, 'client/op-ended', since, isOurs);

@@ -128,7 +128,7 @@ export function unexplained(asked: Asked, known: string | null): Root {
 }
 
 /** Whether the records reach back to the start of the cluster. */
-export const isWhole = ({ records }: Asked): boolean => records.ofType('world/started').length > 0;
+export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
 
 /** An answer that ends with what a rule found. `statement` has no final period. */
 export function decided(

@@ -26,20 +26,24 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
   );
   const record = written ?? prewriting;
   if (record === null) return [];
-  const names = { txn: txnLabel(asked.world, startTs), key: shown(key) };
+  const txn = txnLabel(asked.world, startTs);
   const sentence =
     written === undefined
-      ? t('Transaction {txn} came first: it was committing {key}.', names)
+      ? t('Transaction {txn} came first: it was committing {key}.', { txn, key: shown(key) })
       : written.event.writeType === 'Rollback'
-        ? t('Transaction {txn} came first: it left a rollback record on {key}.', names)
+        ? t('Transaction {txn} came first: it left a rollback record on {key}.', {
+            txn,
+            key: shown(key),
+          })
         : t('Transaction {txn} came first: it committed {key} at timestamp {commitTs}.', {
-            ...names,
+            txn,
+            key: shown(key),
             commitTs: tsWord(asked.world, written.event.commitTs),
           });
   const isWrite = ['Put', 'Delete'].includes(written?.event.writeType ?? '');
   const effect = isWrite
-    ? t('that transaction wrote {key} first', { key: names.key })
-    : t('that transaction got to {key} first', { key: names.key });
+    ? t('that transaction wrote {key} first', { key: shown(key) })
+    : t('that transaction got to {key} first', { key: shown(key) });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
   return [{ ...cause(['conflict', key], record, sentence, because), gist: { effect } }];
 }

@@ -61,7 +61,7 @@ const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'held-up': (_, client) => t('{client} could not finish its transaction', { client }),
   conflict: ({ details: [key] }) =>
     typeof key === 'string'
-      ? t('that transaction wrote {key} first', { key: shown(key) })
+      ? t('that transaction got to {key} first', { key: shown(key) })
       : t('there was a deadlock'),
   'rolled-back': (_, client) =>
     t('{client} found this transaction’s lock expired and rolled it back', { client }),

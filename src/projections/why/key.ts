@@ -199,30 +199,46 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite | undefined
         { index, region },
       ),
     };
-  const facts = { client: nodeName(call?.client ?? ''), key: shown(key) };
+  const client = nodeName(call?.client ?? '');
   return {
     causes,
     claims: [{ ...wrote, op: call?.op ?? null }],
     effect: isResolved
-      ? t('{client} finished that commit by resolving the lock on {key}', facts)
-      : t('that made the last change to {key}', facts),
+      ? t('{client} finished that commit by resolving the lock on {key}', {
+          client,
+          key: shown(key),
+        })
+      : t('that made the last change to {key}', { key: shown(key) }),
   };
 }
 
 function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWrite): string {
   const { region, index } = applied.event;
-  const facts = { region, index, key: shown(key), value: shown(value ?? '') };
+
   if (startTs === null)
     return value === null
-      ? t('Entry {index} of Region {region} deleted {key}.', facts)
-      : t('Entry {index} of Region {region} wrote {key} = {value}.', facts);
-  const committed = { ...facts, txn: txnLabel(world, startTs) };
+      ? t('Entry {index} of Region {region} deleted {key}.', { index, region, key: shown(key) })
+      : t('Entry {index} of Region {region} wrote {key} = {value}.', {
+          index,
+          region,
+          key: shown(key),
+          value: shown(value),
+        });
+  const txn = txnLabel(world, startTs);
   return value === null
-    ? t('Entry {index} of Region {region} deleted {key} for transaction {txn}.', committed)
-    : t(
-        'Entry {index} of Region {region} committed {key} = {value} for transaction {txn}.',
-        committed,
-      );
+    ? t('Entry {index} of Region {region} deleted {key} for transaction {txn}.', {
+        index,
+        region,
+        key: shown(key),
+        txn,
+      })
+    : t('Entry {index} of Region {region} committed {key} = {value} for transaction {txn}.', {
+        index,
+        region,
+        key: shown(key),
+        value: shown(value),
+        txn,
+      });
 }
 
 /** Null unless a store has destroyed the key since its last write, and no replica that counts is known to have it. */
@@ -292,11 +308,21 @@ function lockCause(asked: Asked, key: Bytes, change: LockChange): Cause {
   const { applied, lock } = change;
   const { region, index } = applied.event;
   const op = lockerOf(asked, change);
-  const facts = { region, index, key: shown(key), txn: txnLabel(asked.world, lock?.startTs ?? 0) };
+  const txn = txnLabel(asked.world, lock?.startTs ?? 0);
   const sentence =
     lock?.lockType === 'Pessimistic'
-      ? t('Entry {index} of Region {region} locked {key} for transaction {txn}.', facts)
-      : t('Entry {index} of Region {region} prewrote {key} for transaction {txn}.', facts);
+      ? t('Entry {index} of Region {region} locked {key} for transaction {txn}.', {
+          index,
+          region,
+          key: shown(key),
+          txn,
+        })
+      : t('Entry {index} of Region {region} prewrote {key} for transaction {txn}.', {
+          index,
+          region,
+          key: shown(key),
+          txn,
+        });
   return cause('applied', applied, sentence, () => (op === null ? [] : askerOf(asked, op)));
 }
 
@@ -370,21 +396,21 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
 function ownerWords(key: string, { name: txn, phase }: Transaction): string {
   switch (phase) {
     case 'open':
-      return t('{key} is locked by {txn}, which is open.', { key, txn });
+      return t('{key} is locked by {txn}, which is open.', { key: shown(key), txn });
     case 'prewriting':
-      return t('{key} is locked by {txn}, which is locking its keys.', { key, txn });
+      return t('{key} is locked by {txn}, which is locking its keys.', { key: shown(key), txn });
     case 'committing':
-      return t('{key} is locked by {txn}, which is committing.', { key, txn });
+      return t('{key} is locked by {txn}, which is committing.', { key: shown(key), txn });
     case 'committed':
-      return t('{key} is locked by {txn}, which is committed.', { key, txn });
+      return t('{key} is locked by {txn}, which is committed.', { key: shown(key), txn });
     case 'rolled-back':
-      return t('{key} is locked by {txn}, which is rolled back.', { key, txn });
+      return t('{key} is locked by {txn}, which is rolled back.', { key: shown(key), txn });
     case 'failed':
-      return t('{key} is locked by {txn}, which has failed.', { key, txn });
+      return t('{key} is locked by {txn}, which has failed.', { key: shown(key), txn });
     case 'undetermined':
-      return t('{key} is locked by {txn}, which has an unknown outcome.', { key, txn });
+      return t('{key} is locked by {txn}, which has an unknown outcome.', { key: shown(key), txn });
     case 'abandoned':
-      return t('{key} is locked by {txn}, which lost its client.', { key, txn });
+      return t('{key} is locked by {txn}, which lost its client.', { key: shown(key), txn });
   }
 }
 

@@ -37,27 +37,32 @@ const named = ({ label, where }: TraceSpan): string =>
 
 function openWords({ world }: Asked, journey: Journey, found: Operation | null): string {
   const { op, started, death, trace } = journey;
-  const names = {
-    op,
-    client: nodeName(journey.client),
-    request: requestWords(started.event.request),
-  };
+  const client = nodeName(journey.client);
+  const request = requestWords(started.event.request);
   if (death !== null)
-    return t('Operation {op}: {client} asked to {request}, then lost its power.', names);
+    return t('Operation {op}: {client} asked to {request}, then lost its power.', {
+      op,
+      client,
+      request,
+    });
   const backoff = found?.waiting ?? null;
   const leaf = leavesOf(trace).at(-1);
   const call = journey.calls.at(-1);
   const statement =
     backoff !== null && backoff.until > world.at
       ? t('Operation {op}: {client} asked to {request}, and will retry in {time}: {reason}', {
-          ...names,
+          op,
+          client,
+          request,
           time: duration(backoff.until - world.at),
           reason: callErrorWords(backoff.error),
         })
       : leaf === undefined
-        ? t('Operation {op}: {client} has just been asked to {request}', names)
+        ? t('Operation {op}: {client} has just been asked to {request}', { op, client, request })
         : t('Operation {op}: {client} asked to {request}. It is now at: {step}', {
-            ...names,
+            op,
+            client,
+            request,
             step: series([...(call?.isOpen ? [named(call)] : []), named(leaf)]),
           });
   return asSentence(

@@ -19,7 +19,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   KeyNotInRegion: () => t('“That key is not in this Region.”'),
   DiskFull: () => t('“The disk is full.”'),
   ServerIsBusy: () => t('“I am busy.”'),
-  StaleCommand: () => t('“I am no longer the leader.”'),
+  StaleCommand: () => t('“The leader has changed.”'),
   ProposalInMergingMode: () => t('“The Region is being merged.”'),
   RecoveryInProgress: () => t('“A recovery is under way.”'),
   RaftEntryTooLarge: () => t('“That is too large.”'),
@@ -28,7 +28,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
 /** The first sign that the operation was held up by this wait. */
 export function symptomOf(
   asked: Asked,
-  { calls, client }: Journey,
+  { calls, client: id }: Journey,
   delay: Delay,
 ): BriefStep | null {
   const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
@@ -46,17 +46,18 @@ export function symptomOf(
   )
     return stepOf(asked, delay.cause);
   const [refusal] = handled(asked, call, 'raftstore/request-refused');
-  const node = nameIn(asked.world, call.nodes[1] ?? client);
+  const node = nameIn(asked.world, call.nodes[1] ?? id);
+  const client = nodeName(id);
   const exchange = exchangeOf(call);
-  const names = { client: nodeName(client), node, isRepeated: own.length > 1 };
+  const isRepeated = own.length > 1;
   const sentence = exchange.isAnswered
     ? t(
         '{node} turned {client} away{isRepeated, select, true {, and {client} kept retrying} other {}}.',
-        names,
+        { node, client, isRepeated },
       )
     : t(
         '{client} got no answer from {node}{isRepeated, select, true {, and kept retrying} other {}}.',
-        names,
+        { client, node, isRepeated },
       );
   return { ...stepAt(exchange.isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
 }

@@ -115,24 +115,17 @@ function knownRoute(asked: Asked, region: RegionId): Root {
     );
   const { version, confVer } = known.region.epoch;
   const store = storeNode(known.leader.storeId);
-  const values = {
-    region,
-    store: nodeName(store),
-    time: clock(known.learnedAt),
-    version,
-    confVer,
-    term: known.term,
-  };
+  const { term, learnedAt } = known;
   const root = answer(
     newest(asked, 'pd/region-learned', ({ event }) => event.region.id === region),
     pdLeader(world) === null
       ? t(
           'PD last sent clients of Region {region} to {store}, which reported at {time} that it was the leader.',
-          values,
+          { region, store: nodeName(store), time: clock(learnedAt) },
         )
       : t(
           'PD sends clients of Region {region} to {store}, which reported at {time} that it is the leader, with version {version}, conf_ver {confVer}, term {term}.',
-          values,
+          { region, store: nodeName(store), time: clock(learnedAt), version, confVer, term },
         ),
   );
   return { ...root, claims: [{ type: 'pd-routes', region, store, since: known.learnedAt }] };

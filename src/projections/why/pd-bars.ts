@@ -70,33 +70,36 @@ function kindOf({ view }: Probe, bar: Bar, id: StoreId): Kind {
 }
 
 const CLAUSES: Readonly<Record<Kind, (values: { stores: string; count: number }) => string>> = {
-  absent: (values) => t('PD gets no heartbeats from {stores}', values),
-  deleted: (values) => t('{stores} {count, plural, one {is} other {are}} deleted', values),
-  unmeasured: (values) => t('PD has no figures from {stores} yet', values),
-  full: (values) => t('{stores} {count, plural, one {is} other {are}} short of disk space', values),
-  limit: (values) => t('the store limit of {stores} is used up', values),
-  copying: (values) => t('too many snapshots are under way on {stores}', values),
-  backlog: (values) => t('too many replicas on {stores} lag behind', values),
-  evicted: (values) => t('evict-leader-scheduler keeps leaders off {stores}', values),
-  slow: (values) => t('PD has evicted {stores} as slow', values),
-  granted: (values) => t('grant-leader-scheduler keeps leaders on {stores}', values),
-  holds: (values) =>
-    t('{stores} already {count, plural, one {has} other {have}} a replica', values),
-  learner: (values) => t('{stores} {count, plural, one {has} other {have}} only a learner', values),
-  unwell: (values) =>
+  absent: ({ stores }) => t('PD gets no heartbeats from {stores}', { stores }),
+  deleted: ({ stores, count }) =>
+    t('{stores} {count, plural, one {is} other {are}} deleted', { stores, count }),
+  unmeasured: ({ stores }) => t('PD has no figures from {stores} yet', { stores }),
+  full: ({ stores, count }) =>
+    t('{stores} {count, plural, one {is} other {are}} short of disk space', { stores, count }),
+  limit: ({ stores }) => t('the store limit of {stores} is used up', { stores }),
+  copying: ({ stores }) => t('too many snapshots are under way on {stores}', { stores }),
+  backlog: ({ stores }) => t('too many replicas on {stores} lag behind', { stores }),
+  evicted: ({ stores }) => t('evict-leader-scheduler keeps leaders off {stores}', { stores }),
+  slow: ({ stores }) => t('PD has evicted {stores} as slow', { stores }),
+  granted: ({ stores }) => t('grant-leader-scheduler keeps leaders on {stores}', { stores }),
+  holds: ({ stores, count }) =>
+    t('{stores} already {count, plural, one {has} other {have}} a replica', { stores, count }),
+  learner: ({ stores, count }) =>
+    t('{stores} {count, plural, one {has} other {have}} only a learner', { stores, count }),
+  unwell: ({ count, stores }) =>
     t(
       '{count, plural, one {the replica on {stores} lags or does not answer} other {the replicas on {stores} lag or do not answer}}',
-      values,
+      { count, stores },
     ),
-  labels: (values) => t('the labels of {stores} do not meet the placement rule', values),
-  isolation: (values) => t('the isolation level rules out {stores}', values),
-  nearer: (values) =>
+  labels: ({ stores }) => t('the labels of {stores} do not meet the placement rule', { stores }),
+  isolation: ({ stores }) => t('the isolation level rules out {stores}', { stores }),
+  nearer: ({ stores, count }) =>
     t(
       'the placement rules bar {stores}, which {count, plural, one {is} other {are}} nearer to the other replicas',
-      values,
+      { stores, count },
     ),
-  'second-best': (values) =>
-    t('PD waits for a store that is farther from the other replicas than {stores}', values),
+  'second-best': ({ stores }) =>
+    t('PD waits for a store that is farther from the other replicas than {stores}', { stores }),
   misplaced: () => t('the Region’s replicas do not match its placement rules'),
   hot: () => t('the Region is hot, so only balance-hot-region-scheduler balances it'),
   pinned: () => t('the Region’s keys are pinned'),

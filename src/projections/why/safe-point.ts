@@ -21,13 +21,14 @@ export function heldSafePoint(asked: Asked, { started, ended }: Journey): Cause[
     ({ event }) => event.startTs === startTs,
   );
   if (begun === null) return [];
-  const names = { txn: begun.event.name, client: nodeName(begun.id.node) };
+  const txn = begun.event.name;
+  const client = nodeName(begun.id.node);
   const sentence = t(
     '{client} had reported transaction {txn} as open, so PD kept the safe point below its start timestamp.',
-    names,
+    { client, txn },
   );
   const effect = t('the safe point had to stay below the start of transaction {txn}', {
-    txn: names.txn,
+    txn,
   });
   return [
     {

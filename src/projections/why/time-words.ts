@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Asked } from '../journal/search.ts';
-import { capital, counted, nodeName, seconds } from '../state/format.ts';
+import { counted, nodeName, seconds } from '../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../trace/parts.ts';
 import { lengthOf } from '../trace/spans.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -51,8 +51,8 @@ export function roundTripWords(trace: Trace): string[] {
   )
     return [trips];
   const words = t(
-    '{number} {count, plural, one {was} other {were}} needed only because its map of Regions was out of date.',
-    { count: wasted, number: capital(counted(wasted)) },
+    '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',
+    { count: wasted },
   );
   return [trips, words];
 }
