@@ -137,3 +137,27 @@ test('garbage collection names the transaction that held the safe point back', a
     /^You asked c1 to begin transaction R, and the safe point/,
   );
 });
+
+test('a paused follower is named as the node that was waited for', async () => {
+  const lab = await after(`kill s2; pause s3; put a 1; wait 600ms; resume s3; ${DONE}`);
+  expect(await whyText(lab, 'op 5')).toMatch(
+    /^You paused S3, and c1 waited [\d.]+ s for S3 to resume/,
+  );
+});
+
+test('an insert of an existing key is no write conflict, and a scan of two Regions no retry', async () => {
+  const lab = await after(
+    `begin as B; insert ann 1; commit; ${DONE}; split m; wait 2s; scan; ${DONE}`,
+  );
+  expect(await whyText(lab, 'txn B')).toContain('ann already existed');
+  expect(await whyText(lab, 'txn B')).not.toContain('txn/write-conflict');
+  await runAll(lab, ['scan', DONE]);
+  expect(await whyText(lab, 'c1')).not.toContain('attempts');
+});
+
+test('a lock that stays because its commit is held in the background leads to that hold', async () => {
+  const lab = await after(
+    `hold kv-commit from c1; begin async; put ann 1; commit; ${DONE}; c2: move 1 ann zoe; ${DONE}`,
+  );
+  expect(await whyText(lab, 'c2')).toMatch(/^You started to hold back kv-commit/);
+});

@@ -101,8 +101,9 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
       const { wait, facts } = reason ?? { wait: 'backoff', facts: span.facts };
       waits.push(wait);
-      // A call that timed out has its own account of where it was stuck.
-      return span.kind === 'failed' && span.facts.error === 'timed-out'
+      // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.
+      const isHeld = span.children.some(({ kind, cost }) => kind === 'wait' && cost !== 'answer');
+      return span.kind === 'failed' && (span.facts.error === 'timed-out' || isHeld)
         ? span
         : counted(span, wait, facts, 'answer');
     });

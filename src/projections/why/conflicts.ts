@@ -41,9 +41,12 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
             commitTs: tsWord(asked.world, written.event.commitTs),
           });
   const isWrite = ['Put', 'Delete'].includes(written?.event.writeType ?? '');
-  const effect = isWrite
-    ? t('that transaction wrote {key} first', { key: shown(key) })
-    : t('that transaction got to {key} first', { key: shown(key) });
+  const effect =
+    error.kind === 'AlreadyExist'
+      ? t('{key} already existed', { key: shown(key) })
+      : isWrite
+        ? t('that transaction wrote {key} first', { key: shown(key) })
+        : t('that transaction got to {key} first', { key: shown(key) });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
   return [{ ...cause(['conflict', key], record, sentence, because), gist: { effect } }];
 }

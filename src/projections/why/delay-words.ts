@@ -34,7 +34,7 @@ export function gapEffect(asked: Asked, gap: LeaderGap): string {
 export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): string {
   const { cost, nodes, facts, isOpen } = delay;
   const client = nameIn(world, delay.client);
-  const node = nameIn(world, delay.node ?? nodes[0] ?? delay.client);
+  const node = nameIn(world, (cost === 'paused' ? null : delay.node) ?? nodes[0] ?? delay.client);
   const time = seconds(spent);
   const waited = (awaited: string): string =>
     t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {

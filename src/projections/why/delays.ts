@@ -476,6 +476,24 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
     .map((delay) => delay.cause);
 }
 
+/** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
+function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[] {
+  const journey = journeyOf(asked, ops.at(-1) ?? 0);
+  return (journey?.trace.spans ?? [])
+    .filter(
+      ({ isDeciding, from, to }) => !isDeciding && from >= (journey?.to ?? 0) && to > span.from,
+    )
+    .flatMap((call) => {
+      const [client = '', store = ''] = call.nodes;
+      const awaited = (sent: Sent): boolean => isOfCalls(asked, sent, [call]);
+      return silence(asked, client, store, {
+        from: call.from,
+        to: Math.min(call.to, span.to),
+        awaited,
+      });
+    });
+}
+
 /** The record with which a transaction asked for the lock that it had at this moment. */
 function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Bytes) {
   const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
@@ -499,7 +517,11 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
   const [death] = deathsOf(asked, client, { from: locking.at, to: span.to });
   const kept =
     death === undefined
-      ? [...outages(asked, client, span), ...faultsOf(asked, ops, span)]
+      ? [
+          ...outages(asked, client, span),
+          ...faultsOf(asked, ops, span),
+          ...stuckCleanups(asked, ops, span),
+        ]
       : [death];
   const sentence = t('{client} took the lock, and was then held up.', { client: nodeName(client) });
   return [

@@ -222,7 +222,7 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
           index,
           region,
           key: shown(key),
-          value: shown(value),
+          value: shown(value ?? ''),
         });
   const txn = txnLabel(world, startTs);
   return value === null
@@ -236,7 +236,7 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
         index,
         region,
         key: shown(key),
-        value: shown(value),
+        value: shown(value ?? ''),
         txn,
       });
 }

@@ -23,8 +23,13 @@ export function operationDetails(asked: Asked, journey: Journey): [Root, ...Root
   if (ended === null)
     return [answer(null, openWords(asked, journey, found)), ...howServed(asked, journey)];
   const time = lengthOf(trace);
+  // Calls to several Regions, or for several phases, are not further attempts.
+  const attempts = 1 + journey.calls.slice(0, -1).filter(({ kind }) => kind === 'failed').length;
   return [
-    answer(ended, endedSentence(found ?? { ...ended.event, client, attempts: 1, unseen: [] })),
+    answer(
+      ended,
+      endedSentence({ ...(found ?? { ...ended.event, client, unseen: [] }), attempts }),
+    ),
     ...howServed(asked, journey),
     ...(time === 0
       ? []

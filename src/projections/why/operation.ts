@@ -15,7 +15,7 @@ import { lengthOf, timeOf } from '../trace/spans.ts';
 import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
 import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
-import { answer, explained, ofKind, type Cause } from './cause.ts';
+import { answer, explained, isWhole, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { errorClaims } from './conflicts.ts';
 import { dearestDelay, type Dearest } from './costs.ts';
@@ -348,9 +348,7 @@ function delayReason(
   { blame, effect }: { readonly blame: Blame | null; readonly effect: string },
 ): Reason | null {
   const isByChance = blame === null || blame.reason.root.kind === 'chance';
-  const isNew =
-    last(asked, 'raft/became-leader', from, () => true) === null &&
-    asked.records.ofType('world/started').length > 0;
+  const isNew = last(asked, 'raft/became-leader', from, () => true) === null && isWhole(asked);
   if (isNew && isByChance && cost !== 'backoff')
     return withLongTimeout(
       asked,

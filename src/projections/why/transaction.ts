@@ -1,6 +1,8 @@
 // Why a transaction is where it is, and where its time went.
 
 import { t } from '../../language/translate.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { operation } from '../cluster/questions.ts';
 import { atNow, during, latest, newest, type Asked } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
@@ -14,6 +16,7 @@ import type { Explanation } from './explanation.ts';
 import { operationCauses } from './failures.ts';
 import { withPositions } from './key.ts';
 import { whyOperation } from './operation.ts';
+import { endedSentence } from './operation-details.ts';
 import { mentions } from './rule-causes.ts';
 import { shareWords } from './time-words.ts';
 import { explain } from './topic-brief.ts';
@@ -37,7 +40,17 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   const op = ended?.event.op ?? courses.find((course) => course.ended === null)?.op;
   if (op !== undefined && txn.phase !== 'abandoned') {
     const root = answer(ended, phaseWords(txn), () => operationCauses(asked, op));
-    const { brief, claims } = whyOperation(asked, op);
+    const { brief: own, claims } = whyOperation(asked, op);
+    const request = courses.find((course) => course.op === op)?.started.event.request;
+    const scope =
+      request === undefined || request.type === 'move'
+        ? []
+        : [
+            t('This is about its request to {operation}, and not about the whole transaction.', {
+              operation: requestWords(request),
+            }),
+          ];
+    const brief = { ...own, remarks: [...own.remarks, ...scope] };
     return {
       brief,
       claims,
@@ -47,9 +60,13 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   const life = { from: txn.begunAt, to: asked.world.at };
   const causes = txn.phase === 'abandoned' ? deathsOf(asked, txn.client, life).slice(0, 1) : [];
   const root = answer(null, phaseWords(txn), () => causes);
+  const newestOp = operation(asked.world, courses.at(-1)?.op ?? 0);
+  const failures =
+    newestOp?.outcome?.status === 'failed' ? [answer(null, endedSentence(newestOp))] : [];
   const topic: Topic = {
     question,
     answer: root,
+    roots: [root, ...failures],
     concerns: (violation) => mentions(violation, ['startTs', 'readTs'], txn.startTs),
     ...(txn.phase === 'abandoned' && {
       question: t('Why did transaction {txn} never end?', { txn: name }),
@@ -88,7 +105,7 @@ export function transactionBrief(question: Asked, startTs: number): Brief | null
   };
 }
 
-/** The rule by which a store refused to let the transaction commit. */
+/** The rule by which a store found a write conflict. Any other error is explained by its own sentence. */
 function rejection(asked: Asked, { startTs, begunAt }: Transaction): Root[] {
   const life = { from: begunAt, to: asked.world.at };
   const refused = latest(
@@ -96,21 +113,17 @@ function rejection(asked: Asked, { startTs, begunAt }: Transaction): Root[] {
       during(asked, type, life, ({ event }) => event.startTs === startTs),
     ),
   );
-  // A client tries again after it has met a lock, so such a rejection did not end the transaction.
-  if (refused === null || refused.event.errors.every(({ kind }) => kind === 'KeyIsLocked'))
-    return [];
-  const { verdicts } = refused.event;
-  const verdict =
-    verdicts.find(({ rule, holds }) => holds && rule === 'txn/write-conflict') ??
-    verdicts.at(-1) ??
-    null;
+  const verdict = refused?.event.verdicts.find(
+    ({ rule, holds }) => holds && rule === 'txn/write-conflict',
+  );
+  if (refused === null || verdict === undefined) return [];
   const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
   return [decided(refused, statement, withPositions(asked.world, verdict))];
 }
 
 function phaseWords({ name: txn, phase, buffer, client: node }: Transaction): string {
   const client = nodeName(node);
-  const keys = buffer.length === 0 ? t('no keys') : keysWord(buffer.map(([key]) => key));
+  const keys = buffer.length === 0 ? t('no buffered writes') : keysWord(buffer.map(([key]) => key));
   switch (phase) {
     case 'open':
       return t("{client}'s transaction {txn} is open, with {keys}.", { client, txn, keys });
