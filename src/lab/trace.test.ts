@@ -147,11 +147,11 @@ test('a paused follower is named as the node that was waited for', async () => {
 
 test('an insert of an existing key is no write conflict, and a scan of two Regions no retry', async () => {
   const lab = await after(
-    `begin as B; insert ann 1; commit; ${DONE}; split m; wait 2s; scan; ${DONE}`,
+    `begin as B; insert ann 1; commit; ${DONE}; split m; wait 2s; scan a; ${DONE}`,
   );
   expect(await whyText(lab, 'txn B')).toContain('ann already existed');
   expect(await whyText(lab, 'txn B')).not.toContain('txn/write-conflict');
-  await runAll(lab, ['scan', DONE]);
+  await runAll(lab, ['scan a', DONE]);
   expect(await whyText(lab, 'c1')).not.toContain('attempts');
 });
 

@@ -96,7 +96,8 @@ async function prepare(seed: number, replicas: number, hasPrevote: boolean) {
     records.push(...more);
     for (const record of more) facts.take(record);
   });
-  const [stranger, spare] = [`s${replicas + 1}`, `s${replicas + 2}`];
+  const stranger = `s${replicas + 1}`;
+  const spare = `s${replicas + 2}`;
   await runAll(lab, ['wait 4s', `join ${stranger}`, `join ${spare}`, 'split a', 'wait 2s']);
   const region = facts.ids().find((id) => id !== 1);
   await runAll(lab, [`operator add transfer-peer r${region} s1 ${stranger}`, 'wait 5s']);
@@ -172,7 +173,8 @@ function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) =
       : 'unclear';
   };
   const ofOperation = (i: number) => (without: Run) => {
-    const [{ isOk, took }, other] = [outcomes[i]!, without.outcomes[i]!];
+    const { isOk, took } = outcomes[i]!;
+    const other = without.outcomes[i]!;
     if (other.isOk && (!isOk || took > 2 * other.took + 500_000)) return 'gone';
     const isAsLong = took === other.took || Math.abs(took - other.took) < 100_000;
     return other.isOk === isOk && isAsLong ? 'none' : 'unclear';

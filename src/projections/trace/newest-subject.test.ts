@@ -7,7 +7,8 @@ test('a lesson traces the newest operation, unless it highlights a client or a t
   expect(newestSubject(lab.world, [])).toBeNull();
   await runAll(lab, ['wait 3s', 'c2: put a 1', 'wait 1s', 'move 30 ann zoe as A', 'wait 3s']);
   const { writes } = lab.world.timeline;
-  const [put, move] = [writes[0]?.op, writes.at(-1)?.op];
+  const put = writes[0]?.op;
+  const move = writes.at(-1)?.op;
   expect(newestSubject(lab.world, ['store:s1'])).toEqual({ type: 'operation', op: move });
   expect(newestSubject(lab.world, ['client:c2'])).toEqual({ type: 'operation', op: put });
   expect(newestSubject(lab.world, ['txn:A'])).toEqual({ type: 'transaction', name: 'A' });

@@ -94,7 +94,7 @@ function replicating(asked: Asked, visit: Visit, whole: Stage, index: number): T
       return t('Entry {index} travels', { index });
     const isAck = raft?.msgType === 'MsgAppendResponse' && !raft.reject && raft.index >= index;
     return isAck && committed !== undefined
-      ? t('{store} hears of it: a majority', { store: receiver })
+      ? t('{store} hears back: a majority', { store: receiver })
       : null;
   };
   const hops = hopsOf(asked, stage, { kind: 'replicate', facts: { region, index }, labelOf });

@@ -39,7 +39,7 @@ function clauseOf(error: PlainTxnError): string | null {
       return CONFLICTS['own-rollback'](key);
     case 'TxnLockNotFound':
       return error.hasNoRecord === true
-        ? t('its lock on {key} is gone, and no record says what became of it', { key })
+        ? t('its lock on {key} is gone, and no record says why', { key })
         : t('its lock on {key} is gone', { key });
     case 'AlreadyExist':
       return t('{key} exists already', { key });

@@ -192,7 +192,8 @@ function stretchWords({ world }: Asked, stretch: Stretch): string {
     facts,
   } = stretch;
   const time = duration(lengthOf(stretch));
-  const [client, node] = [nodeName(stretch.client), nameIn(world, first)];
+  const client = nodeName(stretch.client);
+  const node = nameIn(world, first);
   switch (cost) {
     case 'network':
       return t(

@@ -285,7 +285,8 @@ function whyUneven(
     limit,
     (command) => command.type === 'join' && command.node === node,
   );
-  const [before, after] = [reports[drop - 1], reports[drop]];
+  const before = reports[drop - 1];
+  const after = reports[drop];
   const isEmpty = (reports.at(-1)?.event.stats[count] ?? 0) === 0;
   if (after === undefined && joined !== null && (isEmpty || joined.n > (split?.n ?? -1)))
     return commandCause(joined);

@@ -43,7 +43,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
     const { brief: own, claims } = whyOperation(asked, op);
     const request = courses.find((course) => course.op === op)?.started.event.request;
     const scope =
-      request === undefined || request.type === 'move'
+      request === undefined || request.type === 'move' || txn.phase === 'failed'
         ? []
         : [
             t('This is about its request to {operation}, and not about the whole transaction.', {
