@@ -161,3 +161,8 @@ test('a lock that stays because its commit is held in the background leads to th
   );
   expect(await whyText(lab, 'c2')).toMatch(/^You started to hold back kv-commit/);
 });
+
+test('a read at a follower that is cut off from its leader leads to that cut', async () => {
+  const lab = await after(`cut s1 s3; get a --store s3; ${DONE}`);
+  expect(await whyText(lab, 'op 5')).toMatch(/^You cut the link from S1 to S3, and c1 waited/);
+});

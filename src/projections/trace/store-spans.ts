@@ -158,10 +158,10 @@ function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
   const instant = { from: stage.from, to: stage.from };
   const isForCall = ({ id, cause }: JournalRecord): boolean =>
     id.node === store && (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)));
-  const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested' | 'network/sent'): boolean =>
+  const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested'): boolean =>
     during(asked, type, instant, isForCall).length > 0;
   if (has('txn/latch-awaited')) return 'latch';
-  if (has('raft/read-index-requested') || has('network/sent')) return 'majority';
+  if (has('raft/read-index-requested')) return 'majority';
   // A new leader reads only once it has committed an entry of its own term.
   if (during(asked, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
   // The latch of a raw write leaves no record, but nothing else lets a store hold such a write and then carry it out.

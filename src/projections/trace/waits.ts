@@ -102,7 +102,9 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       const { wait, facts } = reason ?? { wait: 'backoff', facts: span.facts };
       waits.push(wait);
       // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.
-      const isHeld = span.children.some(({ kind, cost }) => kind === 'wait' && cost !== 'answer');
+      const isHeld = span.children.some(
+        ({ kind, cost }) => kind === 'wait' && cost !== 'answer' && cost !== 'pd',
+      );
       return span.kind === 'failed' && (span.facts.error === 'timed-out' || isHeld)
         ? span
         : counted(span, wait, facts, 'answer');
@@ -130,15 +132,25 @@ function reasonFor(
   const { error = '', region } = facts;
   if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, call))
     return { wait: 'leader', facts };
+  const isOnTheWay =
+    error === 'unreachable' &&
+    region !== undefined &&
+    !nodes.includes(lastWinner(asked, region, call.from)?.id.node ?? '');
+  // After a store has failed it, the client tries the others in turn, and each is only on its way to the leader.
+  if (previous !== null && ['answer', 'leader'].includes(previous.wait) && isOnTheWay)
+    return previous;
   if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
   // After a store has not answered, the client tries the others, which send it back.
   if (error === 'NotLeader' && previous?.wait === 'answer') return previous;
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
+const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
+  last(asked, 'raft/became-leader', at, ({ event }) => event.region === region);
+
 /** Whether the Region was without a leader, or elected one, in this time. */
 function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
-  const won = last(asked, 'raft/became-leader', to, ({ event }) => event.region === region);
+  const won = lastWinner(asked, region, to);
   if (won === null) return !isLedAt(asked, region, to);
   const store = won.id.node;
   const term = { from: won.at, to };

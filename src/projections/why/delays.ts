@@ -5,13 +5,20 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { during, last, withId, type Asked, type RecordOf, type Span } from '../journal/search.ts';
-import { duration, nameIn, nodeName, shown } from '../state/format.ts';
+import {
+  during,
+  last,
+  withId,
+  type Asked,
+  type Member,
+  type RecordOf,
+  type Span,
+} from '../journal/search.ts';
+import { nodeName, shown } from '../state/format.ts';
 import { callId, type Sent } from '../trace/calls.ts';
 import { traceOf } from '../trace/operation-trace.ts';
-import { callsIn, leavesOf, type Leaf } from '../trace/parts.ts';
+import { callsIn, type Leaf } from '../trace/parts.ts';
 import { courseOf, type Course } from '../trace/path.ts';
-import { awaitedWords } from '../trace/span-words.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
 import type { Trace, TraceSpan } from '../trace/trace.ts';
 import { operationsOf } from '../trace/transaction-trace.ts';
@@ -20,10 +27,10 @@ import { cause, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { cameFirst } from './conflicts.ts';
 import { regionWaits } from './disk-waits.ts';
-import { leadership } from './elections.ts';
+import { lastElection, leaderLost, leadership } from './elections.ts';
 import { commitOf } from './entries.ts';
 import { leaderGaps, type LeaderGap } from './leader-gaps.ts';
-import { noMajority } from './majority.ts';
+import { messagesFor, noMajority } from './majority.ts';
 import {
   diskTroubles,
   linkTroubles,
@@ -39,14 +46,7 @@ import { refusal } from './refusals.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
-
-/** Neighboring spans that count as the same wait, or one slow hop. */
-interface Stretch extends Leaf {
-  readonly op: number;
-  readonly client: NodeId;
-  /** The node that the client had called. */
-  readonly node: NodeId | null;
-}
+import { stretchesOf, stretchWords, type Stretch } from './stretches.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -63,6 +63,9 @@ export interface Journey extends Course {
   readonly delays: readonly Delay[];
   readonly causes: readonly Cause[];
 }
+
+/** A chain lists only this many of an operation's waits, so that it has room left for their reasons. */
+const DELAYS_SHOWN = 10;
 
 /** Operations that wait for each other ask about each other many times. */
 const known = new WeakMap<Asked, Map<number, Journey | null>>();
@@ -93,8 +96,9 @@ function explained(asked: Asked, course: Course): Journey {
     .flatMap((call) => refusals(asked, [call]));
   const [entry] = calls.slice(-1).flatMap((call) => handled(asked, call, 'raftstore/proposed'));
   const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
+  const longest = delays.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, DELAYS_SHOWN);
   const causes = [
-    ...delays.map((delay) => delay.cause),
+    ...longest.map((delay) => delay.cause),
     ...redirects,
     ...locksRefused(asked, course, delays),
     ...upTo(ofKind(fate, 'committed', 'replaced'), trace.to),
@@ -103,38 +107,8 @@ function explained(asked: Asked, course: Course): Journey {
   return { ...course, trace, calls, delays, causes };
 }
 
-function stretchesOf({ op, client }: Course, trace: Trace, calls: readonly TraceSpan[]): Stretch[] {
-  const stretches: Stretch[] = [];
-  let previous = null;
-  for (const leaf of leavesOf(trace)) {
-    const { cost, facts, from, to, isOpen } = leaf;
-    const call =
-      calls.find(({ n }) => n === facts.record) ?? calls.findLast((each) => each.from <= from);
-    const node = call?.nodes[1] ?? null;
-    const isHop = cost === 'network' || cost === 'disk';
-    const awaited = {
-      lock: facts.lock?.startTs,
-      queue: facts.op,
-      paused: leaf.nodes[0],
-      conflict: facts.record,
-      leader: facts.region,
-      route: facts.region,
-      pd: 0,
-    };
-    const key = isHop
-      ? null
-      : `${cost} ${cost in awaited ? awaited[cost as keyof typeof awaited] : node}`;
-    const before = key !== null && key === previous ? stretches.pop() : undefined;
-    stretches.push(
-      before === undefined ? { ...leaf, op, client, node } : { ...before, to, isOpen },
-    );
-    previous = key;
-  }
-  return stretches;
-}
-
 /** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
-export function longestUsual(asked: Asked, cost: 'network' | 'disk', at: Micros): Micros {
+function longestUsual(asked: Asked, cost: 'network' | 'disk', at: Micros): Micros {
   return microsOf(
     cost === 'network'
       ? settingAt(asked, 'network.latency', at) + settingAt(asked, 'network.jitter', at)
@@ -184,61 +158,6 @@ function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): D
   return { ...stretch, gap, cause: head, claims };
 }
 
-function stretchWords({ world }: Asked, stretch: Stretch): string {
-  const {
-    cost,
-    nodes: [first = '', second = ''],
-    isOpen,
-    facts,
-  } = stretch;
-  const time = duration(lengthOf(stretch));
-  const client = nodeName(stretch.client);
-  const node = nameIn(world, first);
-  switch (cost) {
-    case 'network':
-      return t(
-        'A message from {from} to {to} {isOpen, select, true {has been on its way for} other {took}} {time}.',
-        { from: node, to: nameIn(world, second), isOpen, time },
-      );
-    case 'disk':
-      return t('{node}’s disk took {time} for a write.', { node, time });
-    case 'paused':
-      return t('{node} was paused for {time} of this operation.', { node, time });
-    case 'queue':
-      return t('{client} was busy with operation {op} for {time}.', {
-        client,
-        op: facts.op ?? 0,
-        time,
-      });
-    case 'answer':
-      return t('{client} spent {time} without an answer from {node}.', {
-        client,
-        node: nameIn(world, stretch.node ?? second),
-        time,
-      });
-    case 'conflict':
-      return t('{client} spent {time} on an attempt that ended in {error}.', {
-        client,
-        time,
-        error: facts.error ?? '',
-      });
-    case 'backoff':
-      return t('{client} paused for {time}, as its protocol requires.', { client, time });
-    case 'route':
-      return t('{client} spent {time} finding the right store.', { client, time });
-    case 'unknown':
-      return t('The records of {time} of this operation are no longer kept.', { time });
-    default: {
-      const waiter = stretch.kind === 'wait' && facts.error === undefined ? node : client;
-      return t('{node} spent {time} waiting for {awaited}.', {
-        node: waiter,
-        time,
-        awaited: awaitedWords(cost),
-      });
-    }
-  }
-}
-
 function reasonsFor(
   asked: Asked,
   stretch: Stretch,
@@ -284,7 +203,11 @@ function reasonsFor(
     case 'paused':
       return outages(asked, first, span);
     case 'queue':
-      return [...faultsOf(asked, [facts.op ?? 0], span), ...requestOf(asked, facts.op ?? 0)];
+      // Whatever delayed the request ahead has moved its end, even before this one arrived.
+      return [
+        ...faultsOf(asked, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
+        ...requestOf(asked, facts.op ?? 0),
+      ];
     case 'lock':
       return lock === undefined ? [] : whyLocked(asked, lock.startTs, span, lock.key);
     case 'conflict':
@@ -311,8 +234,12 @@ function reasonsFor(
           ]),
       ];
     case 'majority':
-    case 'snapshot':
-      return noMajority(asked, { store: first, region }, span, need);
+    case 'snapshot': {
+      const kept = noMajority(asked, { store: first, region }, span, need);
+      const won = lastElection(asked, region, from);
+      // A leader that is deposed keeps the request until it learns what became of the entry.
+      return kept.length > 0 || won?.id.node !== first ? kept : leaderLost(asked, won, span);
+    }
     case 'apply':
     case 'latch':
     case 'store':
@@ -320,7 +247,7 @@ function reasonsFor(
       return [
         ...regionWaits(asked, region, span),
         ...diskTroubles(asked, first, span, SLOW_DISK),
-        ...noMajority(asked, { store: first, region }, span),
+        ...awaitedPeers(asked, { store: first, region }, span),
         ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
       ];
     case 'route':
@@ -372,6 +299,17 @@ function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
       all.filter((each) => keyOf(each) === key),
     ),
   );
+}
+
+/** A leader waits for its majority, and a follower that serves a read for its leader. */
+function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
+  const won = lastElection(asked, member.region, span.from);
+  if (won === null || won.id.node === member.store) return noMajority(asked, member, span);
+  const awaited = messagesFor(member.region, 'answers');
+  return [
+    ...silence(asked, member.store, won.id.node, { ...span, awaited }),
+    ...noMajority(asked, { ...member, store: won.id.node }, span),
+  ];
 }
 
 /** A latch is released as its holder is answered. */
@@ -461,8 +399,13 @@ export const deathsOf = (asked: Asked, node: NodeId, span: Span): Cause[] =>
     .filter(({ at, event }) => at >= span.from && event.type !== 'node/paused')
     .flatMap((stop) => whyStopped(asked, stop, node));
 
-/** The delays of other operations, of each kind that filled at least a quarter of a wait for those operations. */
-function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
+/** The delays of other operations in this time, of each kind that took at least a quarter as long as the wait for them. */
+function faultsOf(
+  asked: Asked,
+  ops: readonly number[],
+  span: Span,
+  wait: Micros = lengthOf(span),
+): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
     .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
@@ -472,9 +415,7 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span): Cause[] {
         .filter(({ cost }) => cost === kind)
         .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
     );
-  return delays
-    .filter(({ cost }) => 4 * shareOf(cost) >= lengthOf(span))
-    .map((delay) => delay.cause);
+  return delays.filter(({ cost }) => 4 * shareOf(cost) >= wait).map((delay) => delay.cause);
 }
 
 /** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */

@@ -55,7 +55,9 @@ export const messagesFor =
       return false;
     const { msgType } = message.message;
     if (need === 'votes') return msgType.includes('Vote');
-    return msgType.startsWith('MsgAppend') || (need === 'answers' && msgType.includes('Heartbeat'));
+    return (
+      msgType.startsWith('MsgAppend') || (need === 'answers' && /Heartbeat|ReadIndex/.test(msgType))
+    );
   };
 
 /** What a store was waiting for at the end of this time, by its own records. */
