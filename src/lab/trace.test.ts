@@ -74,7 +74,7 @@ test('a lock wait that outlasts one call is measured whole, and blamed on the re
   expect(times['lock']).toBe(
     timesOf(lab, 'txn/lock-wait-ended').at(-1)! - timesOf(lab, 'txn/lock-wait-started')[0]!,
   );
-  expect(rows).toContain('Wait for the lock on zoe');
+  expect(rows).toContain('Retries: zoe is locked');
   expect(await whyText(lab, 'op 9')).toMatch(
     /^You asked c1 to lock zoe, and c2 waited 1\.\d\d s for the lock on zoe\./,
   );

@@ -190,7 +190,7 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
       held = isAsking ? before : null;
       return held === null
         ? { row, lock: null }
-        : { row: { ...row, span: counted(span, 'lock', held) }, lock: held };
+        : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
     }
     const isSame = before?.lock?.startTs === sign.lock?.startTs;
     const lock = before !== null && isSame ? before : sign;
@@ -211,7 +211,7 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
         run.map(({ row }) => row.span),
         {
           kind: 'retries',
-          label: t('Wait for the lock on {key}', { key: shown(lock.key) }),
+          label: t('Retries: {key} is locked', { key: shown(lock.key) }),
           where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
           facts: { lock },
         },
