@@ -166,3 +166,16 @@ test('a read at a follower that is cut off from its leader leads to that cut', a
   const lab = await after(`cut s1 s3; get a --store s3; ${DONE}`);
   expect(await whyText(lab, 'op 5')).toMatch(/^You cut the link from S1 to S3, and c1 waited/);
 });
+
+test('a held answer to a follower is no wait for a majority', async () => {
+  const lab = await after('hold MsgReadIndexResp; get a --store s2; wait 600ms');
+  expect(await whyText(lab, 'op 5')).toMatch(/^You started to hold back MsgReadIndexResp/);
+  expect(await whyText(lab, 'op 5')).not.toContain('majority');
+});
+
+test('a transaction is explained before it has a timestamp, and after its client has died', async () => {
+  const lab = await after('pause pd1; begin as A; wait 500ms');
+  expect(await whyText(lab, 'txn A')).toMatch(/^You paused PD/);
+  await runAll(lab, ['resume pd1', 'put ann 1', 'kill c1 at before-answer', 'commit', 'wait 2s']);
+  expect(await whyText(lab, 'txn A')).toContain('A is committed, but c1 never heard that');
+});

@@ -56,7 +56,7 @@ test('a write that waits names the stores that its leader cannot reach, but not 
   expect(await ask(lab, 'why op 2')).not.toContain('You paused');
   await runAll(lab, ['cut s3 s1', 'put ann 3', 'wait 300ms']);
   expect(await ask(lab, 'why op 3')).toMatch(
-    /wait for S2 and S3[^]*You paused S2[^]*You cut the link S3 to S1/,
+    /S2 and S3 were slow or silent[^]*You paused S2[^]*You cut the link S3 to S1/,
   );
   expect(await ask(lab, 'why link s3 s1')).toMatch(/is cut[^]*You cut the link S3 to S1/);
   expect(await ask(lab, 'why link')).toBe(await ask(lab, 'why key link'));

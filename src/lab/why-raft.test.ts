@@ -34,7 +34,7 @@ test('a voter that waits for a snapshot is out of reach', async () => {
   const lab = await after(`${S3_NEEDS_SNAPSHOT}; wait 1s; kill s2; put ann 1; wait 600ms`);
   const answer = await told(lab, newestEntry(lab));
   expect(answer).toContain('S2 is down, S3 is waiting for a snapshot.');
-  expect(answer).toContain('S1 needed a majority, and had to wait for S2 and S3.');
+  expect(answer).toContain('S1 needed a majority, and S2 and S3 were slow or silent.');
   expect(answer).toMatch(
     /S3 has waited .* for a snapshot.*\n.*You started to hold back snapshot-chunk/,
   );

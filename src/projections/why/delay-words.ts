@@ -64,7 +64,7 @@ export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): stri
         facts.lock ? t('the lock on {key}', { key: shown(facts.lock.key) }) : t('a lock'),
       );
     case 'conflict':
-      return t('{client} lost {time} in attempts that it had to discard', { client, time });
+      return t('{client} lost {time} by having to start over', { client, time });
     case 'route':
       return t(
         '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',

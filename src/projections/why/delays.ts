@@ -176,11 +176,14 @@ function reasonsFor(
   const span = { from, to };
   const store = stretch.node ?? first;
   const need = index === undefined ? 'answers' : { index };
-  // A slow hop between two stores matters only because no other majority was quicker.
+  // A slow hop between two stores matters only because no other follower was quicker.
   const alternatives = (): Cause[] =>
     facts.region === undefined || stretch.nodes.includes(client)
       ? []
-      : noMajority(asked, { store, region }, span, need);
+      : noMajority(asked, { store, region }, span, need).map((each) => ({
+          ...each,
+          because: () => each.because().filter((fault) => !isDiskOf(fault, store)),
+        }));
   // The calls of a wait may have begun before it, as one that times out has.
   const called = {
     from: Math.min(from, calls[0]?.from ?? from),
@@ -262,6 +265,12 @@ function reasonsFor(
   }
 }
 
+/** Whether this is a fault of that node's own disk. */
+function isDiskOf({ act }: Cause, node: NodeId): boolean {
+  const command = act?.type === 'command' ? act.given.command : null;
+  return command?.type === 'disk' && command.node === node;
+}
+
 /** The same causes without any command that was given only when the wait had ended. */
 function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   return causes
@@ -305,11 +314,15 @@ function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
 function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
   const won = lastElection(asked, member.region, span.from);
   if (won === null || won.id.node === member.store) return noMajority(asked, member, span);
-  const awaited = messagesFor(member.region, 'answers');
-  return [
-    ...silence(asked, member.store, won.id.node, { ...span, awaited }),
-    ...noMajority(asked, { ...member, store: won.id.node }, span),
-  ];
+  const awaited = (sent: Sent): boolean => {
+    const { message } = sent.event;
+    const isRead = message.type === 'raft' && message.message.msgType.startsWith('MsgReadIndex');
+    return isRead
+      ? message.regionId === member.region
+      : messagesFor(member.region, { index: 0 })(sent);
+  };
+  const silent = silence(asked, member.store, won.id.node, { ...span, awaited });
+  return silent.length > 0 ? silent : noMajority(asked, { ...member, store: won.id.node }, span);
 }
 
 /** A latch is released as its holder is answered. */
@@ -465,7 +478,9 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
           ...stuckCleanups(asked, ops, span),
         ]
       : [death];
-  const sentence = t('{client} took the lock, and was then held up.', { client: nodeName(client) });
+  const sentence = t('{client} asked for the lock, and was later held up.', {
+    client: nodeName(client),
+  });
   return [
     ...(kept.length === 0 ? [] : [cause('held-up', locking, sentence, () => kept)]),
     ...requestOf(asked, locking.event.op),

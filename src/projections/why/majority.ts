@@ -55,9 +55,7 @@ export const messagesFor =
       return false;
     const { msgType } = message.message;
     if (need === 'votes') return msgType.includes('Vote');
-    return (
-      msgType.startsWith('MsgAppend') || (need === 'answers' && /Heartbeat|ReadIndex/.test(msgType))
-    );
+    return msgType.startsWith('MsgAppend') || (need === 'answers' && msgType.includes('Heartbeat'));
   };
 
 /** What a store was waiting for at the end of this time, by its own records. */
@@ -163,10 +161,10 @@ export function noMajority(
   const sentence =
     others.length === 0
       ? t('{store} had to wait for its own disk.', { store: nodeName(store) })
-      : t('{store} needed a majority, and had to wait for {others}.', {
-          store: nodeName(store),
-          others: nodeNames(others),
-        });
+      : t(
+          '{store} needed a majority, and {others} {count, plural, one {was} other {were}} slow or silent.',
+          { count: others.length, store: nodeName(store), others: nodeNames(others) },
+        );
   return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
 }
 

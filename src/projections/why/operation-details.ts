@@ -137,6 +137,8 @@ function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] 
           { store, time, index },
         ),
   );
+  // A leader may answer a follower from its lease, without any round of heartbeats.
+  if (path === 'replica') return [served];
   const confirmed = last(
     asked,
     'raft/read-index-confirmed',

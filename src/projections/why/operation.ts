@@ -218,9 +218,11 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   const effect =
     error?.kind === 'Deadlock'
       ? deadlockWords(asked, error)
-      : (causes[0]?.gist?.effect ??
-        blame.reason.effect ??
-        (outcome.status === 'ok' ? null : whyWords(outcome)));
+      : isRefused && outcome.why.type === 'aborted-by-gc'
+        ? t('the safe point passed the timestamp of this request')
+        : (causes[0]?.gist?.effect ??
+          blame.reason.effect ??
+          (outcome.status === 'ok' ? null : whyWords(outcome)));
   const question =
     held.length > 0 ? t('Why did it not collect more?') : t('What went wrong with this operation?');
   return {

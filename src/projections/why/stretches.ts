@@ -94,6 +94,11 @@ export function stretchWords({ world }: Asked, stretch: Stretch): string {
       return t('{client} paused for {time}, as its protocol requires.', { client, time });
     case 'route':
       return t('{client} spent {time} finding the right store.', { client, time });
+    case 'store':
+      return t('{node} did not serve the request for {time}.', {
+        node: nameIn(world, stretch.node ?? first),
+        time,
+      });
     case 'unknown':
       return t('The records of {time} of this operation are no longer kept.', { time });
     default: {

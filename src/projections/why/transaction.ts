@@ -28,6 +28,16 @@ export const transactionNamed = ({ world }: Asked, name: string): Transaction | 
 export function whyTransaction(asked: Asked, name: string): Explanation {
   const txn = transactionNamed(asked, name);
   const question = t('What became of transaction {txn}?', { txn: name });
+  // A transaction exists only once PD has given it a start timestamp. Until then, an older one may have its name.
+  const beginning = Object.values(asked.world.clients)
+    .flatMap(({ open }) => open.slice(0, 1))
+    .find(
+      ({ request, abandoned }) =>
+        !abandoned &&
+        (request.type === 'begin' || (request.type === 'move' && txn === undefined)) &&
+        request.name === name,
+    );
+  if (beginning !== undefined) return whyOperation(asked, beginning.op);
   if (txn === undefined) {
     const root = answer(null, t('There is no transaction {txn}.', { txn: name }));
     return explain(asked, { question, answer: root });
@@ -70,7 +80,13 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
     concerns: (violation) => mentions(violation, ['startTs', 'readTs'], txn.startTs),
     ...(txn.phase === 'abandoned' && {
       question: t('Why did transaction {txn} never end?', { txn: name }),
-      effect: t('no client is left to finish transaction {txn}', { txn: name }),
+      effect:
+        txn.committedAt === null
+          ? t('no client is left to finish transaction {txn}', { txn: name })
+          : t('transaction {txn} is committed, but {client} never heard that', {
+              txn: name,
+              client: nodeName(txn.client),
+            }),
     }),
     ...(txn.phase === 'open' && {
       question: t('Why is transaction {txn} open?', { txn: name }),

@@ -232,7 +232,8 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const cast = (): Cast => {
     const [a = '', b = '', c = ''] = shuffled(rng, ['c1', 'c2', 'c3']);
     const [x = '', y = ''] = shuffled(rng, TXN_KEYS);
-    const leader = String(valueOf(lab, `leader('${draw.region()}')`) ?? draw.store());
+    const led = valueOf(lab, `leader('${draw.region()}')`);
+    const leader = typeof led === 'string' ? led : draw.store();
     const [other = '', third = ''] = shuffled(rng, stores).filter((each) => each !== leader);
     return { a, b, c, x, y, leader, other, third };
   };
