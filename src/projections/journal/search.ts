@@ -93,6 +93,12 @@ export function during<T extends Type>(
   return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);
 }
 
+/** The records in which a node died during this time, oldest first. */
+export const deathsIn = (asked: Asked, node: NodeId, span: Span): JournalRecord[] =>
+  (['node/killed', 'node/destroyed', 'node/panicked'] as const)
+    .flatMap((type) => during(asked, type, span, ({ event }) => event.node === node))
+    .toSorted((a, b) => a.n - b.n);
+
 /** The record of this type with that id. One node's ids ascend, so the search ends as soon as it has passed the id. */
 export function withId<T extends Type>(
   asked: Asked,

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { during, last, type Asked, type Span } from '../journal/search.ts';
+import { deathsIn, during, last, type Asked, type Span } from '../journal/search.ts';
 import { nameIn } from '../state/format.ts';
 import { fateOf, refusalIn, type Call, type Sent } from './calls.ts';
 import { hopsTo, pausedSpan, travelSpan } from './hops.ts';
@@ -93,11 +93,8 @@ function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [
 
 /** The first time in this span that a node died, or the pause that it was still in at the end. */
 export function stopOf(asked: Asked, node: NodeId, span: Span): Moment | null {
-  const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
   const pause = pauseAt(asked, node, span.to);
-  const stops = (['node/killed', 'node/destroyed', 'node/panicked'] as const).flatMap<Moment>(
-    (type) => during(asked, type, span, isOurs),
-  );
+  const stops: Moment[] = deathsIn(asked, node, span);
   if (pause !== null) stops.push({ n: pause.n, at: Math.max(pause.at, span.from) });
   return stops.toSorted((a, b) => a.n - b.n)[0] ?? null;
 }

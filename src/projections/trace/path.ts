@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { during, last, newest, type Asked, type RecordOf } from '../journal/search.ts';
+import { deathsIn, during, last, newest, type Asked, type RecordOf } from '../journal/search.ts';
 import { pauseAt } from './call-span.ts';
 import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from './calls.ts';
 import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
@@ -41,10 +41,9 @@ export function courseOf(asked: Asked, op: number): Course | null {
   const client = started.id.node;
   const since = { from: started.at, to: asked.world.at };
   const [ended = null] = during(asked, 'client/op-ended', since, isOurs);
-  const [death = null] = (['node/killed', 'node/destroyed', 'node/panicked'] as const)
-    .flatMap((type) => during(asked, type, since, ({ event }) => event.node === client))
-    .filter(({ n }) => ended === null && n > started.n)
-    .toSorted((a, b) => a.n - b.n);
+  const [death = null] = deathsIn(asked, client, since).filter(
+    ({ n }) => ended === null && n > started.n,
+  );
   return { op, client, started, ended, death, to: (ended ?? death)?.at ?? since.to };
 }
 

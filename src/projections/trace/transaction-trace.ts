@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { atNow, during, newest, type Asked } from '../journal/search.ts';
+import { atNow, deathsIn, during, newest, type Asked } from '../journal/search.ts';
 import { capital, nodeName } from '../state/format.ts';
 import { marksIn, traceOf } from './operation-trace.ts';
 import { courseOf, type Course } from './path.ts';
@@ -90,9 +90,7 @@ export function traceTransaction(question: Asked, startTs: number): Trace | null
   const isEnded =
     newest(asked, 'client/txn-ended', ({ event }) => event.startTs === startTs) !== null;
   const since = { from: at, to: asked.world.at };
-  const deaths = (['node/killed', 'node/destroyed', 'node/panicked'] as const).flatMap((type) =>
-    during(asked, type, since, ({ n, event }) => event.node === client && n > final.started.n),
-  );
+  const deaths = deathsIn(asked, client, since).filter(({ n }) => n > final.started.n);
   const to = isEnded ? at : Math.min(since.to, ...deaths.map((death) => death.at));
   const end = isEnded ? 'ended' : deaths.length > 0 ? 'abandoned' : 'open';
   spans.push(

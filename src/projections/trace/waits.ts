@@ -3,7 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import { isPdNode, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { during, isOf, last, type Asked, type Span } from '../journal/search.ts';
+import { deathsIn, during, isOf, last, type Asked, type Span } from '../journal/search.ts';
 import { shown } from '../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { costLabel } from './span-words.ts';
@@ -156,9 +156,7 @@ function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolea
   const term = { from: won.at, to };
   const ends = [
     ...during(asked, 'raft/became-follower', term, isOf({ store, region })),
-    ...(['node/killed', 'node/destroyed', 'node/panicked'] as const).flatMap((type) =>
-      during(asked, type, term, ({ event }) => event.node === store),
-    ),
+    ...deathsIn(asked, store, term),
   ];
   return won.at >= from || ends.some(({ n }) => n > won.n);
 }
