@@ -2,7 +2,9 @@
 // screen needs into the HTML (scripts/first-screen.mjs), and all other screens wait for this module.
 
 import './tokens.css';
+import './tones.css';
 import './base.css';
+import './drawing/shapes.css';
 import './panels/clusters/clusters.css';
 import './panels/histories/histories.css';
 import './panels/why/why.css';

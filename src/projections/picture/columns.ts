@@ -103,12 +103,12 @@ function abilityOf(
   region: RegionId,
 ): NonNullable<StoreGroup['ability']> {
   if (holdsMajority(world, region, stores))
-    return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'good' };
+    return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'commit' };
   const isLeased = leadersOf(world, region).some(
     (leader) => stores.includes(leader.store) && leaseOf(world, leader, now)?.state === 'valid',
   );
   return isLeased
-    ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'wait' }
+    ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'lock' }
     : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };
 }
 
@@ -197,7 +197,7 @@ function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean):
       const drawn = isTorn ? null : delayShown(world, groups, [from, to]);
       const words = faultWords(world, links, drawn ?? usual);
       const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
-      const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'wait' : 'plain';
+      const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'lock' : 'plain';
       return words === '' ? [] : { from, to, tone, words };
     }),
   );

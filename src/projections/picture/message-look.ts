@@ -41,7 +41,7 @@ const look = (words: string, tone: Tone = 'plain'): MessageLook => ({
 /** A key keeps its case, although it comes first. */
 const pairLook = ({ key, value }: { key: string; value: string }): MessageLook => ({
   words: `${brief(key)} = ${brief(value)}`,
-  tone: 'data',
+  tone: 'replication',
 });
 
 export function messageLook(world: World, flight: Flight): MessageLook {
@@ -62,7 +62,7 @@ function plainLook(world: World, flight: Flight): MessageLook | null {
     case 'pd-raft':
       return raftLook(message.message);
     case 'snapshot-chunk':
-      return look(t('snapshot'), 'data');
+      return look(t('snapshot'), 'replication');
     case 'kv-request':
       if (message.request.type === 'raw-put') return pairLook(message.request);
       if (message.request.type !== 'raw-get') return null;
@@ -80,21 +80,21 @@ function plainLook(world: World, flight: Flight): MessageLook | null {
 function raftLook({ msgType, reject }: RaftCoreMessage): MessageLook | null {
   switch (msgType) {
     case 'MsgRequestPreVote':
-      return look(t('Would you vote?'), 'vote');
+      return look(t('Would you vote?'), 'election');
     case 'MsgRequestVote':
-      return look(t('Vote for me?'), 'vote');
+      return look(t('Vote for me?'), 'election');
     case 'MsgRequestPreVoteResponse':
-      return reject ? look(t('no (context: a vote)'), 'fault') : look(t('I would'), 'vote');
+      return reject ? look(t('no (context: a vote)'), 'fault') : look(t('I would'), 'election');
     case 'MsgRequestVoteResponse':
       return reject
         ? look(t('no (context: a vote)'), 'fault')
-        : look(t('yes (context: a vote)'), 'vote');
+        : look(t('yes (context: a vote)'), 'election');
     case 'MsgAppendResponse':
       return reject
         ? look(t('Logs don’t match'), 'fault')
-        : look(t('Saved (context: on a follower’s disk)'), 'data');
+        : look(t('Saved (context: on a follower’s disk)'), 'replication');
     case 'MsgTimeoutNow':
-      return look(t('Take over now'), 'vote');
+      return look(t('Take over now'), 'election');
     default:
       return null;
   }
@@ -108,26 +108,26 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
   if (!entry || entry.term !== sent?.term)
     return look(
       t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
-      'data',
+      'replication',
     );
   const { content } = entry;
   if (content.type === 'put') return pairLook(content);
-  if (content.type === 'empty') return look(t('Empty entry'), 'data');
+  if (content.type === 'empty') return look(t('Empty entry'), 'replication');
   if (content.type === 'admin' && content.command === 'change-peer')
-    return look(t('Change members'), 'data');
+    return look(t('Change members'), 'replication');
   if (content.type === 'admin' && content.command === 'compact-log')
-    return look(t('Trim the log'), 'data');
+    return look(t('Trim the log'), 'replication');
   if (content.type === 'txn' && content.does === 'collect')
-    return look(t('collect garbage'), 'data');
+    return look(t('collect garbage'), 'replication');
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
-  return look(entryLabel(content), locks ? 'wait' : 'data');
+  return look(entryLabel(content), locks ? 'lock' : 'replication');
 }
 
 /** A commit on its way is not green, because readers do not get its value yet. */
 const TONES: Readonly<Record<ActionTone, Tone>> = {
   muted: 'plain',
-  lock: 'wait',
-  commit: 'data',
+  lock: 'lock',
+  commit: 'replication',
   fault: 'fault',
 };
 
@@ -140,7 +140,7 @@ function txnLook(request: TxnRequest): MessageLook {
         : keysOf(request);
   const named = keys.length === 0 ? '' : briefKeys(keys);
   if (request.type === 'prewrite' && request.tryOnePc)
-    return look(t('commit {keys}', { keys: named }), 'data');
+    return look(t('commit {keys}', { keys: named }), 'replication');
   if (request.type === 'check-secondary-locks') return look(t('ask {keys}', { keys: named }));
   if (request.type === 'gc') return look(t('collect garbage'));
   const { label, tone } = requestAction(request);
@@ -170,13 +170,13 @@ function answerLook(message: KvResponse | TxnKvResponse): MessageLook | null {
       );
     case 'raw-put':
     case 'raw-batch-put':
-      return look(t('written'), 'good');
+      return look(t('written'), 'commit');
     case 'prewrite':
       return response.onePcCommitTs === 0
-        ? look(t('locked'), 'wait')
-        : look(t('committed'), 'good');
+        ? look(t('locked'), 'lock')
+        : look(t('committed'), 'commit');
     case 'commit':
-      return look(t('committed'), 'good');
+      return look(t('committed'), 'commit');
     default:
       return null;
   }

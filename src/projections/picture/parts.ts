@@ -7,7 +7,7 @@ import type { MemberRole } from '../cluster/pd-group.ts';
 import type { NodeStatus } from '../state/cluster.ts';
 
 /** Each tone has one color everywhere in the picture. */
-export type Tone = 'plain' | 'data' | 'vote' | 'wait' | 'good' | 'fault';
+export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
 
 export interface KeyName {
   readonly space: KeySpace;

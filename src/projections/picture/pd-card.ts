@@ -37,7 +37,7 @@ function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const { pd } = world;
   if (pdLeader(world) === null) {
     if (!isPdGroup(world)) return [memberWords(world, node), 'fault'];
-    return canElect(world) ? [t('no leader'), 'vote'] : [t('no majority'), 'fault'];
+    return canElect(world) ? [t('no leader'), 'election'] : [t('no majority'), 'fault'];
   }
   if (pd.bootstrapped && !storesOf(world).some((store) => canTalk(world, node, store)))
     return [t('cannot reach any store'), 'fault'];
@@ -45,15 +45,15 @@ function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const [oldest, ...others] = Object.values(pd.operators).filter(
     ({ plan }) => !plan.steps.some((step) => step.type === 'MergeRegion' && step.isPassive),
   );
-  if (oldest !== undefined) return [operatorWords(oldest, others.length), 'data'];
+  if (oldest !== undefined) return [operatorWords(oldest, others.length), 'replication'];
   if (pd.refused !== null && now - pd.refused.at < REFUSAL_STAYS)
     return [t('refused a command'), 'fault'];
   const stuck = withoutRoom(pd)[0]?.store.node;
   if (stuck !== undefined)
-    return [t('has no store for {store}’s replicas', { store: nodeName(stuck) }), 'wait'];
+    return [t('has no store for {store}’s replicas', { store: nodeName(stuck) }), 'lock'];
   const evicted = [...evictedStores(world)].map(storeNode);
   if (evicted.length > 0)
-    return [t('keeps leaders off {stores}', { stores: nodeNames(evicted) }), 'wait'];
+    return [t('keeps leaders off {stores}', { stores: nodeNames(evicted) }), 'lock'];
   return [
     pd.given === 0
       ? t('no moves under way')

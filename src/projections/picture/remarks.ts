@@ -54,7 +54,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
       changeRemark(leader, plans.get(id)) ??
       heatRemark(world, id) ??
       shortRemark(world, short.get(id), once) ??
-      (fresh.has(id) ? remark('new', t('new'), 'good') : null) ??
+      (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
       (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
       fillRemark(world, id, once);
     if (found !== null) remarks.set(id, found);
@@ -69,9 +69,13 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
     case 'forced':
       return remark('no-majority', t('forced leader'), 'fault');
     case 'leaderless':
-      return remark('no-leader', t('no leader'), 'vote');
+      return remark('no-leader', t('no leader'), 'election');
     case 'electing':
-      return remark('no-leader', status.leader === null ? t('no leader') : t('electing'), 'vote');
+      return remark(
+        'no-leader',
+        status.leader === null ? t('no leader') : t('electing'),
+        'election',
+      );
     case 'impaired':
       if (status.impairment === 'paused') return remark('no-leader', t('leader paused'), 'fault');
       if (status.impairment === 'cut-off') return remark('no-leader', t('leader cut off'), 'fault');
@@ -82,7 +86,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
       const words = t('{count, plural, =2 {two leaders} other {# leaders}}', {
         count: status.rivals.length + 1,
       });
-      return remark('two-leaders', words, status.isSameTerm ? 'fault' : 'vote');
+      return remark('two-leaders', words, status.isSameTerm ? 'fault' : 'election');
     }
     default:
       return null;
@@ -91,21 +95,22 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
 
 function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): RegionRemark | null {
   if (leader === null) return null;
-  if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'data');
+  if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'replication');
   // PD keeps its operator until it hears of the split, which is over by then.
   const isOrdered =
     plan?.steps[0]?.type === 'SplitRegion' &&
     plan.regionEpoch.version === leader.described?.epoch.version;
-  if (isOrdered || hasSplitToApply(leader)) return remark('splitting', t('splitting'), 'data');
+  if (isOrdered || hasSplitToApply(leader))
+    return remark('splitting', t('splitting'), 'replication');
   if (plan === undefined) return null;
   const { added, removed } = movesOf(plan);
   const named = added[0] ?? removed[0];
   if (named === undefined) return null;
   const store = nodeName(named);
-  if (added.length === 0) return remark('moving', t('leaving {store}', { store }), 'data');
+  if (added.length === 0) return remark('moving', t('leaving {store}', { store }), 'replication');
   const words =
     removed.length > 0 ? t('moving to {store}', { store }) : t('copying to {store}', { store });
-  return remark('moving', words, 'data');
+  return remark('moving', words, 'replication');
 }
 
 const hasSplitToApply = ({ log, applied }: Replica): boolean =>
@@ -141,7 +146,7 @@ function shortRemark(
       isAllDown
         ? t('{count} of {voters} are up', { count, voters })
         : t('{count} of {voters} working', { count, voters }),
-      'wait',
+      'lock',
     ),
   );
 }
@@ -199,29 +204,29 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   if (kind === 'down' && node.panic !== null)
     return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
   if (kind === 'down') return remark(kind, t('down'), 'fault');
-  if (kind === 'paused') return remark(kind, t('paused'), 'wait');
+  if (kind === 'paused') return remark(kind, t('paused'), 'lock');
   if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');
-  if (kind === 'retiring') return remark(kind, t('retiring'), 'wait');
+  if (kind === 'retiring') return remark(kind, t('retiring'), 'lock');
   if (kind === 'retired') return remark('retiring', t('retired'), 'plain');
   if (node.diskFault.type !== 'none') return DISKS[node.diskFault.type]();
-  if (evictedStores(world).has(node.number)) return remark('evicted', t('evicted'), 'wait');
+  if (evictedStores(world).has(node.number)) return remark('evicted', t('evicted'), 'lock');
   return clockRemark(node) ?? spaceRemark(world, node);
 }
 
 const DISKS: Readonly<Record<Exclude<NodeState['diskFault']['type'], 'none'>, () => StoreRemark>> =
   {
-    slow: () => remark('disk', t('slow disk'), 'wait'),
+    slow: () => remark('disk', t('slow disk'), 'lock'),
     stuck: () => remark('disk', t('disk stuck'), 'fault'),
     lying: () => remark('lying', t('lying disk'), 'fault'),
-    'almost-full': () => remark('disk', t('disk almost full'), 'wait'),
+    'almost-full': () => remark('disk', t('disk almost full'), 'lock'),
     full: () => remark('disk', t('disk full'), 'fault', 1),
   };
 
 function clockRemark({ clock: { offset, ppm } }: NodeState): StoreRemark | null {
-  if (ppm !== 0) return remark('clock', t('clock skewed'), 'wait');
+  if (ppm !== 0) return remark('clock', t('clock skewed'), 'lock');
   if (offset === 0) return null;
   const skew = (offset > 0 ? '+' : '−') + duration(Math.abs(offset));
-  return remark('clock', t('clock {skew}', { skew }), 'wait');
+  return remark('clock', t('clock {skew}', { skew }), 'lock');
 }
 
 function spaceRemark({ pd }: World, { number }: NodeState): StoreRemark | null {
@@ -231,7 +236,7 @@ function spaceRemark({ pd }: World, { number }: NodeState): StoreRemark | null {
   return remark(
     'disk',
     t('disk {percent}% full', { percent: Math.floor(share * 100) }),
-    'wait',
+    'lock',
     share,
   );
 }

@@ -80,6 +80,13 @@ function plainValue(value: string): string {
 function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration | null): void {
   const style = getComputedStyle(shape);
   if (style.display === 'none' || style.opacity === '0' || shape.matches(LEFT_OUT)) return;
+  if (shape instanceof SVGForeignObjectElement) {
+    // HTML is measured on the screen, so its copy undoes the transforms around it.
+    const undone = DOMMatrix.fromMatrix(shape.getScreenCTM() ?? undefined).inverse();
+    const group = add(parent, 'g', { transform: matrixText(undone) });
+    for (const child of shape.children) copyElement(child, group);
+    return;
+  }
   const isRoot = shape instanceof SVGSVGElement;
   const copy = add(parent, isRoot ? 'g' : shape.localName);
   for (const { name, value } of isRoot ? [] : shape.attributes)

@@ -9,7 +9,7 @@ export function VerdictLine({ verdict }: { readonly verdict: Verdict | null }) {
     <p className="picture-verdict">
       <span>
         {verdict?.parts.map((part, i) => (
-          <span key={i} data-hue={verdict.hues[strong.indexOf(part)]}>
+          <span key={i} data-tone={verdict.hues[strong.indexOf(part)]}>
             {part.text}
           </span>
         ))}

@@ -84,7 +84,7 @@ function seenFromLeader(world: World, usual: Overview): Overview {
     const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
     if (stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
     const words = duration(latencyOf(world, from, to));
-    return { from, to, words, tone: isAlive(world, to) ? 'data' : 'plain' };
+    return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
   });
   return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }

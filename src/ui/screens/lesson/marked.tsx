@@ -38,7 +38,7 @@ export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) 
       className="mark-chip"
       data-ref={ref}
       data-short={lengthInLetters(text) <= SHORT || undefined}
-      data-hue={hues[ref] ?? 'ink'}
+      data-tone={hues[ref] ?? 'ink'}
       data-lit={lit === ref || undefined}
       {...lighting(ref)}
     >

@@ -38,7 +38,7 @@ export function HistoryPicture(props: Props): ReactNode {
     for (const [id, words] of differencesOf(contrast, cards))
       tags[id] = {
         look: 'note',
-        tone: 'data',
+        tone: 'replication',
         words: besideName && words && `${besideName}: ${words}`,
       };
     // Without words, a frame around the card would only repeat the one around its key.

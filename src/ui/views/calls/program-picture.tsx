@@ -78,11 +78,11 @@ function programCard(world: World, exchange: Exchange | undefined): ClientCard {
 }
 
 const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
-  read: 'data',
-  lock: 'wait',
-  resolve: 'wait',
-  write: 'good',
-  commit: 'good',
+  read: 'replication',
+  lock: 'lock',
+  resolve: 'lock',
+  write: 'commit',
+  commit: 'commit',
   rollback: 'fault',
 };
 

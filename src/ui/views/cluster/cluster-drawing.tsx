@@ -135,7 +135,7 @@ function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
   const ghost = (id: string, status: string, opacity: number): ReactNode => (
     <div
       key={id}
-      className="replica-passing"
+      className="store-card replica-passing"
       style={{ ...styleOf(boxIn(boxes, id)), opacity }}
       data-mark={status}
     />

@@ -26,7 +26,7 @@ function summary(costs: readonly RegionCost[]): Remark {
     stops > 0
       ? t('{stops, plural, one {# Region} other {# Regions}} would stop', { stops })
       : t('{count, plural, one {# leader} other {# leaders}}', { count: leads });
-  return { kind: 'cost', words, tone: stops > 0 ? 'fault' : leads > 0 ? 'vote' : 'plain' };
+  return { kind: 'cost', words, tone: stops > 0 ? 'fault' : leads > 0 ? 'election' : 'plain' };
 }
 
 export function costsOf(world: World, tool: Tool | null, aimed: NodeId | null): Costs | null {

@@ -17,7 +17,7 @@ export const STILL_PX = 6;
 
 export interface Drag extends Segment {
   readonly words: string;
-  readonly tone: 'plain' | 'data' | 'fault';
+  readonly tone: 'plain' | 'replication' | 'fault';
 }
 
 type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
@@ -71,7 +71,7 @@ export function useDrag(): [Drag | null, (down: ReactPointerEvent) => void] {
       hasMoved ||= lengthOf({ from, to }) > STILL_PX;
       if (!hasMoved) return;
       const drop = dropAt(live, dragged, event);
-      const tone = drop === undefined ? 'plain' : drop.run === null ? 'fault' : 'data';
+      const tone = drop === undefined ? 'plain' : drop.run === null ? 'fault' : 'replication';
       setDrag({ from, to, words: drop?.words ?? hint, tone });
       // The click that ends a drag then goes to the picture, and selects nothing.
       picture.setPointerCapture(event.pointerId);

@@ -118,7 +118,7 @@ function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow
   const asks = t('{store} asks first', { store: nodeName(candidate) });
   const refuses = t('{store} says no', { store: nodeName(voter) });
   return [
-    { from: candidate, to: voter, words: asks, tone: 'vote' },
+    { from: candidate, to: voter, words: asks, tone: 'election' },
     { from: voter, to: candidate, words: refuses, tone: 'fault' },
   ];
 }

@@ -42,7 +42,7 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
     const cast = (
       { sizes: 'clients', zones: 'all', locks: isCramped ? 'stores' : 'clients' } as const
     )[topic.name];
-    const tag = { look: 'note', tone: 'good', words: t('majority') } as const;
+    const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
       Object.fromEntries(
         cards.filter(({ store }) => majority.includes(store)).map((it) => [idOf.card(it), tag]),

@@ -172,9 +172,9 @@ function requestLines({ overview, layout: { plan, boxes }, routes }: Drawn): Lin
 }
 
 const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
-  'no-answer': 'wait',
-  holds: 'wait',
-  left: 'wait',
+  'no-answer': 'lock',
+  holds: 'lock',
+  left: 'lock',
   waits: 'fault',
 };
 
@@ -217,7 +217,14 @@ const snapshotLines = ({ layout: { cards }, routes }: Drawn): Line[] =>
     const lane = snapshotFrom === null ? null : routes.between(snapshotFrom, store, region);
     if (snapshotFrom === null || lane === null) return [];
     const words = t('Snapshot from {store}', { store: nodeName(snapshotFrom) });
-    return { id: idOf.card(card), lane, words, tone: 'data', mark: 'message', isDashed: false };
+    return {
+      id: idOf.card(card),
+      lane,
+      words,
+      tone: 'replication',
+      mark: 'message',
+      isDashed: false,
+    };
   });
 
 /** The arrows lie below one another, so that they are read in their order. */
@@ -235,6 +242,10 @@ function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {
   const { from, to, words, isRefused, isAnswered } = step.exchange;
   const lane = routes.link(from, to);
   if (lane === null) return [];
-  const look = { tone: isRefused ? 'fault' : 'data', mark: 'why', isDashed: !isAnswered } as const;
+  const look = {
+    tone: isRefused ? 'fault' : 'replication',
+    mark: 'why',
+    isDashed: !isAnswered,
+  } as const;
   return [{ id: 'why', lane, words: `${step.number} · ${words}`, ...look }];
 }

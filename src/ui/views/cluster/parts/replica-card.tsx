@@ -9,11 +9,12 @@ import type { Card } from '../../../../projections/picture/cards.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { longName, series } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
+import { StoreCard } from '../../../drawing/store-card.tsx';
 import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
-import { KeyTile } from './key-tile.tsx';
 import { LogStrip } from './log-strip.tsx';
 import { fitting, styleOf } from './place.ts';
+import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 
 /** These are the same for all cards. */
@@ -57,7 +58,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
-    <div
+    <StoreCard
+      look={status}
       className="replica-card"
       role="gridcell"
       tabIndex={-1}
@@ -67,7 +69,6 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       aria-rowspan={parts.length}
       aria-selected={props.isSelected}
       data-cell={`${store} ${region}`}
-      data-mark={status}
       data-frozen={card.isFrozen || undefined}
       data-outlined={props.isOutlined || undefined}
       data-narrow={box.width < 220 || undefined}
@@ -81,7 +82,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         )}
       </div>
       {tiles.map((tile, i) => (
-        <KeyTile
+        <ReplicaKey
           // A key that changes its kind keeps its element. Only a card with several parts can have twins.
           key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
@@ -108,6 +109,6 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} height={room.log} />
       )}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
-    </div>
+    </StoreCard>
   );
 }, equalPlain);

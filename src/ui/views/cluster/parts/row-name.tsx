@@ -37,7 +37,7 @@ function Size({
   isLow,
 }: NonNullable<OpenRow['size']> & { isLow: boolean }): ReactNode {
   const scale = Math.max(limit * 1.5, count);
-  const tone = count >= limit ? 'wait' : 'good';
+  const tone = count >= limit ? 'lock' : 'commit';
   return (
     <span className="row-size" data-tone={tone}>
       <strong>{t('{count, plural, one {# key} other {# keys}}', { count })}</strong>

@@ -139,7 +139,7 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
           {step !== null && <span className="why-number">{step}</span>}
           {remark && <RemarkWords remark={remark} />}
           {own?.share === undefined ? (
-            isCounted && <Meter share={replicas / most} usual={usual / most} tone="data" />
+            isCounted && <Meter share={replicas / most} usual={usual / most} tone="replication" />
           ) : (
             <Meter share={own.share} tone={own.tone} />
           )}

@@ -37,8 +37,8 @@ const FILLS: Readonly<Record<ReplicaStatus, string>> = {
 };
 
 const FLAGS: Readonly<Partial<Record<Tone, string>>> = {
-  data: '--replication',
-  vote: '--election',
+  replication: '--replication',
+  election: '--election',
   fault: '--fault',
 };
 

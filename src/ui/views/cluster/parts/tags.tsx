@@ -28,7 +28,7 @@ export const TagLayer = ({ tags, boxes }: { tags: Tags; boxes: Boxes }): ReactNo
           style={styleOf(box)}
           data-of={id}
           data-part={look}
-          data-tone={look === 'right' ? 'good' : tone}
+          data-tone={look === 'right' ? 'commit' : tone}
         >
           {words !== null && (
             <span>

@@ -42,6 +42,19 @@ export function Thing({ refs, children }: { refs: readonly string[]; children: R
   );
 }
 
+/**
+ * Puts one of the shapes of `ui/drawing` at a box of the sheet, in the order of painting. No group around it may have a
+ * transform, because WebKit places positioned HTML from the sheet's own corner.
+ */
+export function Placed(props: { box: Box; size: number; children: ReactNode }): ReactNode {
+  const { x: left, y: top, width, height } = props.box;
+  return (
+    <foreignObject className="figure-placed" width={1} height={1}>
+      <div style={{ left, top, width, height, fontSize: props.size }}>{props.children}</div>
+    </foreignObject>
+  );
+}
+
 export interface LabelProps extends Point {
   readonly size: number;
   readonly weight?: 400 | 500 | 600 | 700;
@@ -74,7 +87,7 @@ export function Label({
       fontWeight={weight}
       textAnchor={anchor}
       data-ink={ink}
-      data-hue={hue}
+      data-tone={hue}
       data-code={isCode === true || undefined}
     >
       {children}
@@ -101,7 +114,7 @@ export function Tile({ hue, look, isMarked, radius = 5, x, y, width, height }: T
       width={Math.max(0, width)}
       height={Math.max(0, height)}
       rx={radius}
-      data-hue={hue}
+      data-tone={hue}
       data-look={look}
       data-marked={isMarked === true || undefined}
     />
@@ -138,7 +151,7 @@ interface BadgeProps extends Point {
 /** An instant: a cross for a refusal, a check for a success, a clock for a timeout. */
 export function Badge({ x, y, icon, hue, radius = 12 }: BadgeProps) {
   return (
-    <g className="figure-badge" data-hue={hue} transform={`translate(${x} ${y})`}>
+    <g className="figure-badge" data-tone={hue} transform={`translate(${x} ${y})`}>
       <circle r={radius} />
       <path d={PATHS[icon]} transform={`scale(${radius / 12}) translate(-8 -8)`} />
     </g>
@@ -160,7 +173,7 @@ export function Arrow({ from, to, hue, weight = 2, isDashed }: ArrowProps) {
   return (
     <g
       className="figure-arrow"
-      data-hue={hue}
+      data-tone={hue}
       transform={`translate(${from.x} ${from.y}) rotate(${degrees})`}
     >
       <line

@@ -19,7 +19,7 @@ export function LinkBetween({ sheet, link }: { sheet: LogsSheet; link: MarkedLin
   const start = { x: side.x + side.width / 2, y: from.y + from.height / 2 };
   return (
     <>
-      <g className="figure-arrow" data-hue={hue}>
+      <g className="figure-arrow" data-tone={hue}>
         <line x1={side.x - gap / 2} x2={start.x + 1.5} y1={start.y} y2={start.y} strokeWidth={3} />
       </g>
       <Arrow

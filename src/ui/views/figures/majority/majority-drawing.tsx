@@ -49,7 +49,7 @@ function GroupOutline(props: Placed & { outline: Outline; isLower: boolean }) {
       <path
         className="majority-outline"
         d={d}
-        data-hue={outline.hue}
+        data-tone={outline.hue}
         data-marked={isMarked(ref) || undefined}
       />
       <Label

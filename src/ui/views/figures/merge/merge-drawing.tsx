@@ -87,7 +87,7 @@ function StrokeMark({
       <Arrow from={from} to={to} hue={hue} weight={isDashed ? 1.5 : 2} isDashed={isDashed} />
     ) : (
       <>
-        <g className="figure-arrow" data-hue={hue}>
+        <g className="figure-arrow" data-tone={hue}>
           <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} strokeWidth={2} />
         </g>
         <Badge {...to} {...badge} hue={hue} />

@@ -59,7 +59,7 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
                   key={`${x} ${y}`}
                   className="race-padlock"
                   d={PATHS.lock}
-                  data-hue="lock"
+                  data-tone="lock"
                   transform={`translate(${x - 8} ${y - 8})`}
                 />
               )),
@@ -103,7 +103,7 @@ function Outlined({ caption: { frame, words, hue, refs, isMarked } }: { caption:
           className="race-frame-line"
           {...frame}
           rx={8}
-          data-hue={hue}
+          data-tone={hue}
           strokeWidth={isMarked ? 3 : 1.5}
         />
       )}

@@ -51,7 +51,7 @@ function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) 
         {jump !== null && <Arrow {...jump} hue="commit" weight={5} />}
         <circle
           className="timestamps-ring"
-          data-hue={isSafe ? 'commit' : 'fault'}
+          data-tone={isSafe ? 'commit' : 'fault'}
           cx={ring.x}
           cy={ring.y}
           r={7}
@@ -97,8 +97,8 @@ export function TimestampsChart({ chart, notes, isBoundMarked }: ChartProps) {
       )}
       {dots.map(({ x, y, radius, hue, refs }, i) => (
         <Thing key={i} refs={refs}>
-          <circle className="timestamps-dot" data-hue={hue} cx={plot.x} cy={y} r={3.5} />
-          <circle className="timestamps-dot" data-hue={hue} cx={x} cy={y} r={radius} />
+          <circle className="timestamps-dot" data-tone={hue} cx={plot.x} cy={y} r={3.5} />
+          <circle className="timestamps-dot" data-tone={hue} cx={x} cy={y} r={radius} />
         </Thing>
       ))}
       <Notes notes={notes} />

@@ -15,8 +15,8 @@ import { shortKey } from '../../../../projections/picture/rows.ts';
 import { nextWords, spokenTile } from '../../../../projections/picture/tile-words.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
-import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
+import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
@@ -168,7 +168,7 @@ const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
     <span
       className="tile-check ellipsis"
       data-names="mark:checks"
-      data-tone={print?.wasMissing ? 'fault' : 'data'}
+      data-tone={print?.wasMissing ? 'fault' : 'replication'}
       data-narrow={box.width < 190 || undefined}
     >
       {check}
@@ -216,7 +216,7 @@ function Cut({ tile, box }: Props): ReactNode {
   );
 }
 
-export function KeyTile(props: Props): ReactNode {
+export function ReplicaKey(props: Props): ReactNode {
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
   const { key, space, state, next, lock, owner, print } = tile;
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
@@ -225,13 +225,16 @@ export function KeyTile(props: Props): ReactNode {
   const isLarge = print
     ? box.height >= (box.width < 140 ? 46 : 50)
     : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
+  const isOpen = lock && tile.fate !== null;
+  const padlock = { isPrimary: lock?.isPrimary, isLogged: tile.isLockLogged, isOpen };
   const Face = isSmall ? SmallFace : isLarge ? PrintedFace : UsualFace;
   return (
     <>
       {isSmall && tile.isAfterSplit && <Cut {...props} />}
-      <button
-        type="button"
-        className="key-tile"
+      <KeyTile
+        isButton
+        state={state}
+        lock={lock || tile.isLockLogged ? padlock : undefined}
         tabIndex={-1}
         style={styleOf(box)}
         aria-label={spokenTile(tile)}
@@ -242,7 +245,6 @@ export function KeyTile(props: Props): ReactNode {
         title={`${spokenTile(tile)} ${waiting ?? ''}`.trim()}
         data-key={key}
         data-space={space}
-        data-state={state}
         data-mark={tile.fate === 'decided' ? 'decided' : MARKS[state]}
         data-names={namesOf(
           `key:${key}`,
@@ -259,17 +261,8 @@ export function KeyTile(props: Props): ReactNode {
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
         <Face {...props} />
-        {(lock || tile.isLockLogged) && (
-          <span
-            className="padlock"
-            data-primary={lock?.isPrimary || undefined}
-            data-logged={tile.isLockLogged}
-          >
-            <Icon name={lock && tile.fate !== null ? 'unlock' : 'lock'} />
-          </span>
-        )}
         {box.height < WITH_CHECK && <Check {...props} />}
-      </button>
+      </KeyTile>
     </>
   );
 }
