@@ -58,7 +58,7 @@ test('a chip lights its thing, and the thing lights its chip', async ({ page }) 
   await card.locator('.replica-head').hover();
   await expect(chip).toHaveAttribute('data-lit');
   // The entry lies inside the card, and the innermost thing wins.
-  await card.locator('.log-strip i').nth(1).hover();
+  await card.locator('.log-entry').nth(1).hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
   await page.locator('.lesson-head').hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveCount(0);

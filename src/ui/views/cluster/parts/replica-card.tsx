@@ -12,7 +12,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
-import { LogStrip } from './log-strip.tsx';
+import { ReplicaLog } from './replica-log.tsx';
 import { fitting, styleOf } from './place.ts';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
@@ -78,7 +78,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         <span className="ellipsis">{head}</span>
         <Timer card={card} isAlways={props.hasNumbers} room={free - 8} />
         {room.log === 0 && hasMarks && log.length > 0 && (
-          <LogStrip store={store} cells={log} height={0} />
+          <ReplicaLog store={store} cells={log} height={0} />
         )}
       </div>
       {tiles.map((tile, i) => (
@@ -106,7 +106,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
           {card.gap}
         </p>
       ) : (
-        room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} height={room.log} />
+        room.log > 0 && log.length > 0 && <ReplicaLog store={store} cells={log} height={room.log} />
       )}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
     </StoreCard>

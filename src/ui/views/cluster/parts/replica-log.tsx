@@ -1,34 +1,34 @@
-// The end of a replica's log as a joined strip of square cells, which are either bare marks or have names.
+// The end of a replica's log on its card, as bare marks or as named cells.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { LogCell } from '../../../../projections/picture/cards.ts';
+import type { Card } from '../../../../projections/picture/cards.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
+import { LogCell, LogStrip } from '../../../drawing/log-strip.tsx';
 import { NUMBERED_LOG } from '../layout/cards-layout.ts';
 import { namesOf } from './place.ts';
 
 interface Props {
   readonly store: NodeId;
-  readonly cells: readonly LogCell[];
+  readonly cells: Card['log'];
   /** At a height of 0, the cells are marks in the card's head. */
   readonly height: number;
 }
 
-export function LogStrip({ store, cells, height }: Props): ReactNode {
+export function ReplicaLog({ store, cells, height }: Props): ReactNode {
   const isNamed = height > 0;
   const isNumbered = height >= NUMBERED_LOG;
   return (
-    <span
-      className="log-strip"
-      data-named={isNamed || undefined}
-      data-numbered={isNumbered || undefined}
+    <LogStrip
+      className="replica-log"
+      density={isNamed ? 'named' : 'marks'}
       data-names={`log:${store}`}
     >
       <span>{t('log')}</span>
       {cells.map(({ index, state, label, isDoomed }) => (
-        <i
+        <LogCell
           key={index}
           title={series(
             [
@@ -37,14 +37,13 @@ export function LogStrip({ store, cells, height }: Props): ReactNode {
               isDoomed ? t('will be overwritten') : STATE_WORDS[state](),
             ].filter(Boolean),
           )}
-          data-state={isDoomed ? 'undone' : state}
+          state={isDoomed ? 'undone' : state}
           data-mark={state === 'disk' ? 'on-disk' : state}
           data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
-        >
-          {isNumbered && <small>{t('entry {index}', { index })}</small>}
-          {isNamed && (state === 'compacted' ? '…' : label)}
-        </i>
+          label={isNamed && (state === 'compacted' ? '…' : label)}
+          note={isNumbered && t('entry {index}', { index })}
+        />
       ))}
-    </span>
+    </LogStrip>
   );
 }

@@ -1,0 +1,45 @@
+// A Raft log, in every picture: a joined strip of square cells, one for each entry.
+
+import type { HTMLAttributes, ReactNode } from 'react';
+import type { EntryState } from '../../projections/raft/entry.ts';
+
+interface StripProps extends HTMLAttributes<HTMLElement> {
+  /** Marks have no words. Named cells are one or two lines high, and large cells fill their place. */
+  readonly density: 'marks' | 'named' | 'large';
+}
+
+export const LogStrip = ({ density, className, ...rest }: StripProps): ReactNode => (
+  <span className={`log-strip ${className ?? ''}`} data-density={density} {...rest} />
+);
+
+export interface LogCellProps extends HTMLAttributes<HTMLElement> {
+  readonly state: EntryState | 'undone';
+  /** A term's tone fills the cell. Any other tone replaces the color of the state. */
+  readonly tone?: string | undefined;
+  readonly label?: ReactNode;
+  /** The note is a second line inside the cell. */
+  readonly note?: ReactNode;
+  /** The caption stands above the cell, where the picture leaves a line free. */
+  readonly caption?: ReactNode;
+  /** A cell that can be selected is a button. */
+  readonly isSelected?: boolean | undefined;
+}
+
+export function LogCell(props: LogCellProps): ReactNode {
+  const { state, tone, label, note, caption, isSelected, className, ...rest } = props;
+  const Tag = isSelected === undefined ? 'span' : 'button';
+  return (
+    <Tag
+      type={Tag === 'button' ? Tag : undefined}
+      className={`log-entry ${className ?? ''}`}
+      data-state={state}
+      data-tone={tone}
+      aria-pressed={isSelected}
+      {...rest}
+    >
+      {caption && <span className="ellipsis">{caption}</span>}
+      {label && <b className="ellipsis">{label}</b>}
+      {note && <small className="ellipsis">{note}</small>}
+    </Tag>
+  );
+}
