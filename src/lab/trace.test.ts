@@ -149,7 +149,9 @@ test('an insert of an existing key is no write conflict, and a scan of two Regio
   const lab = await after(
     `begin as B; insert ann 1; commit; ${DONE}; split m; wait 2s; scan a; ${DONE}`,
   );
-  expect(await whyText(lab, 'txn B')).toContain('ann already existed');
+  expect(await whyText(lab, 'txn B')).toMatch(
+    /^.* that transaction wrote ann before this one could insert it/,
+  );
   expect(await whyText(lab, 'txn B')).not.toContain('txn/write-conflict');
   await runAll(lab, ['scan a', DONE]);
   expect(await whyText(lab, 'c1')).not.toContain('attempts');
@@ -178,4 +180,57 @@ test('a transaction is explained before it has a timestamp, and after its client
   expect(await whyText(lab, 'txn A')).toMatch(/^You paused PD/);
   await runAll(lab, ['resume pd1', 'put ann 1', 'kill c1 at before-answer', 'commit', 'wait 2s']);
   expect(await whyText(lab, 'txn A')).toContain('A is committed, but c1 never heard that');
+});
+
+test('a read outside a transaction runs beside the queue, and is no part of it', async () => {
+  const lab = await after(`read ann &; wait 150ms; begin; put zoe 1; commit; ${DONE}`);
+  const queue = leavesOf(await traceOf(lab, 'op 8')).filter(({ cost }) => cost === 'queue');
+  expect(queue.map(({ facts }) => facts.op)).toEqual([6]);
+});
+
+test('a transaction leads with its real wait, and never with the queue behind its own requests', async () => {
+  const lab = await after(`begin as A; put ann 1; commit; ${DONE}`);
+  expect(await whyText(lab, 'txn A')).toMatch(/^It took [\d.]+ s, nearly all on the network/);
+  await runAll(
+    lab,
+    `kill pd1; begin as B; put ann 2; commit; wait 2s; restart pd1; ${DONE}`.split('; '),
+  );
+  expect(await whyText(lab, 'txn B')).toMatch(/^You killed PD, and c1 waited 2\.\d\d s for PD\./);
+  for (const name of 'AB')
+    expect(await whyText(lab, `txn ${name}`)).not.toMatch(/earlier request|was busy/);
+});
+
+test('a discarded attempt is told once and whole, and names the attempt that followed', async () => {
+  const lab = await after(
+    `c2: read ann; wait 1s; move 1 ann zoe as M &; c2: move 2 zoe ann as N &; ${DONE}`,
+  );
+  const traces = [await traceOf(lab, 'txn M'), await traceOf(lab, 'txn N')];
+  const loser = traces.findIndex(({ times }) => 'conflict' in times);
+  const attempts = traces[loser]!.spans.filter(({ kind }) => kind === 'attempt');
+  const { text, claims } = await whyOf(lab, `why txn ${'MN'[loser]}`);
+  expect(claims.filter((claim) => claim.type === 'waited' && claim.wait === 'conflict')).toEqual(
+    attempts.map(({ from, to }) => expect.objectContaining({ from, to })),
+  );
+  expect(text).toMatch(/started over, and its newest attempt is transaction [MN]-\d/);
+});
+
+test('an open transaction leads with its deadlock, and lists its locks', async () => {
+  const lab = await after(
+    `begin pessimistic as A; lock ann; c2: begin pessimistic as B; c2: lock zoe; ${DONE}; c2: lock ann; wait 400ms; lock zoe; wait 600ms`,
+  );
+  expect(await whyText(lab, 'txn A')).toMatch(
+    /^.*there was a deadlock[^]*It holds a lock on ann\./,
+  );
+});
+
+test('a held acknowledgment is one wait for a majority, also after its release', async () => {
+  const lab = await after(`hold MsgAppendResponse; put a 1; wait 500ms; release all; ${DONE}`);
+  expect(await whyText(lab, 'op 5')).toMatch(/^.* c1 waited 0\.4\d s for S1 to reach a majority\./);
+  expect(await whyText(lab, 'op 5')).not.toContain('A message from');
+});
+
+test('a hung disk behind a partition is no reason', async () => {
+  const lab = await after('disk s3 stuck; partition s1,c1|s2,s3; put a 1; wait 500ms');
+  expect(await whyText(lab, 'op 5')).toMatch(/^You cut/);
+  expect(await whyText(lab, 'op 5')).not.toContain('You blocked');
 });

@@ -18,7 +18,9 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   const lab = await started();
   await runAll(lab, ['kill s1', 'wait 50ms', 'put ann 2']);
   await lab.pass(400_000);
-  expect(await ask(lab, 'why op 2')).toMatch(/waiting for a leader\.\n +\S+ {2}You killed S1\./);
+  expect(await ask(lab, 'why op 2')).toMatch(
+    /has waited \S+ ms for a leader\.\n +\S+ {2}You killed S1\./,
+  );
   expect(await ask(lab, 'why r1')).toMatch(/^Region 1 has no leader\.\nBecause:\n.*You killed S1/);
   await runAll(lab, [DONE]);
   for (const line of ['why leader', 'why r1', 'why op 2'])

@@ -24,7 +24,7 @@ test.each(['why txn T', 'why key x'])(
 test('a transaction that waits for PD does not blame the store that has answered', async () => {
   const locked = "commit; wait until {seen('txn/prewritten')}; cut c1 pd1; wait 500ms";
   const answer = await answerAfter(`${locked}; destroy s1; wait 100ms`, 'why txn T');
-  expect(answer).toContain('waiting for PD');
+  expect(answer).toMatch(/c1 has waited \S+\sms for PD/);
   expect(answer).not.toContain('You destroyed');
 });
 

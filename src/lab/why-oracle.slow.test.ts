@@ -12,12 +12,14 @@ import { askedOf } from './why-asked.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
+/** Each of these runs has a rare case: a read beside the queue, retries after a lock, or a long lock wait beside a short detour. */
+const RARE = process.env['LOOM_WHY_RUNS'] ? [] : [133, 1036, 1256];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 
 test('no answer is false, and few say that Loom cannot tell', async () => {
   const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
   const wrong: string[] = [];
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+  for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE]) {
     const truth = new Truth();
     const forecasts: (() => string[])[] = [];
     let askedAt = 0;

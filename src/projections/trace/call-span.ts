@@ -92,7 +92,7 @@ function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [
 }
 
 /** The first time in this span that a node died, or the pause that it was still in at the end. */
-export function stopOf(asked: Asked, node: NodeId, span: Span): Moment | null {
+function stopOf(asked: Asked, node: NodeId, span: Span): Moment | null {
   const pause = pauseAt(asked, node, span.to);
   const stops: Moment[] = deathsIn(asked, node, span);
   if (pause !== null) stops.push({ n: pause.n, at: Math.max(pause.at, span.from) });

@@ -2,6 +2,7 @@
 
 import { sameId } from '../../sim/record-id.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { during, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
 
@@ -70,14 +71,17 @@ export function refusalIn({ event: { message } }: Sent): string | null {
   return answer.type === 'refused' ? 'pd-refused' : null;
 }
 
+/** The errors with which a store refused single keys of a transaction's call. */
+export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnError[] {
+  const response = message.type === 'txn-response' && message.result.ok && message.result.response;
+  return response && response.type === 'refused' ? response.errors : [];
+}
+
 /** Whether a store has refused a call of this operation. The refusal may be off the deciding path, or still on its way. */
 export const wasRefused = (asked: Asked, client: NodeId, op: number, span: Span): boolean =>
-  callsOf(asked, client, span).some(({ sent, reply }) => {
-    if (reply === null) return false;
-    const { message } = reply.event;
-    const isForKeys =
-      message.type === 'txn-response' &&
-      message.result.ok &&
-      message.result.response.type === 'refused';
-    return (isForKeys || refusalIn(reply) !== null) && routeOf(asked, sent)?.event.op === op;
-  });
+  callsOf(asked, client, span).some(
+    ({ sent, reply }) =>
+      reply !== null &&
+      (keyErrorsIn(reply).length > 0 || refusalIn(reply) !== null) &&
+      routeOf(asked, sent)?.event.op === op,
+  );

@@ -1,6 +1,7 @@
 // The messages and disk writes that led to a node's input, found by following the records' causes back.
 
 import { t } from '../../language/translate.ts';
+import { sameId } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { during, type Asked } from '../journal/search.ts';
@@ -58,6 +59,8 @@ export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): Tra
       const label = labelOf(sent.event.message, node);
       const arrival = fateOf(asked, sent, at);
       if (label === null || arrival?.event.type !== 'network/delivered') break;
+      // The release of a held message only ended a wait.
+      if (sent.event.message.type === 'raft' && wasHeld(asked, sent, at)) break;
       const hasWaited = arrival.at < at;
       // A timer that a silent input set also names the message as its cause.
       if (hasWaited && !hasResumed(asked, id.node, at)) break;
@@ -68,6 +71,9 @@ export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): Tra
   }
   return hops;
 }
+
+const wasHeld = (asked: Asked, { at, id }: Sent, to: Micros): boolean =>
+  during(asked, 'network/held', { from: at, to }, ({ event }) => sameId(event.sent, id)).length > 0;
 
 const hasResumed = (asked: Asked, node: NodeId, at: Micros): boolean =>
   during(asked, 'node/resumed', { from: at, to: at }, ({ event }) => event.node === node).length >

@@ -13,9 +13,9 @@ import { fateOf, type Call } from './calls.ts';
 import { pausedSpan } from './hops.ts';
 import { recordsIn } from './inputs.ts';
 import { courseOf, failureIn, pathOf, type Course, type Leg, type Path } from './path.ts';
-import { callLabel, requestType } from './span-words.ts';
+import { callKind, callLabel, requestType } from './span-words.ts';
 import { aside, spanOf, waitSpan, type Moment } from './spans.ts';
-import type { Trace, TraceMark, TraceSpan } from './trace.ts';
+import type { SpanKind, Trace, TraceMark, TraceSpan } from './trace.ts';
 import { withWaits, type Row } from './waits.ts';
 
 /** A trace shows at most this many calls that are not on its deciding path. */
@@ -69,15 +69,10 @@ export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
     .map(({ at, n, event }) => ({ at, n, given: givenAlone(event.command, asked.world) }));
 
 function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
+  const waiting = { wait: 'queue', nodes: [client], name: nodeName(client) } as const;
   let at = started.at;
   return queue.map(({ op, to: until }) => {
-    const waiting = {
-      wait: 'queue',
-      nodes: [client],
-      name: nodeName(client),
-      facts: { op },
-    } as const;
-    const span = waitSpan({ at, n: started.n }, until ?? to, waiting);
+    const span = waitSpan({ at, n: started.n }, until ?? to, { ...waiting, facts: { op } });
     at = span.to;
     return { ...span, where: t('operation {op}', { op }) };
   });
@@ -104,8 +99,8 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const rest = (since: Moment, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
   const tail = pause === null ? rest(after, to) : pausedSpan(asked, client, after, to);
-  const tails = end < to ? [{ span: tail, met: null, backoff: null }] : [];
-  if (leg.type === 'rest') return [{ span: rest(first, end), met: null, backoff: null }, ...tails];
+  const tails = end < to ? [{ span: tail }] : [];
+  if (leg.type === 'rest') return [{ span: rest(first, end) }, ...tails];
   if (leg.type === 'backoff') {
     const { kind, error: from } = leg.backoff.event;
     const facts = {
@@ -123,17 +118,18 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
       facts,
     });
     const isLock = ['txnLock', 'txnLockFast', 'txnNotFound'].includes(kind);
-    return [
-      { span, met: null, backoff: kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error' },
-      ...tails,
-    ];
+    const backoff = kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error';
+    return [{ span, backoff, isAsking: isLock }, ...tails];
   }
   const own = callSpan(asked, leg.call, { to: end, isOpen: isOpen && end === to, error });
   const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
   const span = withSiblings(asked, course, { ...leg, span: named(own, leg) }, others);
-  return [{ span, met: lock ?? null, backoff: null }, ...tails];
+  const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
+  return [{ span, met: lock, isAsking }, ...tails];
 }
+
+const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
 /** When a call's answer arrived or a backoff was over, if that was by `to`. */
 function dueOf(asked: Asked, leg: Leg, to: Micros): Micros | null {

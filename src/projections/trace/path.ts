@@ -2,10 +2,18 @@
 // Each of the client's inputs names the answer, the failure or the timer that triggered it, so the path is read backward.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { deathsIn, during, last, newest, type Asked, type RecordOf } from '../journal/search.ts';
+import {
+  deathsIn,
+  during,
+  last,
+  latest,
+  newest,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
 import { pauseAt } from './call-span.ts';
 import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from './calls.ts';
 import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
@@ -100,27 +108,41 @@ function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue
     record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
   if (inputOf(asked, started).some(isBusy)) return [];
   const booted = last(asked, 'node/booted', started, ({ event }) => event.node === client);
-  const isEarlier = ({ id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
-    id.node === client && event.op !== op && !isRaw(event.request) && event.request.type !== 'gc';
-  const life = { from: booted?.at ?? 0, to };
-  const ends = new Map(
-    during(asked, 'client/op-ended', life, isEarlier).map((end) => [end.event.op, end]),
+  const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
+    id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
+  // A request that has ended has had its turn, and so have all before it.
+  const done = last(asked, 'client/op-ended', started, isStep)?.event.op;
+  const first = last(asked, 'client/op-started', started, ({ event }) => event.op === done);
+  const since = { from: (first ?? booted)?.at ?? 0, to };
+  const ends = during(asked, 'client/op-ended', since, isStep);
+  const ahead = during(asked, 'client/op-started', since, isStep).filter(({ n }) => n < started.n);
+  const queue = [];
+  let turn: JournalRecord = started;
+  for (const [i, { event }] of ahead.entries()) {
+    const end = ends.find((each) => each.event.op === event.op);
+    if (end !== undefined && end.n < started.n) continue;
+    const later = new Set(ahead.slice(i).map((each) => each.event.op));
+    // A read outside a transaction runs beside the queue.
+    if (event.request.type === 'read' && !isInTransaction(asked, turn, later)) continue;
+    queue.push({ op: event.op, to: end?.at ?? null });
+    if (end === undefined) break;
+    turn = end;
+  }
+  return queue;
+}
+
+/** Whether a request can be a step of a transaction. */
+export const isSessionRequest = (request: ClientRequest): boolean =>
+  !isRaw(request) && request.type !== 'gc' && (request.type !== 'read' || request.at === null);
+
+/** Whether the client that made this record had a transaction open, apart from what the `later` operations did. */
+function isInTransaction(asked: Asked, record: JournalRecord, later: ReadonlySet<number>): boolean {
+  const { node } = record.id;
+  const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
+    last(asked, type, record, ({ id, event }) => id.node === node && !later.has(event.op)),
   );
-  const [active] = (['client/routed', 'client/backed-off', 'client/txn-begun'] as const)
-    .flatMap((type) => during(asked, type, { from: started.at, to }, (each) => isTagged(each, op)))
-    .toSorted((a, b) => a.n - b.n);
-  return (
-    during(asked, 'client/op-started', life, isEarlier)
-      .filter(({ n }) => n < started.n)
-      .map(({ event }) => ({ op: event.op, end: ends.get(event.op) }))
-      // A read outside a transaction runs beside the queue, and may outlast the wait.
-      .filter(
-        ({ end }) =>
-          (end?.n ?? Infinity) > started.n && (end?.n ?? Infinity) <= (active?.n ?? Infinity),
-      )
-      .map(({ op: earlier, end }) => ({ op: earlier, to: end?.at ?? null }))
-      .toSorted((a, b) => (a.to ?? to + 1) - (b.to ?? to + 1))
-  );
+  const booted = last(asked, 'node/booted', record, ({ event }) => event.node === node);
+  return latest([...edges, booted])?.event.type === 'client/txn-begun';
 }
 
 interface Walk {
@@ -230,36 +252,27 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
     : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
 }
 
-/** A call to PD names no operation. It belongs to the operation of the nearest input before it that names one. */
-function isAskedFor(walk: Walk, { sent }: Call): boolean {
-  if (!isPdNode(sent.event.to)) return false;
-  for (let input: Input | undefined = inputOf(walk.asked, sent); input !== undefined;) {
-    const named = input.filter(({ event }) => 'op' in event);
-    if (named.some((each) => isTagged(each, walk.op))) return true;
-    if (input[0].at === walk.begun)
-      return named.some(({ event }) => event.type === 'client/op-ended');
-    if (named.length > 0) return false;
-    input = legBefore(walk, input)?.start;
-  }
-  return false;
-}
+/** An operation that begins as another one ends has no record of its own in that input. */
+const isAskedFor = ({ asked, op, begun }: Walk, { sent }: Call): boolean =>
+  isPdNode(sent.event.to) &&
+  originOf(asked, sent).some(
+    (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
+  );
 
-/** The operation that a call to PD was made for, or null if that is not on record. */
-export function operationOfLookup(asked: Asked, sent: Sent): number | null {
+/** A call to PD names no operation. These are the records that do, in the nearest input before it that has any. */
+export function originOf(asked: Asked, sent: Sent): JournalRecord[] {
+  const patience = microsOf(asked.world.settings['client.rpc-timeout']);
   for (let input = inputOf(asked, sent); ;) {
-    const named = input.findLast(({ event }) => 'op' in event)?.event;
-    // An operation that begins as another one ends has no record of its own in that input.
-    if (named !== undefined)
-      return 'op' in named && named.type !== 'client/op-ended' ? named.op : null;
-    const patience = microsOf(asked.world.settings['client.rpc-timeout']);
+    const named = input.filter(({ event }) => 'op' in event);
+    if (named.length > 0) return named;
     const trigger = triggerOf(asked, input, input[0].at - 2 * patience);
-    if (trigger === null) return null;
+    if (trigger === null) return [];
     const id =
       trigger.event.type === 'network/sent' ? callId({ ...trigger, event: trigger.event }) : null;
     const isCall = (each: Sent): boolean => each.id.node === sent.id.node && callId(each) === id;
     const earlier =
       trigger.id.node === sent.id.node ? trigger : last(asked, 'network/sent', trigger, isCall);
-    if (earlier === null) return null;
+    if (earlier === null) return [];
     input = inputOf(asked, earlier);
   }
 }

@@ -1,12 +1,11 @@
 // The trace of a transaction: the traces of its operations, one after the other, and the time between them.
 
 import { t } from '../../language/translate.ts';
-import { isRaw } from '../../tikv/client/request.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { atNow, deathsIn, during, newest, type Asked } from '../journal/search.ts';
+import { deathsIn, during, newest, type Asked } from '../journal/search.ts';
 import { capital, nodeName } from '../state/format.ts';
-import { marksIn, traceOf } from './operation-trace.ts';
-import { courseOf, type Course } from './path.ts';
+import { marksIn } from './operation-trace.ts';
+import { courseOf, isSessionRequest, type Course } from './path.ts';
 import { spanOf, waitSpan, within } from './spans.ts';
 import type { Trace, TraceSpan } from './trace.ts';
 
@@ -18,12 +17,7 @@ export function operationsOf(asked: Asked, startTs: number): Course[] {
   if (first.started.event.request.type === 'move') return [first];
   const { client, started } = first;
   const since = { from: started.at, to: asked.world.at };
-  const [rebooted] = during(
-    asked,
-    'node/booted',
-    since,
-    ({ n, event }) => event.node === client && n > started.n,
-  );
+  const [death] = deathsIn(asked, client, since).filter(({ n }) => n > started.n);
   const [ended] = during(
     asked,
     'client/txn-ended',
@@ -37,9 +31,8 @@ export function operationsOf(asked: Asked, startTs: number): Course[] {
     ({ n, id, event: { request } }) =>
       id.node === client &&
       n > started.n &&
-      n < (rebooted?.n ?? Infinity) &&
-      !isRaw(request) &&
-      request.type !== 'gc',
+      n < (death?.n ?? Infinity) &&
+      isSessionRequest(request),
   );
   const end = later.findIndex(({ event }) =>
     ended === undefined
@@ -50,14 +43,17 @@ export function operationsOf(asked: Asked, startTs: number): Course[] {
   return [first, ...own.flatMap(({ event }) => courseOf(asked, event.op) ?? [])];
 }
 
-/** Null if the transaction's start is not on record. */
-export function traceTransaction(question: Asked, startTs: number): Trace | null {
-  const asked = atNow(question);
-  const courses = operationsOf(asked, startTs);
+type Traced = Course & { readonly trace: Trace };
+
+/** Joins the traces of a transaction's operations. A transfer's one operation is all of it. */
+export function transactionTrace(
+  asked: Asked,
+  startTs: number,
+  courses: readonly [Traced, ...Traced[]],
+): Trace {
   const [first] = courses;
-  const final = courses.at(-1);
-  if (first === undefined || final === undefined) return null;
-  if (first.started.event.request.type === 'move') return traceOf(asked, first);
+  const final = courses.at(-1) ?? first;
+  if (first.started.event.request.type === 'move') return first.trace;
 
   const { client, started } = first;
   const name = nodeName(client);
@@ -66,7 +62,7 @@ export function traceTransaction(question: Asked, startTs: number): Trace | null
   const idleUntil = (to: number, n: number): TraceSpan[] =>
     to > at ? [waitSpan({ at, n }, to, { wait: 'idle', nodes: [client], name })] : [];
   for (const course of courses) {
-    const trace = traceOf(asked, course);
+    const { trace } = course;
     spans.push(...idleUntil(trace.from, course.started.n));
     // An operation that waited for an earlier one of the same transaction adds no time by that.
     at = Math.max(at, trace.from);

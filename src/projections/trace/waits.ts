@@ -14,9 +14,11 @@ import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
 export interface Row {
   readonly span: TraceSpan;
   /** The lock that the client found in the call's answer. */
-  readonly met: SpanFacts | null;
+  readonly met?: SpanFacts | undefined;
   /** For a backoff, what the client backs off from. */
-  readonly backoff: 'error' | 'lock' | 'restart' | null;
+  readonly backoff?: 'error' | 'lock' | 'restart';
+  /** The client does this between two tries for a lock, as when it asks about the lock's owner. */
+  readonly isAsking?: boolean;
 }
 
 const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
@@ -110,15 +112,13 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
         : counted(span, wait, facts, 'answer');
     });
     const [only] = children;
-    if (only !== undefined && children.length === 1)
-      return [{ span: only, met: null, backoff: null }];
+    const isAsking = run[0]?.isAsking === true;
+    if (only !== undefined && children.length === 1) return [{ span: only, isAsking }];
     const wait = waits.includes('leader') ? 'leader' : (waits[0] ?? 'backoff');
     const label = t('Retries: {part}', { part: costLabel(wait) });
     const count = run.filter(({ span }) => span.kind === 'failed').length;
     const where = t('{count, plural, one {# failed call} other {# failed calls}}', { count });
-    return [
-      { span: groupOf(children, { kind: 'retries', label, where }), met: null, backoff: null },
-    ];
+    return [{ span: groupOf(children, { kind: 'retries', label, where }), isAsking }];
   });
 }
 
@@ -177,17 +177,15 @@ const lockIn = ({ children }: TraceSpan): number =>
 function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
   let held: SpanFacts | null = null;
   const marked = rows.map((row) => {
-    const { span, met, backoff } = row;
+    const { span, met = null, isAsking } = row;
     const place = lockIn(span);
     const sign = span.children[place]?.facts ?? met;
     const before = held;
-    const isAsking =
-      backoff === 'lock' ||
-      ['timestamp', 'lookup', 'resolve', 'rollback', 'retries'].includes(span.kind);
     if (sign === null) {
       held = isAsking ? before : null;
-      return held === null
-        ? { row, lock: null }
+      // Calls that fail have a reason of their own.
+      return held === null || span.kind === 'retries'
+        ? { row, lock: held }
         : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
     }
     const isSame = before?.lock?.startTs === sign.lock?.startTs;
@@ -214,7 +212,7 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
           facts: { lock },
         },
       );
-      return [{ span, met: null, backoff: null }];
+      return [{ span }];
     },
   );
 }

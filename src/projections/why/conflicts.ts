@@ -43,7 +43,7 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
   const isWrite = ['Put', 'Delete'].includes(written?.event.writeType ?? '');
   const effect =
     error.kind === 'AlreadyExist'
-      ? t('{key} already existed', { key: shown(key) })
+      ? t('that transaction wrote {key} before this one could insert it', { key: shown(key) })
       : isWrite
         ? t('that transaction wrote {key} first', { key: shown(key) })
         : t('that transaction got to {key} first', { key: shown(key) });

@@ -1,80 +1,77 @@
-// The wait that cost an operation the most, as the second half of a sentence.
+// What a wait was spent on, as a clause.
 
 import { t } from '../../language/translate.ts';
-import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { RegionId } from '../../tikv/ids.ts';
 import { hasManyRegions } from '../cluster/questions.ts';
-import { duration, nameIn, seconds, shown } from '../state/format.ts';
-import type { Delay } from './delays.ts';
-import type { LeaderGap } from './leader-gaps.ts';
 import type { Asked } from '../journal/search.ts';
+import { duration, nameIn, shown } from '../state/format.ts';
 import { awaitedWords } from '../trace/span-words.ts';
 import { lengthOf } from '../trace/spans.ts';
+import type { Cost, Wait } from '../trace/trace.ts';
+import { asSentence } from '../wording/line.ts';
+import type { LeaderGap } from './leader-gaps.ts';
+import type { Stretch } from './stretches.ts';
 
 export const regionWords = ({ world }: Asked, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
 
 export function gapEffect(asked: Asked, gap: LeaderGap): string {
   const time = duration(lengthOf(gap));
-  const region = regionWords(asked, gap.region);
-  const isOver = gap.next !== null;
-  if (gap.kind === 'vacant')
-    return t('{region} {isOver, select, true {had} other {has had}} no leader for {time}', {
-      region,
-      isOver,
-      time,
-    });
-  return t('{region} {isOver, select, true {had} other {has had}} no working leader for {time}', {
-    region,
-    isOver,
+  return t(
+    '{region} {isOver, select, true {had} other {has had}} no {kind, select, vacant {leader} other {working leader}} for {time}',
+    { region: regionWords(asked, gap.region), isOver: gap.next !== null, kind: gap.kind, time },
+  );
+}
+
+/** These can be said more exactly than a trace's label says them. */
+const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
+  network: () => t('the network'),
+  disk: () => t('a disk write'),
+  queue: () => t('its earlier request to end'),
+  paused: (node) => t('{node} to resume', { node }),
+  answer: (node) => t('an answer from {node}', { node }),
+  store: (node) => t('an answer from {node}', { node }),
+  majority: (store) => t('{store} to reach a majority', { store }),
+  apply: (store) => t('{store} to apply its log', { store }),
+  lock: (key) => t('the lock on {key}', { key }),
+};
+
+/** `time` may be that of all waits like this one. */
+export function delayEffect({ world }: Asked, stretch: Stretch, time: string): string {
+  const { cost, nodes, facts, isOpen } = stretch;
+  const client = nameIn(world, stretch.client);
+  const node = (cost === 'paused' ? nodes[0] : undefined) ?? stretch.node;
+  if (cost === 'paused' && node === stretch.client)
+    return t('{client} did nothing for {time}', { client, time });
+  if (cost === 'backoff')
+    return t('{client} paused for {time}, as its protocol requires', { client, time });
+  if (cost === 'conflict') {
+    const { error = '' } = facts;
+    return t('{client} lost {time} by having to start over ({error})', { client, time, error });
+  }
+  if (cost === 'route')
+    return t(
+      '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
+      { client, isOpen, time },
+    );
+  const name = facts.lock === undefined ? nameIn(world, node) : shown(facts.lock.key);
+  return t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
+    client,
+    isOver: !isOpen,
     time,
+    awaited: AWAITED[cost]?.(name) ?? awaitedWords(cost as Wait),
   });
 }
 
-/** `spent` is the time of all waits like this one. */
-export function delayEffect({ world }: Asked, delay: Delay, spent: Micros): string {
-  const { cost, nodes, facts, isOpen } = delay;
-  const client = nameIn(world, delay.client);
-  const node = nameIn(world, (cost === 'paused' ? null : delay.node) ?? nodes[0] ?? delay.client);
-  const time = seconds(spent);
-  const waited = (awaited: string): string =>
-    t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
-      client,
-      isOver: !isOpen,
-      time,
-      awaited,
-    });
-  switch (cost) {
-    case 'paused':
-      return nodes[0] === delay.client
-        ? t('{client} did nothing for {time}', { client, time })
-        : waited(t('{node} to resume', { node }));
-    case 'network':
-      return waited(t('the network'));
-    case 'disk':
-      return waited(t('a disk write'));
-    case 'answer':
-    case 'store':
-      return waited(t('an answer from {node}', { node }));
-    case 'majority':
-      return waited(t('{store} to reach a majority', { store: node }));
-    case 'apply':
-      return waited(t('{store} to apply its log', { store: node }));
-    case 'lock':
-      return waited(
-        facts.lock ? t('the lock on {key}', { key: shown(facts.lock.key) }) : t('a lock'),
-      );
-    case 'conflict':
-      return t('{client} lost {time} by having to start over', { client, time });
-    case 'route':
-      return t(
-        '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
-        { client, isOpen, time },
-      );
-    case 'queue':
-      return waited(t('its earlier request to end'));
-    case 'backoff':
-      return t('{client} paused for {time}, as its protocol requires', { client, time });
-    default:
-      return waited(awaitedWords(cost));
-  }
+/** One stretch, as a line of a chain. A slow hop names its own link or disk. */
+export function stretchWords(asked: Asked, stretch: Stretch): string {
+  const { cost, isOpen } = stretch;
+  const time = duration(lengthOf(stretch));
+  const [from = '', to = ''] = stretch.nodes.map((node) => nameIn(asked.world, node));
+  if (cost === 'disk') return t('{node}’s disk took {time} for a write.', { node: from, time });
+  if (cost !== 'network') return asSentence(delayEffect(asked, stretch, time));
+  return t(
+    'A message from {from} to {to} {isOpen, select, true {has been on its way for} other {took}} {time}.',
+    { from, to, isOpen, time },
+  );
 }

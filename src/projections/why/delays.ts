@@ -15,17 +15,18 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { callId, type Sent } from '../trace/calls.ts';
+import { callId, keyErrorsIn, type Sent } from '../trace/calls.ts';
 import { traceOf } from '../trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../trace/parts.ts';
 import { courseOf, type Course } from '../trace/path.ts';
-import { lengthOf, timeOf } from '../trace/spans.ts';
+import { lengthOf, timeOf, within } from '../trace/spans.ts';
 import type { Trace, TraceSpan } from '../trace/trace.ts';
-import { operationsOf } from '../trace/transaction-trace.ts';
+import { operationsOf, transactionTrace } from '../trace/transaction-trace.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { cameFirst } from './conflicts.ts';
+import { stretchWords } from './delay-words.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, leadership } from './elections.ts';
 import { commitOf } from './entries.ts';
@@ -35,6 +36,7 @@ import {
   diskTroubles,
   linkTroubles,
   outages,
+  regionOf,
   silence,
   SLOW_DISK,
   stopsOf,
@@ -46,7 +48,7 @@ import { refusal } from './refusals.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
-import { stretchesOf, stretchWords, type Stretch } from './stretches.ts';
+import { isHop, stretchesOf, type Stretch } from './stretches.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -61,11 +63,9 @@ export interface Journey extends Course {
   /** The calls on the deciding path. */
   readonly calls: readonly TraceSpan[];
   readonly delays: readonly Delay[];
+  /** What happened to it besides its delays. */
   readonly causes: readonly Cause[];
 }
-
-/** A chain lists only this many of an operation's waits, so that it has room left for their reasons. */
-const DELAYS_SHOWN = 10;
 
 /** Operations that wait for each other ask about each other many times. */
 const known = new WeakMap<Asked, Map<number, Journey | null>>();
@@ -81,13 +81,31 @@ export function journeyOf(asked: Asked, op: number): Journey | null {
   return journeys.get(op) ?? null;
 }
 
+/**
+ * A transaction as one journey, and its `step`: the operation that runs, or else the last. Its operations' waits for each
+ * other cost it no time. Null if its start is not on record.
+ */
+export function transactionJourney(asked: Asked, startTs: number) {
+  const [first, ...rest] = operationsOf(asked, startTs).flatMap(
+    ({ op }) => journeyOf(asked, op) ?? [],
+  );
+  if (first === undefined) return null;
+  const later = rest.map((each) => ({
+    ...each,
+    delays: each.delays.filter(({ cost }) => cost !== 'queue'),
+  }));
+  const all: [Journey, ...Journey[]] = [first, ...later];
+  const step = all.find(({ ended }) => ended === null) ?? later.at(-1) ?? first;
+  const trace = transactionTrace(asked, startTs, all);
+  const delays = all.flatMap((each) => each.delays);
+  return { step, whole: { ...step, trace, calls: callsIn(trace), delays } };
+}
+
 function explained(asked: Asked, course: Course): Journey {
-  const { client, death } = course;
+  const { op, client, death } = course;
   const trace = traceOf(asked, course);
   const calls = callsIn(trace);
-  const delays = stretchesOf(course, trace, calls).flatMap(
-    (each) => delayOf(asked, each, calls) ?? [],
-  );
+  const delays = stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
   const redirects = calls
     .filter(
       ({ kind, from }) =>
@@ -96,9 +114,7 @@ function explained(asked: Asked, course: Course): Journey {
     .flatMap((call) => refusals(asked, [call]));
   const [entry] = calls.slice(-1).flatMap((call) => handled(asked, call, 'raftstore/proposed'));
   const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
-  const longest = delays.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, DELAYS_SHOWN);
   const causes = [
-    ...longest.map((delay) => delay.cause),
     ...redirects,
     ...locksRefused(asked, course, delays),
     ...upTo(ofKind(fate, 'committed', 'replaced'), trace.to),
@@ -108,53 +124,42 @@ function explained(asked: Asked, course: Course): Journey {
 }
 
 /** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
-function longestUsual(asked: Asked, cost: 'network' | 'disk', at: Micros): Micros {
-  return microsOf(
-    cost === 'network'
-      ? settingAt(asked, 'network.latency', at) + settingAt(asked, 'network.jitter', at)
-      : settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at),
-  );
+function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
+  const usual = settingAt(asked, isDisk ? 'disk.fsync' : 'network.latency', at);
+  return microsOf(usual + settingAt(asked, isDisk ? 'disk.fsync-jitter' : 'network.jitter', at));
 }
 
 /** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */
 const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'latch', 'store', 'pd', 'answer'];
 
 /** Null if the stretch is ordinary work. */
-function delayOf(asked: Asked, stretch: Stretch, calls: readonly TraceSpan[]): Delay | null {
-  const { cost, from, to, op, facts } = stretch;
-  const isHop = cost === 'network' || cost === 'disk';
-  if (isHop && lengthOf(stretch) <= longestUsual(asked, cost, from)) return null;
+function delayOf(
+  asked: Asked,
+  op: number,
+  stretch: Stretch,
+  calls: readonly TraceSpan[],
+): Delay | null {
+  const { cost, from, to, facts } = stretch;
+  if (isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from)) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
   let found: readonly Cause[] | undefined;
   const because = (): readonly Cause[] =>
     (found ??= upTo(reasonsFor(asked, stretch, own, gap), to));
-  const roundTrip = 2 * (longestUsual(asked, 'network', from) + longestUsual(asked, 'disk', from));
-  const isShort =
-    ORDINARY.includes(cost) && lengthOf(stretch) <= roundTrip && facts.error === undefined;
+  const roundTrip = 2 * (longestUsual(asked, false, from) + longestUsual(asked, true, from));
+  const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
   // A healthy disk is late too, when a write has to wait for the one before it.
   if ((isShort || cost === 'disk') && because().length === 0) return null;
   const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
   if (record === null) return null;
-  const claims: Claim[] = isHop
-    ? []
-    : [
-        {
-          type: 'waited',
-          op,
-          wait: cost,
-          from,
-          to,
-          region: facts.region ?? null,
-          key: facts.lock?.key ?? null,
-          behind: facts.op ?? null,
-        },
-      ];
+  const { region = null, op: behind = null, lock } = facts;
+  const about = { op, from, to, region, behind, key: lock?.key ?? null };
+  const claims: Claim[] =
+    cost === 'network' || cost === 'disk' ? [] : [{ type: 'waited', wait: cost, ...about }];
   const head =
-    facts.lock === undefined
+    lock === undefined
       ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
-      : lockCause(asked, record, facts.lock, because);
-
+      : lockCause(asked, record, lock, because);
   return { ...stretch, gap, cause: head, claims };
 }
 
@@ -164,44 +169,32 @@ function reasonsFor(
   calls: readonly TraceSpan[],
   gap: LeaderGap | null,
 ): readonly Cause[] {
-  const {
-    cost,
-    client,
-    nodes: [first = client, second = client],
-    facts,
-    from,
-    to,
-  } = stretch;
+  const { cost, client, node: store, nodes, facts, from, to } = stretch;
+  const [first = client, second = client] = nodes;
   const { region = 0, index, lock } = facts;
   const span = { from, to };
-  const store = stretch.node ?? first;
   const need = index === undefined ? 'answers' : { index };
-  // A slow hop between two stores matters only because no other follower was quicker.
-  const alternatives = (): Cause[] =>
-    facts.region === undefined || stretch.nodes.includes(client)
-      ? []
-      : noMajority(asked, { store, region }, span, need).map((each) => ({
-          ...each,
-          because: () => each.because().filter((fault) => !isDiskOf(fault, store)),
-        }));
   // The calls of a wait may have begun before it, as one that times out has.
   const called = {
     from: Math.min(from, calls[0]?.from ?? from),
     to,
-    awaited: (sent: Sent) => isOfCalls(asked, sent, calls),
+    awaited: ofCalls(asked, calls),
   };
   switch (cost) {
-    case 'network': {
-      const own = linkTroubles(
-        asked,
-        { from: first, to: second },
-        { ...span, awaited: ({ n }) => n === facts.record },
-      );
-      return own.length === 0 ? [] : [...own, ...alternatives()];
-    }
+    case 'network':
     case 'disk': {
-      const own = diskTroubles(asked, first, span, SLOW_DISK);
-      return own.length === 0 ? [] : [...own, ...alternatives()];
+      const awaited = ({ n }: Sent): boolean => n === facts.record;
+      const own =
+        cost === 'disk'
+          ? diskTroubles(asked, first, span, SLOW_DISK)
+          : linkTroubles(asked, { from: first, to: second }, { from, to, awaited });
+      if (own.length === 0 || facts.region === undefined || nodes.includes(client)) return own;
+      // A slow hop between two stores matters only because no other follower was quicker.
+      const others = noMajority(asked, { store, region }, span, need).map((each) => ({
+        ...each,
+        because: () => each.because().filter((fault) => !isDiskOf(fault, store)),
+      }));
+      return [...own, ...others];
     }
     case 'paused':
       return outages(asked, first, span);
@@ -254,12 +247,7 @@ function reasonsFor(
         ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
       ];
     case 'route':
-      return [
-        ...(calls.some((call) => call.facts.error === 'no-region')
-          ? routeGaps(asked, client, called)
-          : []),
-        ...refusals(asked, calls),
-      ];
+      return [...routeGaps(asked, calls), ...refusals(asked, calls)];
     default:
       return refusals(asked, calls);
   }
@@ -278,20 +266,17 @@ function upTo(causes: readonly Cause[], to: Micros): Cause[] {
     .map((each) => ({ ...each, because: () => upTo(each.because(), to) }));
 }
 
-const sentOf = ({ records }: Asked, call: TraceSpan): Sent | null =>
-  records.numbered(call.n) as Sent | null;
-
-const isOfCalls = (asked: Asked, message: Sent, calls: readonly TraceSpan[]): boolean =>
-  calls.some((call) => {
-    const sent = sentOf(asked, call);
-    return sent !== null && callId(sent) === callId(message);
-  });
+/** The requests and the answers of these calls. */
+function ofCalls({ records }: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
+  const ids = calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []).map(callId);
+  return (message) => ids.includes(callId(message));
+}
 
 /** A store's records that name this call. */
 export function handled<
   Type extends 'raftstore/proposed' | 'raftstore/read-served' | 'raftstore/request-refused',
 >(asked: Asked, call: TraceSpan, type: Type): RecordOf<Type>[] {
-  const sent = sentOf(asked, call);
+  const sent = asked.records.numbered(call.n) as Sent | null;
   return during(asked, type, call, (record) => {
     const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
     return sent !== null && client === sent.event.from && request === callId(sent);
@@ -302,12 +287,10 @@ export function handled<
 function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const all = calls.flatMap((call) => handled(asked, call, 'raftstore/request-refused'));
   const keyOf = ({ id, event }: (typeof all)[number]): string => `${id.node} ${event.error.type}`;
-  return [...new Set(all.map(keyOf))].map((key) =>
-    refusal(
-      asked,
-      all.filter((each) => keyOf(each) === key),
-    ),
+  const kinds = [...new Set(all.map(keyOf))].map((key) =>
+    all.filter((each) => keyOf(each) === key),
   );
+  return kinds.map((kind) => refusal(asked, kind));
 }
 
 /** A leader waits for its majority, and a follower that serves a read for its leader. */
@@ -327,37 +310,19 @@ function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
 
 /** A latch is released as its holder is answered. */
 function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch): Cause[] {
-  const [only, ...others] = during(
-    asked,
-    'network/sent',
-    { from: to, to },
-    ({ event: { from, message } }) =>
-      from === store &&
-      'result' in message &&
-      'regionId' in message &&
-      message.regionId === facts.region,
-  );
-  const op =
-    only === undefined || others.length > 0 || isOpen ? null : operationOfMessage(asked, only);
-  return op === null ? [] : requestOf(asked, op);
+  const isAnswer = ({ event: { from, message } }: Sent): boolean =>
+    from === store && 'result' in message && regionOf(message) === facts.region;
+  const [only, ...others] = isOpen ? [] : during(asked, 'network/sent', { from: to, to }, isAnswer);
+  return only === undefined || others.length > 0
+    ? []
+    : requestOf(asked, operationOfMessage(asked, only));
 }
 
 /** The error that made a transfer start over is in the last answer that refused it. */
 function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
   const end = asked.records.numbered(facts.record ?? -1);
-  const errors = during(
-    asked,
-    'network/sent',
-    { from, to: end?.at ?? to },
-    ({ event }) => event.to === client,
-  ).flatMap(({ event: { message } }) =>
-    message.type === 'txn-response' &&
-    message.result.ok &&
-    message.result.response.type === 'refused'
-      ? message.result.response.errors
-      : [],
-  );
-  const error = errors.findLast(({ kind }) => kind === facts.error);
+  const answers = during(asked, 'network/sent', { from, to }, ({ event }) => event.to === client);
+  const error = answers.flatMap(keyErrorsIn).findLast(({ kind }) => kind === facts.error);
   return error === undefined || end === null ? [] : cameFirst(asked, error, end);
 }
 
@@ -390,13 +355,9 @@ function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): C
   const { op, started, to } = course;
   const span = { from: started.at, to };
   const [locking] = during(asked, 'client/txn-locking', span, ({ event }) => event.op === op);
+  const startTs = locking?.event.startTs;
   const [met] = [
-    ...during(
-      asked,
-      'txn/deadlock-found',
-      span,
-      ({ event }) => event.startTs === locking?.event.startTs,
-    ),
+    ...during(asked, 'txn/deadlock-found', span, ({ event }) => event.startTs === startTs),
     ...during(asked, 'client/lock-met', span, ({ event }) => event.op === op),
   ];
   if (met === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
@@ -412,41 +373,40 @@ export const deathsOf = (asked: Asked, node: NodeId, span: Span): Cause[] =>
     .filter(({ at, event }) => at >= span.from && event.type !== 'node/paused')
     .flatMap((stop) => whyStopped(asked, stop, node));
 
-/** The delays of other operations in this time, of each kind that took at least a quarter as long as the wait for them. */
-function faultsOf(
-  asked: Asked,
-  ops: readonly number[],
-  span: Span,
-  wait: Micros = lengthOf(span),
-): Cause[] {
+/**
+ * The delays of other operations in this time. A kind counts if it took a quarter as long as the wait for them, and half as
+ * long as their longest kind.
+ */
+function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
     .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
-  const shareOf = (kind: Delay['cost']): Micros =>
+  const shareOf = (kind: Delay): Micros =>
     timeOf(
-      delays
-        .filter(({ cost }) => cost === kind)
-        .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
+      within(
+        delays.filter(({ cost }) => cost === kind.cost),
+        span,
+      ),
     );
-  return delays.filter(({ cost }) => 4 * shareOf(cost) >= wait).map((delay) => delay.cause);
+  const most = Math.max(...delays.filter(({ cost }) => cost !== 'conflict').map(shareOf));
+  return delays
+    .filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most))
+    .map((each) => each.cause);
 }
 
 /** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
 function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[] {
-  const journey = journeyOf(asked, ops.at(-1) ?? 0);
-  return (journey?.trace.spans ?? [])
-    .filter(
-      ({ isDeciding, from, to }) => !isDeciding && from >= (journey?.to ?? 0) && to > span.from,
-    )
-    .flatMap((call) => {
-      const [client = '', store = ''] = call.nodes;
-      const awaited = (sent: Sent): boolean => isOfCalls(asked, sent, [call]);
-      return silence(asked, client, store, {
-        from: call.from,
-        to: Math.min(call.to, span.to),
-        awaited,
-      });
-    });
+  const trace = journeyOf(asked, ops.at(-1) ?? 0)?.trace;
+  const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
+  return calls.flatMap((call) => {
+    const [client = '', store = ''] = call.nodes;
+    const wait = {
+      from: call.from,
+      to: Math.min(call.to, span.to),
+      awaited: ofCalls(asked, [call]),
+    };
+    return silence(asked, client, store, wait);
+  });
 }
 
 /** The record with which a transaction asked for the lock that it had at this moment. */
@@ -474,7 +434,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
     death === undefined
       ? [
           ...outages(asked, client, span),
-          ...faultsOf(asked, ops, span),
+          ...faultsOf(asked, ops, span, lengthOf(span)),
           ...stuckCleanups(asked, ops, span),
         ]
       : [death];

@@ -6,6 +6,7 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
 import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
+import { lengthOf } from '../trace/spans.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from './cause.ts';
 import { cameFirst } from './conflicts.ts';
@@ -14,23 +15,33 @@ import { whyLost } from './recovery.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
+type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
+
+/** A chain lists only this many of an operation's waits, so that it has room left for their reasons. */
+const DELAYS_SHOWN = 10;
 
 /** Why an operation went as it did: what it waited for, why it failed, and who asked for it. */
-export function operationCauses(asked: Asked, op: number): Cause[] {
-  const journey = journeyOf(asked, op);
+export function journeyCauses(asked: Asked, journey: Journey | null): Cause[] {
   if (journey === null) return [];
-  const found = [...whyFailed(asked, journey), ...journey.causes];
-  return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, op)];
+  const longest = journey.delays
+    .toSorted((a, b) => lengthOf(b) - lengthOf(a))
+    .slice(0, DELAYS_SHOWN);
+  const found = [
+    ...whyFailed(asked, journey),
+    ...longest.map((each) => each.cause),
+    ...journey.causes,
+  ];
+  return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, journey.op)];
 }
 
 /** The causes of an outcome that no amount of waiting explains. */
-export function whyFailed(asked: Asked, { op, ended, causes }: Journey): Cause[] {
+export function whyFailed(asked: Asked, { op, ended, causes, delays }: Journey): Cause[] {
   const setback = operationIn(asked.world, op)?.setback;
   if (setback && 'loss' in setback) {
     const does = setback.type === 'lost-lock' ? 'lock' : 'write';
     return whyLost(asked, setback.loss, { does, key: setback.key });
   }
-  if (ended?.event.outcome.status !== 'failed') return [];
+  if (ended?.event.outcome.status !== 'failed') return ended ? heldSafePoint(asked, ended) : [];
   const { why } = ended.event.outcome;
   switch (why.type) {
     case 'no-transaction':
@@ -39,7 +50,7 @@ export function whyFailed(asked: Asked, { op, ended, causes }: Journey): Cause[]
       return whyCollected(asked, why.safePoint, ended);
     case 'lock-not-free':
     case 'lock-wait-timeout':
-      return ofKind(causes, 'locked').slice(-1);
+      return ofKind([...delays.map((each) => each.cause), ...causes], 'locked').slice(-1);
     case 'txn-refused': {
       const { error } = why;
       if (error.kind === 'Deadlock') return waitsIn(asked, error, ended);
@@ -59,8 +70,24 @@ function whyCollected(asked: Asked, safePoint: number, before: JournalRecord): C
     const call = message.type === 'pd-request' ? message.call : null;
     return call?.type === 'advance-txn-safe-point' && call.target === safePoint;
   });
-  const op = asking && operationOfMessage(asked, asking);
-  return op === null ? [] : requestOf(asked, op);
+  return requestOf(asked, asking && operationOfMessage(asked, asking));
+}
+
+/** PD puts the safe point just below the oldest reader that it knows, so the result itself names that reader. */
+function heldSafePoint(asked: Asked, ended: Ended): Cause[] {
+  const { request, outcome } = ended.event;
+  if (request.type !== 'gc' || request.safePoint !== null) return [];
+  if (outcome.status !== 'ok' || outcome.result.type !== 'gc') return [];
+  const startTs = outcome.result.safePoint + 1;
+  const begun = last(asked, 'client/txn-begun', ended, ({ event }) => event.startTs === startTs);
+  if (begun === null) return [];
+  const { name: txn, op } = begun.event;
+  const sentence = t(
+    '{client} had reported transaction {txn} as open, so PD kept the safe point below its start timestamp.',
+    { client: nodeName(begun.id.node), txn },
+  );
+  const effect = t('the safe point had to stay below the start of transaction {txn}', { txn });
+  return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), gist: { effect } }];
 }
 
 /** A statement found no open transaction, because its client lost its memory, or the `begin` before it had failed. */
@@ -80,45 +107,39 @@ function whyNoTransaction(asked: Asked, ended: Ended): Cause[] {
   if (outcome.status === 'ok')
     return deathsOf(asked, client, { from: edge.at, to: ended.at }).slice(0, 1);
   const sentence = t('Operation {op} had failed before it.', { op });
-  return [cause('earlier-failure', edge, sentence, () => operationCauses(asked, op))];
-}
-
-type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
-
-/** Each transaction holds the key that the one before it wants. The last is the one that was refused. */
-const circleOf = ({ waitChain }: Deadlock) =>
-  waitChain.map(({ txn, key }, i) => ({ txn, wanted: key, held: waitChain.at(i - 1)?.key ?? key }));
-
-/** Who held what, as a clause. */
-export function deadlockWords({ world }: Asked, error: Deadlock): string {
-  const holdings = circleOf(error).map(({ txn, held }) =>
-    t('{txn} held {key}', { txn: txnLabel(world, txn), key: shown(held) }),
-  );
-  return t('there was a deadlock: {holdings}', {
-    holdings: holdings.reduce((before, next) => t('{before}; {next}', { before, next })),
-  });
+  return [
+    cause('earlier-failure', edge, sentence, () => journeyCauses(asked, journeyOf(asked, op))),
+  ];
 }
 
 /** The waits of the other transactions, which the refused request would have closed to a circle. */
-function waitsIn(asked: Asked, error: Deadlock, ended: JournalRecord): Cause[] {
-  return circleOf(error)
-    .slice(0, -1)
-    .map(({ txn, held, wanted }) => {
-      const waiting = last(
-        asked,
-        'txn/lock-wait-started',
-        ended,
-        ({ event }) => event.startTs === txn && event.key === wanted,
-      );
-      const sentence = t('Transaction {txn} held {key}, and was waiting for {wanted}.', {
-        txn: txnLabel(asked.world, txn),
-        key: shown(held),
-        wanted: shown(wanted),
-      });
-      return cause('conflict', waiting ?? ended, sentence, () =>
-        ofKind(whyLocked(asked, txn, { from: ended.at, to: ended.at }, wanted), 'action'),
-      );
+function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
+  // Each transaction holds the key that the one before it wants. The last is the one that was refused.
+  const circle = waitChain.map((wait, i) => ({
+    wait,
+    txn: txnLabel(asked.world, wait.txn),
+    key: shown((waitChain.at(i - 1) ?? wait).key),
+  }));
+  const holdings = circle
+    .map(({ txn, key }) => t('{txn} held {key}', { txn, key }))
+    .reduce((before, next) => t('{before}; {next}', { before, next }));
+  const gist = { effect: t('there was a deadlock: {holdings}', { holdings }) };
+  return circle.slice(0, -1).map(({ wait: { txn: startTs, key: wanted }, txn, key }) => {
+    const waiting = last(
+      asked,
+      'txn/lock-wait-started',
+      ended,
+      ({ event }) => event.startTs === startTs && event.key === wanted,
+    );
+    const sentence = t('Transaction {txn} held {key}, and was waiting for {wanted}.', {
+      txn,
+      key,
+      wanted: shown(wanted),
     });
+    const because = (): Cause[] =>
+      ofKind(whyLocked(asked, startTs, { from: ended.at, to: ended.at }, wanted), 'action');
+    return { ...cause('conflict', waiting ?? ended, sentence, because), gist };
+  });
 }
 
 /** Another client found this transaction's lock expired, and removed it. */

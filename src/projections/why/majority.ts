@@ -24,6 +24,7 @@ import {
   SLOW_DISK,
   type Awaited,
   type Waiting,
+  type Way,
 } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
 
@@ -109,8 +110,19 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[
     typeof need === 'object'
       ? catchingUp(asked, member, { store: other, peer: peer.id }, wait)
       : [];
-  return [...behind, ...silent, ...disk];
+  // A disk holds up nothing that never reaches it.
+  const isReached = disk.length > 0 && isReachedIn(asked, { from: store, to: other }, wait);
+  return [...behind, ...silent, ...(isReached || silent.length === 0 ? disk : [])];
 }
+
+/** Whether any message got from one store to another in this time. */
+const isReachedIn = (asked: Asked, { from, to }: Way, span: Span): boolean =>
+  during(
+    asked,
+    'network/delivered',
+    span,
+    ({ event }) => event.sent.node === from && event.to === to,
+  ).length > 0;
 
 /** When a voter acknowledged the needed entry, if it did in this time. */
 function givenAt(asked: Asked, member: Member, peer: Peer, span: Needing): Micros | null {

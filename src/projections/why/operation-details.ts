@@ -16,20 +16,20 @@ import { asSentence } from '../wording/line.ts';
 import { answer, decided, type Root } from './cause.ts';
 import { handled, type Journey } from './delays.ts';
 import { entryProgress } from './entry.ts';
+import { journeyCauses } from './failures.ts';
 
-export function operationDetails(asked: Asked, journey: Journey): [Root, ...Root[]] {
-  const { op, client, ended, trace } = journey;
+export function operationDetails(asked: Asked, journey: Journey): Root[] {
+  const { op, client, ended, trace, calls } = journey;
   const found = operation(asked.world, op);
-  if (ended === null)
-    return [answer(null, openWords(asked, journey, found)), ...howServed(asked, journey)];
-  const time = lengthOf(trace);
   // Calls to several Regions, or for several phases, are not further attempts.
-  const attempts = 1 + journey.calls.slice(0, -1).filter(({ kind }) => kind === 'failed').length;
+  const attempts = 1 + calls.slice(0, -1).filter(({ kind }) => kind === 'failed').length;
+  const sentence =
+    ended === null
+      ? openWords(asked, journey, found)
+      : endedSentence({ ...(found ?? { ...ended.event, client, unseen: [] }), attempts });
+  const time = ended === null ? 0 : lengthOf(trace);
   return [
-    answer(
-      ended,
-      endedSentence({ ...(found ?? { ...ended.event, client, unseen: [] }), attempts }),
-    ),
+    answer(ended, sentence, () => journeyCauses(asked, journey)),
     ...howServed(asked, journey),
     ...(time === 0
       ? []
@@ -41,35 +41,26 @@ const named = ({ label, where }: TraceSpan): string =>
   where === '' ? label : t('{label} ({where})', { label, where });
 
 function openWords({ world }: Asked, journey: Journey, found: Operation | null): string {
-  const { op, started, death, trace } = journey;
-  const client = nodeName(journey.client);
-  const request = requestWords(started.event.request);
-  if (death !== null)
-    return t('Operation {op}: {client} asked to {request}, then lost its power.', {
-      op,
-      client,
-      request,
-    });
+  const { op, started, death, trace, calls } = journey;
   const backoff = found?.waiting ?? null;
-  const leaf = leavesOf(trace).at(-1);
-  const call = journey.calls.at(-1);
+  const steps = [...calls.slice(-1).filter(({ isOpen }) => isOpen), ...leavesOf(trace).slice(-1)];
+  const client = nodeName(journey.client);
+  const asking = t('Operation {op}: {client} asked to {request}', {
+    op,
+    client,
+    request: requestWords(started.event.request),
+  });
+  if (death !== null) return t('{asking}, then lost its power.', { asking });
   const statement =
     backoff !== null && backoff.until > world.at
-      ? t('Operation {op}: {client} asked to {request}, and will retry in {time}: {reason}', {
-          op,
-          client,
-          request,
+      ? t('{asking}, and will retry in {time}: {reason}', {
+          asking,
           time: duration(backoff.until - world.at),
           reason: callErrorWords(backoff.error),
         })
-      : leaf === undefined
-        ? t('Operation {op}: {client} has just been asked to {request}', { op, client, request })
-        : t('Operation {op}: {client} asked to {request}. It is now at: {step}', {
-            op,
-            client,
-            request,
-            step: series([...(call?.isOpen ? [named(call)] : []), named(leaf)]),
-          });
+      : steps.length === 0
+        ? asking
+        : t('{asking}. It is now at: {step}', { asking, step: series(steps.map(named)) });
   return asSentence(
     withSetback(statement, found && holdUpOf(world, found, backoff?.error ?? null)),
   );
@@ -117,26 +108,13 @@ function howServed(asked: Asked, journey: Journey): Root[] {
 function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] {
   const { path, readIndex: index, region } = read.event;
   const store = nodeName(read.id.node);
-  const time = clock(read.at);
-  if (path === 'local') {
-    const statement = t(
-      '{store} answered it at {time} with everything up to entry {index}, from its lease, which ends before its followers’ election timeouts do',
-      { store, time, index },
-    );
-    return [decided(read, statement, { rule: 'raftstore/lease-valid', holds: true, facts: {} })];
-  }
-  const served = answer(
-    read,
-    path === 'replica'
-      ? t(
-          '{store} answered it at {time} with everything up to entry {index}, as a follower, after its leader had told it how far to apply.',
-          { store, time, index },
-        )
-      : t(
-          '{store} answered it at {time} with everything up to entry {index}, after a majority had confirmed that it is still the leader.',
-          { store, time, index },
-        ),
+  const statement = t(
+    '{store} answered it at {time} with everything up to entry {index}, {path, select, local {from its lease, which ends before its followers’ election timeouts do} replica {as a follower, after its leader had told it how far to apply} other {after a majority had confirmed that it is still the leader}}',
+    { store, time: clock(read.at), index, path },
   );
+  if (path === 'local')
+    return [decided(read, statement, { rule: 'raftstore/lease-valid', holds: true, facts: {} })];
+  const served = answer(read, asSentence(statement));
   // A leader may answer a follower from its lease, without any round of heartbeats.
   if (path === 'replica') return [served];
   const confirmed = last(
@@ -146,6 +124,6 @@ function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] 
     ({ event }) => event.region === region && event.index === index,
   );
   if (confirmed === null) return [served];
-  const statement = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });
-  return [served, decided(confirmed, statement, confirmed.event.verdict)];
+  const finding = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });
+  return [served, decided(confirmed, finding, confirmed.event.verdict)];
 }

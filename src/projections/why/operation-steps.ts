@@ -4,10 +4,9 @@ import { t } from '../../language/translate.ts';
 import { endedHeadline } from '../clients/outcome-words.ts';
 import { during, type Asked } from '../journal/search.ts';
 import { nameIn, nodeName } from '../state/format.ts';
-import type { TraceSpan } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { stepAt, stepNow, stepOf } from './brief-steps.ts';
-import type { BriefStep, Exchange } from './brief.ts';
+import type { BriefStep } from './brief.ts';
 import type { CauseKind } from './cause.ts';
 import { handled, type Delay, type Journey } from './delays.ts';
 import { suspectsIn } from './suspects.ts';
@@ -37,20 +36,20 @@ export function symptomOf(
   const call =
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
   const sent = asked.records.numbered(call?.n ?? -1);
-  if (
-    call === undefined ||
-    sent === null ||
-    !isRetried ||
-    delay.cost === 'lock' ||
-    delay.cost === 'conflict'
-  )
-    return stepOf(asked, delay.cause);
+  const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
+  if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(asked, delay.cause);
   const [refusal] = handled(asked, call, 'raftstore/request-refused');
-  const node = nameIn(asked.world, call.nodes[1] ?? id);
+  const [, to = id] = call.nodes;
+  const node = nameIn(asked.world, to);
   const client = nodeName(id);
-  const exchange = exchangeOf(call);
+  const { error = 'timed-out' } = call.facts;
+  const isAnswered = error !== 'timed-out' && error !== 'unreachable';
+  const words = isAnswered
+    ? (REPLIES[error]?.() ?? t('“Not now.”'))
+    : t('No answer (context: from a store)');
+  const exchange = { from: id, to, isAnswered, isRefused: true, words };
   const isRepeated = own.length > 1;
-  const sentence = exchange.isAnswered
+  const sentence = isAnswered
     ? t(
         '{node} turned {client} away{isRepeated, select, true {, and {client} kept retrying} other {}}.',
         { node, client, isRepeated },
@@ -59,18 +58,17 @@ export function symptomOf(
         '{client} got no answer from {node}{isRepeated, select, true {, and kept retrying} other {}}.',
         { client, node, isRepeated },
       );
-  return { ...stepAt(exchange.isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
+  return { ...stepAt(isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
 }
 
-function exchangeOf({
-  nodes: [from = '', to = ''],
-  facts: { error = 'timed-out' },
-}: TraceSpan): Exchange {
-  const isAnswered = error !== 'timed-out' && error !== 'unreachable';
-  const words = isAnswered
-    ? (REPLIES[error]?.() ?? t('“Not now.”'))
-    : t('No answer (context: from a store)');
-  return { from, to, isAnswered, isRefused: true, words };
+export function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
+  const read = calls.flatMap((call) => handled(asked, call, 'raftstore/read-served')).at(-1);
+  if (read === undefined) return null;
+  const sentence = t(
+    '{path, select, local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
+    { path: read.event.path, store: nodeName(read.id.node) },
+  );
+  return stepAt(read, sentence);
 }
 
 /** These causes are moments of their own. The others only sum up a time. */
@@ -93,7 +91,9 @@ const TURNS: readonly CauseKind[] = [
 /** What changed the course of this wait, the most telling first. */
 export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
   const own = suspectsIn(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
-  const others = journey.causes.filter(({ kind }) => kind !== 'committed' || !delay?.gap);
+  const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
+    ({ kind }) => kind !== 'committed' || !delay?.gap,
+  );
   const turns = [own, others].flatMap((causes) =>
     TURNS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
   );
@@ -132,11 +132,8 @@ export function endOf(asked: Asked, journey: Journey, isAboutTime = false): Brie
   const { request, outcome } = ended.event;
   const attempt = calls.filter(({ facts }) => facts.region !== undefined).length;
   const isSingle = ['put', 'get', 'delete', 'cas'].includes(request.type);
-  if (outcome.status === 'undetermined')
-    return stepAt(
-      ended,
-      t('{client} stopped waiting, and cannot know whether it worked.', { client }),
-    );
+  const unknown = t('{client} stopped waiting, and cannot know whether it worked.', { client });
+  if (outcome.status === 'undetermined') return stepAt(ended, unknown);
   if (outcome.status === 'failed' && outcome.why.type === 'gave-up')
     return stepAt(ended, t('{client} gave up.', { client }));
   if (outcome.status !== 'ok' || attempt === 1 || !isSingle || !isAboutTime)

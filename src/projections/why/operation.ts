@@ -13,26 +13,25 @@ import { wasRefused } from '../trace/calls.ts';
 import { partsOf } from '../trace/parts.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
 import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
-import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
-import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
-import { answer, explained, isWhole, ofKind, type Cause } from './cause.ts';
+import { chosenSteps, stepAt, stepOf, type Candidates } from './brief-steps.ts';
+import { reasonOf, type BriefStep, type Reason } from './brief.ts';
+import { answer, isWhole, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { errorClaims } from './conflicts.ts';
-import { dearestDelay, type Dearest } from './costs.ts';
+import { dearestDelay } from './costs.ts';
 import { delayEffect, gapEffect } from './delay-words.ts';
-import { handled, journeyOf, type Journey } from './delays.ts';
+import { journeyOf, type Delay, type Journey } from './delays.ts';
 import type { Explanation } from './explanation.ts';
-import { deadlockWords, operationCauses, whyFailed } from './failures.ts';
+import { whyFailed } from './failures.ts';
 import { lostMajority } from './lost-majority.ts';
 import { whyDown } from './why-down.ts';
 import { commandCause, whyStopped } from './obstacles.ts';
 import { endedSentence, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';
-import { endOf, symptomOf, turnsOf } from './operation-steps.ts';
+import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { repairOf } from './repairs.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
-import { heldSafePoint } from './safe-point.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
 import { commandOf, isWork, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
@@ -55,35 +54,49 @@ export function whyClient(asked: Asked, id: NodeId): Explanation {
   });
 }
 
-/** What one of the ways to answer adds to the question and the trace. */
-type Finding = Pick<Brief, 'reason' | 'steps' | 'symptom'> &
-  Partial<Brief> & { readonly claims?: readonly Claim[] };
+/** What one of the ways to answer has found. The steps end with the operation's end, unless it gives another. */
+interface Finding extends Partial<Candidates> {
+  readonly reason: Reason;
+  readonly question?: string;
+  readonly remarks?: readonly string[];
+  readonly claims?: readonly Claim[];
+}
 
 export function whyOperation(asked: Asked, op: number): Explanation {
   const journey = journeyOf(asked, op);
-  if (journey === null) return forgotten(asked, op);
-  const { trace } = journey;
-  const { claims = [], ...finding } =
+  return journey === null ? forgotten(asked, op) : whyJourney(asked, journey);
+}
+
+export function whyJourney(asked: Asked, journey: Journey): Explanation {
+  const finding =
     harmed(asked, journey) ??
     refused(asked, journey) ??
-    died(asked, journey) ??
     delayed(asked, journey) ??
     calm(asked, journey);
-  const [first, ...details] = operationDetails(asked, journey);
-  const held = heldSafePoint(asked, journey);
-  const isTimed = lengthOf(trace) > 0;
+  return explanationOf(asked, journey, finding);
+}
+
+/** Where the time of a whole transaction went. */
+export function whyTook(asked: Asked, journey: Journey): Explanation {
+  const finding = delayed(asked, journey) ?? timeShares(asked, journey);
+  return explanationOf(asked, journey, {
+    ...finding,
+    question: t('Where did this transaction’s time go?'),
+  });
+}
+
+function explanationOf(asked: Asked, journey: Journey, finding: Finding): Explanation {
+  const { op, trace, started, ended, to, delays } = journey;
+  const { question = questionOf(journey), reason, remarks = [], claims = [] } = finding;
+  const { root = null, symptom = null, turns = [], end = endOf(asked, journey) } = finding;
+  const steps = chosenSteps({ root, symptom, turns, end });
   return {
-    brief: {
-      question: questionOf(journey),
-      trace: isTimed ? trace : null,
-      remarks: [],
-      ...finding,
-    },
-    roots: [explained(first, () => [...held, ...operationCauses(asked, op)]), ...details],
+    brief: { question, reason, trace: lengthOf(trace) > 0 ? trace : null, remarks, ...steps },
+    roots: operationDetails(asked, journey),
     claims: [
-      { type: 'took', op, from: trace.from, to: trace.to },
-      ...journey.delays.flatMap((delay) => delay.claims),
-      ...(journey.ended === null ? [] : errorClaims(journey.ended)),
+      { type: 'took', op, from: started.at, to },
+      ...delays.flatMap((delay) => delay.claims),
+      ...(ended === null ? [] : errorClaims(ended)),
       ...claims,
     ],
   };
@@ -130,6 +143,8 @@ function questionOf({ started, ended, death, trace }: Journey): string {
   return t('Why did {operation} take {time}?', { operation, time: seconds(lengthOf(trace)) });
 }
 
+const plain = (clause: string): Reason => reasonOf({ kind: 'none', clause });
+
 const regionOf = ({ calls }: Journey): number | null =>
   calls.findLast(({ facts }) => facts.region !== undefined)?.facts.region ?? null;
 
@@ -138,16 +153,6 @@ function requestStep(asked: Asked, { op, started, client }: Journey): BriefStep 
   return request === undefined
     ? stepAt(started, t('{client} began it.', { client: nodeName(client) }))
     : stepOf(asked, request);
-}
-
-function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
-  const read = calls.flatMap((call) => handled(asked, call, 'raftstore/read-served')).at(-1);
-  if (read === undefined) return null;
-  const sentence = t(
-    '{path, select, local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
-    { path: read.event.path, store: nodeName(read.id.node) },
-  );
-  return stepAt(read, sentence);
 }
 
 /** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
@@ -162,12 +167,8 @@ const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
 function harmed(asked: Asked, journey: Journey): Finding | null {
   const harm = harmTo(asked, journey);
   const culprit = harm && culpritFor(asked, harm);
-  if (
-    harm === null ||
-    culprit === null ||
-    ofKind(whyFailed(asked, journey), 'lost-entry').length > 0
-  )
-    return null;
+  if (harm === null || culprit === null) return null;
+  if (ofKind(whyFailed(asked, journey), 'lost-entry').length > 0) return null;
   const [root = null, ...stray] = culprit.steps;
   const end = endOf(asked, journey);
   const isLater = harm.record.n > end.n;
@@ -178,58 +179,51 @@ function harmed(asked: Asked, journey: Journey): Finding | null {
   return {
     question: harm.question ?? t('What went wrong with this operation?'),
     reason: { ...reasonOf(culprit.root, harm.effect), more: culprit.more },
-    ...chosenSteps({
-      root,
-      symptom: harm.record.n === end.n ? end : harmStep(harm),
-      turns: [
-        ...stray,
-        isLater ? end : null,
-        election,
-        servedStep(asked, journey),
-        requestStep(asked, journey),
-      ],
-      end: isLater ? null : end,
-    }),
+    root,
+    symptom: harm.record.n === end.n ? end : harmStep(harm),
+    turns: [
+      ...stray,
+      isLater ? end : null,
+      election,
+      servedStep(asked, journey),
+      requestStep(asked, journey),
+    ],
+    end: isLater ? null : end,
   };
 }
 
-/** It failed for a reason of its own, such as a conflict, or did less than it was asked. Null if it only ran out of time. */
+/** It died with its client, failed for a reason of its own, or did less than it was asked. Null if it only ran out of time. */
 function refused(asked: Asked, journey: Journey): Finding | null {
-  const { ended } = journey;
-  if (ended === null) return null;
-  const held = heldSafePoint(asked, journey);
-  const causes = [...held, ...whyFailed(asked, journey)];
-  const { outcome } = ended.event;
-  const isRefused = outcome.status === 'failed' && outcome.why.type !== 'gave-up';
-  if (causes.length === 0 && !isRefused) return null;
+  const { ended, death, client } = journey;
+  const causes = death === null ? whyFailed(asked, journey) : whyStopped(asked, death, client);
+  const outcome = ended?.event.outcome;
+  const failure = outcome?.status === 'failed' ? outcome.why.type : null;
+  if (causes.length === 0 && (failure === null || failure === 'gave-up')) return null;
   const blame = blameAmong(asked, causes, regionOf(journey));
   const request = requestStep(asked, journey);
-  const end = endOf(asked, journey);
-  if (blame === null)
-    return {
-      reason: ownFailure(asked, ended),
-      ...chosenSteps({ root: request, symptom: null, turns: [], end }),
-    };
-  const path = blame.suspect.path
-    .filter(({ kind }) => kind !== 'held-up' && kind !== 'waited')
-    .map((each) => stepOf(asked, each));
-  const turns = [...path, ...blame.others.map((each) => stepOf(asked, each)), request];
-  const error = isRefused && outcome.why.type === 'txn-refused' ? outcome.why.error : null;
+  if (blame === null) return ended && { reason: ownFailure(asked, ended), root: request };
+  const { suspect, others, step } = blame;
+  const path = suspect.path.filter(({ kind }) => kind !== 'held-up' && kind !== 'waited');
+  const turns = [...path, ...others].map((each) => stepOf(asked, each));
   const effect =
-    error?.kind === 'Deadlock'
-      ? deadlockWords(asked, error)
-      : isRefused && outcome.why.type === 'aborted-by-gc'
+    outcome === undefined
+      ? t('the operation died with it')
+      : failure === 'aborted-by-gc'
         ? t('the safe point passed the timestamp of this request')
         : (causes[0]?.gist?.effect ??
           blame.reason.effect ??
           (outcome.status === 'ok' ? null : whyWords(outcome)));
   const question =
-    held.length > 0 ? t('Why did it not collect more?') : t('What went wrong with this operation?');
+    ended?.event.request.type === 'gc'
+      ? t('Why did it not collect more?')
+      : t('What went wrong with this operation?');
   return {
-    ...(outcome.status === 'ok' && { question }),
+    ...(outcome?.status === 'ok' && { question }),
     reason: withEffect(blame, effect),
-    claims: blame.suspect.cause.kind === 'action' ? [causedBy(blame.suspect, journey.trace)] : [],
-    ...chosenSteps({ root: blame.step, symptom: path[0] ?? null, turns, end }),
+    claims: suspect.cause.kind === 'action' ? [causedBy(suspect, journey.trace)] : [],
+    root: step,
+    symptom: death === null ? (turns[0] ?? null) : request,
+    turns: [...turns, request],
   };
 }
 
@@ -241,26 +235,7 @@ function ownFailure(asked: Asked, { id, at, event }: RecordOf<'client/op-ended'>
       settingRoot(asked, 'raftstore.raft-entry-max-size', at),
       t('this write has {size, number} bytes', { size: outcome.why.size }),
     );
-  return reasonOf({
-    kind: 'none',
-    clause: endedWords(nodeName(id.node), { request, outcome, unseen: [] }),
-  });
-}
-
-function died(asked: Asked, journey: Journey): Finding | null {
-  const { death, client } = journey;
-  const blame = death && blameAmong(asked, whyStopped(asked, death, client), null);
-  if (blame === null) return null;
-  return {
-    reason: { ...blame.reason, effect: t('the operation died with it') },
-    claims: [causedBy(blame.suspect, journey.trace)],
-    ...chosenSteps({
-      root: blame.step,
-      symptom: requestStep(asked, journey),
-      turns: [],
-      end: endOf(asked, journey),
-    }),
-  };
+  return plain(endedWords(nodeName(id.node), { request, outcome, unseen: [] }));
 }
 
 /** It had to wait for something. Null if all its waits together were under a tenth of its time. */
@@ -269,54 +244,46 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   const dearest = dearestDelay(delays);
   const isOk = ended?.event.outcome.status === 'ok';
   if (dearest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
-  const { delay, suspect, others } = dearest;
+  const { delay, suspects, time } = dearest;
+  const [suspect, ...others] = suspects;
   const { gap } = delay;
   const region = gap?.region ?? regionOf(journey);
-  const blame =
-    suspect === null
-      ? ordinaryBlame(asked, delay.cause, region)
-      : blameOn(asked, suspect, others, region);
-  const effect = gap === null ? delayEffect(asked, delay, dearest.time) : gapEffect(asked, gap);
-  const stray = strayIn(
-    asked,
-    { from: gap?.from ?? trace.from, to: trace.to },
-    ({ event }) => !event.said,
-  );
+  const span = { from: gap?.from ?? trace.from, to: trace.to };
+  const blame = suspect
+    ? blameOn(asked, suspect, others, region)
+    : ordinaryBlame(asked, delay.cause, region);
+  const effect = gap === null ? delayEffect(asked, delay, seconds(time)) : gapEffect(asked, gap);
+  const stray = strayIn(asked, span, ({ event }) => !event.said);
   const reason =
     stray === null
-      ? delayReason(asked, journey, dearest, { blame, effect })
-      : { ...reasonOf(stray.root, effect), more: suspect === null ? 0 : 1 + others.length };
-  const faults = suspect === null ? [] : [suspect, ...others].map(({ cause }) => cause);
+      ? delayReason(asked, journey, delay, { blame, effect })
+      : { ...reasonOf(stray.root, effect), more: suspects.length };
   const own = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
   const root = stray?.steps[0] ?? own;
+  // A repair after the wait's end came too late to matter.
+  const repairs = suspects
+    .flatMap(({ cause }) => commandCause(repairOf(asked, cause)))
+    .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
     ...(stray === null ? [] : [...stray.steps, own]),
-    ...faults.slice(1, 2).map((each) => stepOf(asked, each)),
-    ...repairsOf(asked, faults, gap?.to ?? delay.to),
+    ...[...others.slice(0, 1).map(({ cause }) => cause), ...repairs].map((each) =>
+      stepOf(asked, each),
+    ),
     ...turnsOf(asked, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
-  const claims: Claim[] = [];
-  if (gap !== null)
-    claims.push({
-      type: 'leaderless',
-      region: gap.region,
-      from: gap.from,
-      to: gap.to,
-      isWorking: gap.kind !== 'vacant',
-    });
-  if (suspect !== null)
-    claims.push(causedBy(suspect, { from: gap?.from ?? trace.from, to: trace.to }));
+  const claims = suspect ? [causedBy(suspect, span)] : [];
+  if (gap !== null) {
+    const { from, to, kind } = gap;
+    claims.push({ type: 'leaderless', region: gap.region, from, to, isWorking: kind !== 'vacant' });
+  }
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
-  const clause = t('{effect}, and Loom cannot tell why', { effect });
   return {
-    reason: reason ?? reasonOf({ kind: 'none', clause }),
+    reason: reason ?? plain(t('{effect}, and Loom cannot tell why', { effect })),
     claims,
-    ...chosenSteps({
-      root,
-      symptom: symptomOf(asked, journey, delay),
-      turns,
-      end: endOf(asked, journey, true),
-    }),
+    root,
+    symptom: symptomOf(asked, journey, delay),
+    turns,
+    end: endOf(asked, journey, true),
   };
 }
 
@@ -326,41 +293,22 @@ function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame 
   return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
-/** A repair after the wait's end came too late to matter. */
-const repairsOf = (asked: Asked, faults: readonly Cause[], until: number): BriefStep[] =>
-  faults
-    .flatMap((fault) => commandCause(repairOf(asked, fault)))
-    .filter(({ record }) => record.at <= until)
-    .map((repair) => stepOf(asked, repair));
-
 /** These waits are part of how TiKV works, so they need no further reason. */
-const SELF_EVIDENT: readonly Dearest['delay']['cost'][] = [
-  'backoff',
-  'latch',
-  'lock',
-  'queue',
-  'conflict',
-];
+const SELF_EVIDENT: readonly Delay['cost'][] = ['backoff', 'latch', 'lock', 'queue', 'conflict'];
 
 /** Null if the records give no reason. */
 function delayReason(
   asked: Asked,
   { trace: { from: at }, ended }: Journey,
-  { delay: { gap, cost, cause, from, facts } }: Dearest,
+  { gap, cost, cause, from, facts }: Delay,
   { blame, effect }: { readonly blame: Blame | null; readonly effect: string },
 ): Reason | null {
   const isByChance = blame === null || blame.reason.root.kind === 'chance';
   const isNew = last(asked, 'raft/became-leader', from, () => true) === null && isWhole(asked);
   if (isNew && isByChance && cost !== 'backoff')
-    return withLongTimeout(
-      asked,
-      reasonOf({ kind: 'none', clause: t('The cluster had only just started') }, effect),
-      at,
-    );
+    return withLongTimeout(asked, { ...plain(t('The cluster had only just started')), effect }, at);
   if (blame === null || (gap === null && blame.suspect.cause.kind === 'timeout-drawn'))
-    return SELF_EVIDENT.includes(cost) || cause.because().length > 0
-      ? reasonOf({ kind: 'none', clause: effect })
-      : null;
+    return SELF_EVIDENT.includes(cost) || cause.because().length > 0 ? plain(effect) : null;
   const isForVoters = facts.region !== undefined && (cost === 'leader' || cost === 'majority');
   const lost = isForVoters ? lostMajority(asked, blame, facts.region) : null;
   if (lost !== null) return withEffect(blame, lost);
@@ -377,44 +325,46 @@ function delayReason(
 
 /** Nothing held it up for long. */
 function calm(asked: Asked, journey: Journey): Finding {
-  const { op, ended, trace, delays, causes } = journey;
-  const end = endOf(asked, journey);
+  const { op, client, ended, trace, delays, causes } = journey;
   const stray = strayIn(asked, trace, ({ event }) => !event.said && ended === null);
   if (stray !== null) {
-    const effect = t('{client} is still waiting', { client: nodeName(journey.client) });
+    const effect = t('{client} is still waiting', { client: nodeName(client) });
     const [root = null, symptom = null] = stray.steps;
-    return {
-      reason: reasonOf(stray.root, effect),
-      ...chosenSteps({ root, symptom, turns: [], end }),
-    };
+    return { reason: reasonOf(stray.root, effect), root, symptom };
   }
-  const steps = chosenSteps({
-    root: requestStep(asked, journey),
-    symptom: null,
-    turns: turnsOf(asked, journey, null),
-    end,
-  });
+  const shares = timeShares(asked, journey);
   if (ended !== null && ended.event.outcome.status !== 'ok')
-    return { reason: ownFailure(asked, ended), ...steps };
-  const remarks = roundTripWords(trace);
-  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
-  const setting = most?.cost === 'disk' ? 'disk.fsync' : 'network.latency';
-  if (most !== undefined && isRaised(asked, setting, trace.from)) {
-    const effect = t(
-      '{client} spent {time} {cost, select, disk {waiting for disks} other {on round trips}}',
-      { client: nodeName(journey.client), time: seconds(most.time), cost: most.cost },
-    );
-    return { reason: reasonOf(settingRoot(asked, setting, trace.from), effect), remarks, ...steps };
-  }
+    return { ...shares, reason: ownFailure(asked, ended), remarks: [] };
   const isClean =
+    shares.reason.root.kind === 'none' &&
     delays.length === 0 &&
     journey.death === null &&
     ofKind(causes, 'locked').length === 0 &&
-    !wasRefused(asked, journey.client, op, trace);
+    !wasRefused(asked, client, op, trace);
   const clause = isClean ? calmWords(asked, journey) : null;
-  if (clause === null)
-    return { reason: reasonOf({ kind: 'none', clause: shareWords(trace) }), remarks, ...steps };
+  if (clause === null) return shares;
   const claims: Claim[] = [{ type: 'calm', op }];
   if (ended !== null) claims.push({ type: 'replicated', op, isSo: hasReplicated(journey) });
-  return { reason: reasonOf({ kind: 'none', clause }), claims, ...steps };
+  return { ...shares, reason: plain(clause), remarks: [], claims };
+}
+
+/** What took most of the time, or the raised setting behind that. */
+function timeShares(asked: Asked, journey: Journey): Finding {
+  const { client, trace } = journey;
+  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
+  const setting = most?.cost === 'disk' ? 'disk.fsync' : 'network.latency';
+  const isSet =
+    (most?.cost === 'disk' || most?.cost === 'network') && isRaised(asked, setting, trace.from);
+  const effect = t(
+    '{client} spent {time} {cost, select, disk {waiting for disks} other {on round trips}}',
+    { client: nodeName(client), time: seconds(most?.time ?? 0), cost: most?.cost ?? '' },
+  );
+  return {
+    reason: isSet
+      ? reasonOf(settingRoot(asked, setting, trace.from), effect)
+      : plain(shareWords(trace)),
+    remarks: roundTripWords(trace),
+    root: requestStep(asked, journey),
+    turns: turnsOf(asked, journey, null),
+  };
 }

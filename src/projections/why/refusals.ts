@@ -14,12 +14,6 @@ import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { staleRoute } from './routes.ts';
 
-const times = (count: number): string =>
-  t('{count, plural, =1 {once} =2 {twice} other {{number} times}}', {
-    count,
-    number: counted(count),
-  });
-
 /** Rejections of one kind by one store. */
 export function refusal(
   asked: Asked,
@@ -33,14 +27,10 @@ export function refusal(
     error.type === 'NotLeader'
       ? t('it was not the leader')
       : callErrorWords({ type: 'refused', error: error.type });
-  const sentence =
-    refusals.length === 1
-      ? t('{store} rejected the request: {reason}.', { store: nodeName(store), reason })
-      : t('{store} rejected the request {times}: {reason}.', {
-          store: nodeName(store),
-          times: times(refusals.length),
-          reason,
-        });
+  const sentence = t(
+    '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
+    { store: nodeName(store), count: refusals.length, number: counted(refusals.length), reason },
+  );
   return cause(['refused', refusals.length], first, sentence, () => {
     const instant = { from: final.at, to: final.at };
     switch (error.type) {

@@ -5,36 +5,26 @@ import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { isPdNode, type NodeId } from '../../tikv/ids.ts';
 import { last, lastCommand, newest, type Asked } from '../journal/search.ts';
 import { callId, routeOf, type Sent } from '../trace/calls.ts';
-import { operationOfLookup } from '../trace/path.ts';
+import { originOf } from '../trace/path.ts';
 import type { Cause } from './cause.ts';
 import { commandCause } from './obstacles.ts';
 
 /** Who asked for an operation: a person, or a load that a person started. */
-export function requestOf(asked: Asked, op: number): Cause[] {
-  const started = newest(asked, 'client/op-started', ({ event }) => event.op === op);
+export function requestOf(asked: Asked, op: number | null): Cause[] {
+  const started =
+    op === null ? null : newest(asked, 'client/op-started', ({ event }) => event.op === op);
   if (started === null) return [];
   const client = started.id.node;
   return commandCause(
-    isLoadOp(op)
-      ? lastCommand(
-          asked,
-          started,
-          (command) => command.type === 'load' && command.client === client,
-        )
+    isLoadOp(started.event.op)
+      ? lastCommand(asked, started, (each) => each.type === 'load' && each.client === client)
       : last(asked, 'command/given', started.at, ({ event }) => event.op === op),
   );
 }
 
 /** The request behind a call that a client sent. */
-export function requestOfCall(
-  asked: Asked,
-  client: NodeId,
-  call: number,
-  before: JournalRecord,
-): Cause[] {
-  const op = operationOfCall(asked, client, call, before);
-  return op === null ? [] : requestOf(asked, op);
-}
+export const requestOfCall = (...call: Parameters<typeof operationOfCall>): Cause[] =>
+  requestOf(call[0], operationOfCall(...call));
 
 export function operationOfCall(
   asked: Asked,
@@ -45,9 +35,11 @@ export function operationOfCall(
   const isCall = (sent: Sent): boolean => sent.event.from === client && callId(sent) === call;
   const sent = last(asked, 'network/sent', before.at, isCall);
   if (sent === null) return null;
-  return isPdNode(sent.event.to)
-    ? operationOfLookup(asked, sent)
-    : (routeOf(asked, sent)?.event.op ?? null);
+  const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
+  // An operation that begins as another one ends has no record of its own in that input.
+  return named && 'op' in named.event && named.event.type !== 'client/op-ended'
+    ? named.event.op
+    : null;
 }
 
 /** The operation that a message from or to a client belongs to. */

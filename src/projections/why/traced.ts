@@ -9,11 +9,11 @@ import type { Trace } from '../trace/trace.ts';
 import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
 import { reasonSentence, type Brief } from './brief.ts';
 import { deedWords } from './deed-words.ts';
-import { journeyOf } from './delays.ts';
-import { whyOperation } from './operation.ts';
+import { journeyOf, transactionJourney } from './delays.ts';
+import { whyJourney, whyTook } from './operation.ts';
 import type { WhySubject } from './subject.ts';
 import { nodesNamed } from './suspects.ts';
-import { transactionBrief, transactionNamed } from './transaction.ts';
+import { transactionNamed } from './transaction.ts';
 
 /** Without `startTs`, the newest transaction of that name is meant. */
 export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
@@ -29,12 +29,14 @@ export interface Traced {
 export function traced(question: Asked, subject: TraceSubject): Traced | null {
   const asked = atNow(question);
   if (subject.type === 'operation') {
-    const trace = journeyOf(asked, subject.op)?.trace;
-    return trace === undefined ? null : { trace, brief: whyOperation(asked, subject.op).brief };
+    const journey = journeyOf(asked, subject.op);
+    return journey && { trace: journey.trace, brief: whyJourney(asked, journey).brief };
   }
   const startTs = subject.startTs ?? transactionNamed(asked, subject.name)?.startTs;
-  const brief = startTs === undefined ? null : transactionBrief(asked, startTs);
-  return brief?.trace ? { trace: brief.trace, brief } : null;
+  const journey = startTs === undefined ? undefined : transactionJourney(asked, startTs)?.whole;
+  if (journey === undefined) return null;
+  const isTransfer = journey.started.event.request.type === 'move';
+  return { trace: journey.trace, brief: (isTransfer ? whyJourney : whyTook)(asked, journey).brief };
 }
 
 /** The faults after which the answer neither waited for anything nor used the nodes that they hit. */

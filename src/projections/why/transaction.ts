@@ -1,33 +1,26 @@
 // Why a transaction is where it is, and where its time went.
 
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { operation } from '../cluster/questions.ts';
-import { atNow, during, latest, newest, type Asked } from '../journal/search.ts';
+import { during, newest, type Asked } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
-import { timeOf } from '../trace/spans.ts';
-import { operationsOf, traceTransaction } from '../trace/transaction-trace.ts';
+import { lockedKeys } from '../transactions/transaction.ts';
 import { keysWord } from '../transactions/txn-words.ts';
-import { reasonOf, type Brief } from './brief.ts';
 import { answer, decided, type Root } from './cause.ts';
-import { deathsOf, journeyOf } from './delays.ts';
+import { deathsOf, transactionJourney, type Journey } from './delays.ts';
 import type { Explanation } from './explanation.ts';
-import { operationCauses } from './failures.ts';
+import { journeyCauses } from './failures.ts';
 import { withPositions } from './key.ts';
-import { whyOperation } from './operation.ts';
-import { endedSentence } from './operation-details.ts';
+import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from './rule-causes.ts';
-import { shareWords } from './time-words.ts';
 import { explain } from './topic-brief.ts';
-import type { Topic } from './topic.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
   world.transactions.list.findLast((each) => each.name === name);
 
 export function whyTransaction(asked: Asked, name: string): Explanation {
   const txn = transactionNamed(asked, name);
-  const question = t('What became of transaction {txn}?', { txn: name });
   // A transaction exists only once PD has given it a start timestamp. Until then, an older one may have its name.
   const beginning = Object.values(asked.world.clients)
     .flatMap(({ open }) => open.slice(0, 1))
@@ -38,132 +31,106 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
         request.name === name,
     );
   if (beginning !== undefined) return whyOperation(asked, beginning.op);
-  if (txn === undefined) {
-    const root = answer(null, t('There is no transaction {txn}.', { txn: name }));
-    return explain(asked, { question, answer: root });
-  }
-  const isOurs = ({ event }: { event: { startTs: unknown } }): boolean =>
-    event.startTs === txn.startTs;
-  const ended = newest(asked, 'client/txn-ended', isOurs);
-  const courses = operationsOf(asked, txn.startTs);
-  // The operation that ended it, or the one that runs, says why it is where it is.
-  const op = ended?.event.op ?? courses.find((course) => course.ended === null)?.op;
-  if (op !== undefined && txn.phase !== 'abandoned') {
-    const root = answer(ended, phaseWords(txn), () => operationCauses(asked, op));
-    const { brief: own, claims } = whyOperation(asked, op);
-    const request = courses.find((course) => course.op === op)?.started.event.request;
-    const scope =
-      request === undefined || request.type === 'move' || txn.phase === 'failed'
-        ? []
-        : [
-            t('This is about its request to {operation}, and not about the whole transaction.', {
-              operation: requestWords(request),
-            }),
-          ];
-    const brief = { ...own, remarks: [...own.remarks, ...scope] };
-    return {
-      brief,
-      claims,
-      roots: [root, ...(txn.phase === 'failed' ? rejection(asked, txn) : [])],
-    };
-  }
-  const life = { from: txn.begunAt, to: asked.world.at };
-  const causes = txn.phase === 'abandoned' ? deathsOf(asked, txn.client, life).slice(0, 1) : [];
-  const root = answer(null, phaseWords(txn), () => causes);
-  const newestOp = operation(asked.world, courses.at(-1)?.op ?? 0);
-  const failures =
-    newestOp?.outcome?.status === 'failed' ? [answer(null, endedSentence(newestOp))] : [];
-  const topic: Topic = {
-    question,
-    answer: root,
-    roots: [root, ...failures],
-    concerns: (violation) => mentions(violation, ['startTs', 'readTs'], txn.startTs),
-    ...(txn.phase === 'abandoned' && {
+  if (txn === undefined)
+    return explain(asked, {
+      question: t('What became of transaction {txn}?', { txn: name }),
+      answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
+    });
+  const found = txn.phase === 'abandoned' ? null : transactionJourney(asked, txn.startTs);
+  if (found === null) return whyLeft(asked, txn);
+  const { whole, step } = found;
+  const { request } = step.started.event;
+  const ended = newest(asked, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
+  const root = answer(ended, stateWords(asked, txn, step), () => journeyCauses(asked, whole));
+  const roots = [root, ...rejection(asked, txn)];
+  if (request.type === 'move') return { ...whyJourney(asked, step), roots };
+  // A request that failed, or that is held up now, matters more than the time before it.
+  const status = step.ended?.event.outcome.status;
+  if (status === 'ok' && ended === null) return { ...whyLeft(asked, txn), roots };
+  const own = whyJourney(asked, step);
+  const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
+  const isHarmed =
+    step.delays.length === 0 && !['none', 'setting'].includes(own.brief.reason.root.kind);
+  if (!isEventful && !isHarmed) return { ...whyTook(asked, whole), roots };
+  const scope = t(
+    'This is about its request to {operation}, and not about the whole transaction.',
+    {
+      operation: requestWords(request),
+    },
+  );
+  const remarks = [...own.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
+  return { ...own, brief: { ...own.brief, remarks }, roots };
+}
+
+/** No request explains it: its client has died, has no request for it, or its records are gone. */
+function whyLeft(asked: Asked, txn: Transaction): Explanation {
+  const { name, phase, startTs, begunAt } = txn;
+  const client = nodeName(txn.client);
+  const life = { from: begunAt, to: asked.world.at };
+  const causes = phase === 'abandoned' ? deathsOf(asked, txn.client, life).slice(0, 1) : [];
+  return explain(asked, {
+    question: t('What became of transaction {txn}?', { txn: name }),
+    answer: answer(null, stateWords(asked, txn, null), () => causes),
+    concerns: (violation) => mentions(violation, ['startTs', 'readTs'], startTs),
+    ...(phase === 'abandoned' && {
       question: t('Why did transaction {txn} never end?', { txn: name }),
       effect:
         txn.committedAt === null
           ? t('no client is left to finish transaction {txn}', { txn: name })
           : t('transaction {txn} is committed, but {client} never heard that', {
               txn: name,
-              client: nodeName(txn.client),
+              client,
             }),
     }),
-    ...(txn.phase === 'open' && {
+    ...(phase === 'open' && {
       question: t('Why is transaction {txn} open?', { txn: name }),
-      plain: t('It stays open until {client} commits it or rolls it back', {
-        client: nodeName(txn.client),
-      }),
+      plain: t('It stays open until {client} commits it or rolls it back', { client }),
     }),
-  };
-  return explain(asked, topic);
-}
-
-/** The brief beside a transaction's trace. Its reason is that of the operation that waited longest. */
-export function transactionBrief(question: Asked, startTs: number): Brief | null {
-  const asked = atNow(question);
-  const trace = traceTransaction(asked, startTs);
-  const [dearest] = operationsOf(asked, startTs)
-    .flatMap(({ op }) => journeyOf(asked, op) ?? [])
-    .map((journey) => ({
-      journey,
-      time: timeOf(journey.delays.filter(({ cost }) => cost !== 'queue')),
-    }))
-    .toSorted((a, b) => b.time - a.time);
-  if (trace === null || dearest === undefined) return null;
-  const { brief } = whyOperation(asked, dearest.journey.op);
-  if (dearest.journey.started.event.request.type === 'move') return brief;
-  const reason = reasonOf({ kind: 'none', clause: shareWords(trace) });
-  return {
-    ...(dearest.time > 0 ? brief : { reason, steps: [], symptom: null }),
-    question: t('Where did this transaction’s time go?'),
-    trace,
-    remarks: [],
-  };
+    ...(txn.endedAt !== null &&
+      phase !== 'abandoned' && { claims: [{ type: 'cannot-tell', isKept: false }] }),
+  });
 }
 
 /** The rule by which a store found a write conflict. Any other error is explained by its own sentence. */
-function rejection(asked: Asked, { startTs, begunAt }: Transaction): Root[] {
+function rejection(asked: Asked, { phase, startTs, begunAt }: Transaction): Root[] {
+  if (phase !== 'failed') return [];
   const life = { from: begunAt, to: asked.world.at };
-  const refused = latest(
-    (['txn/prewrite-rejected', 'txn/commit-rejected'] as const).flatMap((type) =>
-      during(asked, type, life, ({ event }) => event.startTs === startTs),
-    ),
-  );
+  const refused = during(
+    asked,
+    'txn/prewrite-rejected',
+    life,
+    ({ event }) => event.startTs === startTs,
+  ).at(-1);
   const verdict = refused?.event.verdicts.find(
-    ({ rule, holds }) => holds && rule === 'txn/write-conflict',
+    (each) => each.holds && each.rule === 'txn/write-conflict',
   );
-  if (refused === null || verdict === undefined) return [];
+  if (refused === undefined || verdict === undefined) return [];
   const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
   return [decided(refused, statement, withPositions(asked.world, verdict))];
 }
 
-function phaseWords({ name: txn, phase, buffer, client: node }: Transaction): string {
-  const client = nodeName(node);
+/** Its phase, the locks that it holds, and for an attempt of a transfer, the attempt that took its place. */
+function stateWords(asked: Asked, txn: Transaction, step: Journey | null): string {
+  const { name, phase, buffer } = txn;
+  const client = nodeName(txn.client);
   const keys = buffer.length === 0 ? t('no buffered writes') : keysWord(buffer.map(([key]) => key));
-  switch (phase) {
-    case 'open':
-      return t("{client}'s transaction {txn} is open, with {keys}.", { client, txn, keys });
-    case 'prewriting':
-      return t("{client}'s transaction {txn} is locking its keys, with {keys}.", {
-        client,
-        txn,
-        keys,
-      });
-    case 'committing':
-      return t("{client}'s transaction {txn} is committing, with {keys}.", { client, txn, keys });
-    case 'committed':
-      return t("{client}'s transaction {txn} is committed, with {keys}.", { client, txn, keys });
-    case 'rolled-back':
-      return t("{client}'s transaction {txn} is rolled back, with {keys}.", { client, txn, keys });
-    case 'failed':
-      return t("{client}'s transaction {txn} has failed, with {keys}.", { client, txn, keys });
-    case 'undetermined':
-      return t("{client}'s transaction {txn} has an unknown outcome, with {keys}.", {
-        client,
-        txn,
-        keys,
-      });
-    case 'abandoned':
-      return t("{client}'s transaction {txn} lost its client, with {keys}.", { client, txn, keys });
-  }
+  const locked = lockedKeys(txn);
+  const retry = step && newest(asked, 'client/txn-begun', ({ event }) => event.op === step.op);
+  return paragraph([
+    t(
+      "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}, with {keys}.",
+      { client, txn: name, phase, keys },
+    ),
+    locked.length === 0
+      ? null
+      : t('It holds {count, plural, one {a lock} other {locks}} on {keys}.', {
+          count: locked.length,
+          keys: keysWord(locked),
+        }),
+    retry === null || retry.event.startTs === txn.startTs
+      ? null
+      : t('The transfer started over, and its newest attempt is transaction {txn}.', {
+          txn: retry.event.name,
+        }),
+  ]);
 }

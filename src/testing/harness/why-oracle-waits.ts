@@ -59,7 +59,10 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
   const last = blocked.at(-1);
   const next = op.calls.find(
     ({ from, request: { sent }, error }) =>
-      from >= (last?.to ?? 0) && error === null && isSameRequest(sent, last?.request.sent),
+      from >= (last?.to ?? 0) &&
+      error === null &&
+      isSameRequest(sent, last?.request.sent) &&
+      isAbout(sent, key),
   );
   return {
     'no call of it met that lock': blocked.length > 0,
@@ -67,6 +70,13 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
     'it ends after the lock was gone and the request had passed':
       waited.to <= (next?.to ?? Infinity) || tenures.some(({ to }) => waited.to <= to),
   };
+}
+
+/** A read of several keys is one call for each Region, and only the call with this key can meet its lock. */
+function isAbout({ message }: Call['request']['sent'], key: string | null): boolean {
+  const request = message.type === 'txn-request' ? message.request : null;
+  if (request?.type === 'get') return request.key === key;
+  return request?.type !== 'batch-get' || request.keys.includes(key ?? '');
 }
 
 function isSameRequest(a: Call['request']['sent'], b: Call['request']['sent'] | undefined) {

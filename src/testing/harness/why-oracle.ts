@@ -6,7 +6,7 @@ import type { Claim } from '../../projections/why/claims.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { overlap, within, type Operation, type Truth } from './why-oracle-truth.ts';
+import { overlap, within, type Operation, type Stretch, type Truth } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
@@ -76,6 +76,16 @@ const nextAtPd = (truth: Truth, now: number) =>
     (type) =>
       truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
   ).toSorted((a, b) => a.n - b.n)[0];
+
+/** A leader that dies does not lead again by being restarted. Its Region, or PD, waits for the next election. */
+function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string }): number {
+  const ofPd = truth.all('pd/became-leader').map(({ at, id }) => ({ store: id.node, from: at }));
+  const ends = [ofPd, ...truth.reigns.values()].flatMap((reigns) => {
+    const i = reigns.findLastIndex((reign) => reign.from <= from);
+    return on === `down ${reigns[i]?.store}` ? [reigns[i + 1]?.from ?? Infinity] : [];
+  });
+  return Math.max(from, ...ends);
+}
 
 /** These claims are about the future, so they are checked again with the rest of the journal. */
 export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
@@ -218,7 +228,8 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
       'it is no command': record?.event.type === 'command/given',
       'the command came afterward': (record?.at ?? 0) <= claim.to,
       'the fault was repaired before':
-        faults.length === 0 || faults.some((f) => f.to >= claim.from),
+        faults.length === 0 ||
+        faults.some((f) => Math.max(f.to, vacantUntil(truth, f)) >= claim.from),
     };
   },
   'pd-routes': ({ region, store, since }, truth) => {
@@ -309,8 +320,9 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
   const waits = claims.flatMap((claim) =>
     claim.type === 'waited' && claim.op === op.op && claim.wait === 'lock' ? [claim] : [],
   );
+  // A store may still queue a call that its client has given up, and then nobody waits for it.
   const queued = callsOf(op)
-    .flatMap(({ blocks }) => blocks)
+    .flatMap(({ blocks, to }) => blocks.filter(({ from }) => from < to))
     .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
   return {
     'it claims no duration': has('took'),
