@@ -5,7 +5,7 @@ test('the power fails everywhere', async ({ scene }) => {
   await scene.next();
   await scene.next();
   await scene.says('dark');
-  await expect(scene.page.locator('.figure-card[data-look=down]')).toHaveCount(3);
+  await expect(scene.page.locator('.figure .store-card[data-mark=down]')).toHaveCount(3);
   await scene.toTheEnd();
   await scene.says();
   expect(await scene.hash()).toBe(scene.golden.hash);

@@ -1,9 +1,12 @@
-// The card of a store, a member of PD, a client or a key. It looks like the cards of the first screen.
+// The card of a store, a member of PD, a client or a key, at its place in a figure.
 
+import type { ReactNode } from 'react';
 import type { Box } from '../../../drawing/geometry.ts';
-import { clippedTo, textWidth } from '../../../../language/text-width.ts';
+import { KeyTile } from '../../../drawing/key-tile.tsx';
+import { StoreCard } from '../../../drawing/store-card.tsx';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
-import { Label, Thing } from './sheet.tsx';
+import { Placed, Thing } from './sheet.tsx';
 
 export interface Named {
   readonly name: string;
@@ -22,32 +25,39 @@ interface NameCardProps extends Named {
   readonly isHeading?: boolean;
 }
 
-export function NameCard(props: NameCardProps) {
+/** `StoreCard` sets the name this much larger than the status. */
+const NAME = 1.35;
+
+export function NameCard(props: NameCardProps): ReactNode {
   const { name, status, look, refs, box, narrow, isMarked, isHeading = false } = props;
   const small = leastType(narrow);
-  const isStacked = !isHeading && status !== null && box.height >= (narrow ? 38 : 50);
+  if (look === 'key')
+    return (
+      <Thing refs={refs}>
+        <Placed box={box} size={small + 2} isMarked={isMarked}>
+          <KeyTile name={name} />
+        </Placed>
+      </Thing>
+    );
+  const room = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
+  const nameWidth = textWidth(name, NAME * small, true);
+  // The status stands beside the name or below it, and is left out if it fits in neither place.
+  const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
+  const words = status !== null && before + textWidth(status, small, true) <= room ? status : null;
+  // A long name alone gets smaller before it is cut.
   const size =
-    look === 'key' ? small + 2 : small + (isStacked || isHeading ? 6 : 4) - (narrow ? 2 : 0);
-  const pad = narrow ? 6 : 13;
-  const room = box.width - 2 * pad;
-  const shown = clippedTo(name, size, room, true);
-  const after = isStacked ? 0 : textWidth(shown, size, true) + 7;
-  const x = box.x + pad;
-  const y = box.y + (isHeading ? pad + size / 2 + 4 : box.height / 2);
-  const lift = isStacked ? (small + 4) / 2 : 0;
+    words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
   return (
     <Thing refs={refs}>
-      <g className="figure-card" data-look={look} data-marked={isMarked || undefined}>
-        <rect {...box} rx={7} />
-        <Label x={x} y={y - lift} size={size} weight={700} isCode={look === 'key'}>
-          {shown}
-        </Label>
-        {status !== null && after + textWidth(status, small) <= room + pad - 2 && (
-          <Label x={x + after} y={y + lift + 2} size={small} ink="muted">
-            {status}
-          </Label>
-        )}
-      </g>
+      <Placed box={box} size={size} isMarked={isMarked}>
+        <StoreCard
+          look={look === 'plain' || look === 'client' ? 'follower' : look}
+          name={name}
+          words={words}
+        >
+          {isHeading && <div />}
+        </StoreCard>
+      </Placed>
     </Thing>
   );
 }

@@ -42,15 +42,25 @@ export function Thing({ refs, children }: { refs: readonly string[]; children: R
   );
 }
 
+interface PlacedProps {
+  readonly box: Box;
+  /** The font size. */
+  readonly size: number;
+  readonly isMarked?: boolean;
+  readonly children: ReactNode;
+}
+
 /**
  * Puts one of the shapes of `ui/drawing` at a box of the sheet, in the order of painting. No group around it may have a
  * transform, because WebKit places positioned HTML from the sheet's own corner.
  */
-export function Placed(props: { box: Box; size: number; children: ReactNode }): ReactNode {
-  const { x: left, y: top, width, height } = props.box;
+export function Placed({ box, size, isMarked, children }: PlacedProps): ReactNode {
+  const { x: left, y: top, width, height } = box;
   return (
     <foreignObject className="figure-placed" width={1} height={1}>
-      <div style={{ left, top, width, height, fontSize: props.size }}>{props.children}</div>
+      <div style={{ left, top, width, height, fontSize: size }} data-marked={isMarked || undefined}>
+        {children}
+      </div>
     </foreignObject>
   );
 }
