@@ -18,6 +18,8 @@ import { askedOf } from './why-asked.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
+/** These runs have rare cases, such as a second fault that the first made needless, or a refusal that never arrived. */
+const RARE = process.env['LOOM_WHY_RUNS'] ? [] : [42, 47, 57, 61, 76, 86];
 
 /** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
 type Cast = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
@@ -144,7 +146,8 @@ async function play(seed: number, leftOut: number | null) {
   await give(0, end === undefined ? [] : [end]);
   await lab.run(ENDED);
   const truth = new Truth().follow(records);
-  await giveHarmless('after');
+  // A fault does hold up an operation that is still open.
+  if ([...truth.operations.values()].every(({ to }) => to < Infinity)) await giveHarmless('after');
   await runAll(lab, ['wait 3s']);
   const lines = [line, ...harmless.map((fault) => fault.lines[0])];
   const ops = [...truth.operations.values()].filter((op) => op.from >= from);
@@ -191,7 +194,7 @@ const victimOf = (line = ''): string => nodeName(/\b(?:s|c|pd)\d+\b/.exec(line)?
 test('an answer names the fault that made the difference, and none that made no difference', async () => {
   const counts = { answers: 0, harmed: 0, harmedBesideTwoHarmless: 0, harmlessConfirmed: 0 };
   const wrong: string[] = [];
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+  for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE]) {
     const run = await play(seed, null);
     const replays = [await play(seed, 0), await play(seed, 1), await play(seed, 2)];
     const { lab, lines, commands } = run;
