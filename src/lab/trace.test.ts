@@ -234,3 +234,10 @@ test('a hung disk behind a partition is no reason', async () => {
   expect(await whyText(lab, 'op 5')).toMatch(/^You cut/);
   expect(await whyText(lab, 'op 5')).not.toContain('You blocked');
 });
+
+test('a client that first calls PD’s dead leader names that kill, even after the next election', async () => {
+  const lab = await labOf(7, { settings: { 'pd.members': 3 } });
+  await runAll(lab, ['wait 3s', 'begin', 'rollback', DONE, 'kill {pdLeader()}', 'wait 5s']);
+  await runAll(lab, ['begin', DONE]);
+  expect(await whyText(lab, 'op 3')).toMatch(/^You killed PD\d, PD’s leader, and c1 waited/);
+});

@@ -71,17 +71,23 @@ export function refusalIn({ event: { message } }: Sent): string | null {
   return answer.type === 'refused' ? 'pd-refused' : null;
 }
 
+/** Whether a call failed by an answer, and not for lack of one. */
+export const isRefusal = (error: string | undefined): boolean =>
+  error !== undefined && error !== 'timed-out' && error !== 'unreachable';
+
 /** The errors with which a store refused single keys of a transaction's call. */
 export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnError[] {
   const response = message.type === 'txn-response' && message.result.ok && message.result.response;
   return response && response.type === 'refused' ? response.errors : [];
 }
 
-/** Whether a store has refused a call of this operation. The refusal may be off the deciding path, or still on its way. */
+/** Whether a store has refused a call of this operation, or met a lock for it. The refusal may be off the deciding path, or still on its way. */
 export const wasRefused = (asked: Asked, client: NodeId, op: number, span: Span): boolean =>
   callsOf(asked, client, span).some(
     ({ sent, reply }) =>
       reply !== null &&
-      (keyErrorsIn(reply).length > 0 || refusalIn(reply) !== null) &&
+      (keyErrorsIn(reply).length > 0 ||
+        refusalIn(reply) !== null ||
+        recordsIn(inputOf(asked, reply), 'mvcc/read-blocked').length > 0) &&
       routeOf(asked, sent)?.event.op === op,
   );

@@ -180,7 +180,8 @@ function legBefore(walk: Walk, end: Input): Leg | null {
     (call) =>
       start.some(({ n }) => n === call.sent.n) &&
       (own.includes(call) || isPdNode(call.sent.event.to)) &&
-      (!isHeard(asked, call, end[0].at) || pauseAt(asked, trigger.id.node, end[0].at) !== null),
+      // An answer that arrives at the instant of the timeout comes too late.
+      (!isHeard(asked, call, end[0].at - 1) || pauseAt(asked, trigger.id.node, end[0].at) !== null),
   );
   const node = failureIn(end, op)?.node;
   const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];

@@ -1,9 +1,9 @@
 // Finds the wait that cost an operation the most, and the disturbance behind it.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { lengthOf, timeOf } from '../trace/spans.ts';
+import { timeOf } from '../trace/spans.ts';
 import type { Delay } from './delays.ts';
-import { awaitedKey, isHop } from './stretches.ts';
+import { awaitedKey, isHop, longestFirst } from './stretches.ts';
 import { besides, commandOf, disturbances, isFault, nodesNamed, suspectsIn } from './suspects.ts';
 import type { Suspect } from './suspects.ts';
 
@@ -28,7 +28,7 @@ function tally<Item extends Pick<Delay, 'from' | 'to'>>(
 
 function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dearest | null {
   const [alike = []] = tally(delays, awaitedKey);
-  const [delay] = alike.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  const [delay] = longestFirst(alike);
   const isOpen = alike.some((each) => each.isOpen);
   return delay ? { delay: { ...delay, isOpen }, time: timeOf(alike), suspects } : null;
 }

@@ -6,6 +6,7 @@ import { t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import {
+  deathsIn,
   during,
   last,
   withId,
@@ -15,7 +16,7 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { callId, keyErrorsIn, type Sent } from '../trace/calls.ts';
+import { isRefusal, keyErrorsIn, routeOf, type Sent } from '../trace/calls.ts';
 import { traceOf } from '../trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../trace/parts.ts';
 import { courseOf, type Course } from '../trace/path.ts';
@@ -39,16 +40,16 @@ import {
   regionOf,
   silence,
   SLOW_DISK,
-  stopsOf,
   whyStopped,
 } from './obstacles.ts';
 import { pdOutages } from './pd-leadership.ts';
 import { recoveryOf } from './recovery-waits.ts';
-import { refusal } from './refusals.ts';
-import { operationOfMessage, requestOf } from './requests.ts';
+import { refusals } from './refusals.ts';
+import { handled, ofCalls, operationOfMessage, requestOf, requestsOf } from './requests.ts';
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
-import { isHop, stretchesOf, type Stretch } from './stretches.ts';
+import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
+import { commandOf } from './suspects.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -106,13 +107,14 @@ function explained(asked: Asked, course: Course): Journey {
   const trace = traceOf(asked, course);
   const calls = callsIn(trace);
   const delays = stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
+  // A refusal that never reached the client changed nothing.
   const redirects = calls
     .filter(
-      ({ kind, from }) =>
-        kind === 'failed' && !delays.some((each) => each.from <= from && from < each.to),
+      ({ facts, from }) =>
+        isRefusal(facts.error) && !delays.some((each) => each.from <= from && from < each.to),
     )
     .flatMap((call) => refusals(asked, [call]));
-  const [entry] = calls.slice(-1).flatMap((call) => handled(asked, call, 'raftstore/proposed'));
+  const [entry] = handled(asked, calls.slice(-1), 'raftstore/proposed');
   const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
   const causes = [
     ...redirects,
@@ -188,7 +190,9 @@ function reasonsFor(
         cost === 'disk'
           ? diskTroubles(asked, first, span, SLOW_DISK)
           : linkTroubles(asked, { from: first, to: second }, { from, to, awaited });
-      if (own.length === 0 || facts.region === undefined || nodes.includes(client)) return own;
+      if (own.length === 0) return [];
+      if (nodes.includes(client)) return [...own, ...whyCalled(asked, calls)];
+      if (facts.region === undefined) return own;
       // A slow hop between two stores matters only because no other follower was quicker.
       const others = noMajority(asked, { store, region }, span, need).map((each) => ({
         ...each,
@@ -215,20 +219,21 @@ function reasonsFor(
       ];
     case 'answer': {
       const silent = silence(asked, client, store, called);
-      return silent.length > 0
-        ? silent
-        : noMajority(asked, { store, region }, { from: called.from, to });
+      if (silent.length > 0) return [...silent, ...whyCalled(asked, calls)];
+      return noMajority(asked, { store, region }, { from: called.from, to });
     }
-    case 'pd':
-      return [
-        ...pdOutages(asked, called),
-        ...[...new Set(calls.map(({ nodes }) => nodes[1] ?? store))]
-          .filter(isPdNode)
-          .flatMap((pd) => [
-            ...silence(asked, client, pd, called),
-            ...diskTroubles(asked, pd, called, SLOW_DISK),
-          ]),
+    case 'pd': {
+      // The client may have called an earlier leader first.
+      const members = [
+        ...calls.map(({ nodes }) => nodes[1] ?? store),
+        ...requestsOf(asked, calls).map(({ event }) => event.to),
       ];
+      const troubles = [...new Set(members.filter(isPdNode))].flatMap((pd) => [
+        ...silence(asked, client, pd, called),
+        ...diskTroubles(asked, pd, called, SLOW_DISK),
+      ]);
+      return [...pdOutages(asked, called), ...troubles];
+    }
     case 'majority':
     case 'snapshot': {
       const kept = noMajority(asked, { store: first, region }, span, need);
@@ -246,16 +251,22 @@ function reasonsFor(
         ...awaitedPeers(asked, { store: first, region }, span),
         ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
       ];
-    case 'route':
-      return [...routeGaps(asked, calls), ...refusals(asked, calls)];
     default:
-      return refusals(asked, calls);
+      return [...routeGaps(asked, calls), ...refusals(asked, calls)];
   }
 }
 
-/** Whether this is a fault of that node's own disk. */
-function isDiskOf({ act }: Cause, node: NodeId): boolean {
-  const command = act?.type === 'command' ? act.given.command : null;
+/** A client that has failed at the leader tries the other stores in turn. */
+function whyCalled(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
+  const [route] = requestsOf(asked, calls).map((sent) => routeOf(asked, sent));
+  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return [];
+  const won = lastElection(asked, route.event.regionId, route);
+  const instant = { from: route.at, to: route.at };
+  return won === null || won.id.node === route.event.to ? [] : leaderLost(asked, won, instant);
+}
+
+function isDiskOf(fault: Cause, node: NodeId): boolean {
+  const command = commandOf(fault);
   return command?.type === 'disk' && command.node === node;
 }
 
@@ -264,33 +275,6 @@ function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   return causes
     .filter(({ kind, record }) => kind !== 'action' || record.at < to)
     .map((each) => ({ ...each, because: () => upTo(each.because(), to) }));
-}
-
-/** The requests and the answers of these calls. */
-function ofCalls({ records }: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
-  const ids = calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []).map(callId);
-  return (message) => ids.includes(callId(message));
-}
-
-/** A store's records that name this call. */
-export function handled<
-  Type extends 'raftstore/proposed' | 'raftstore/read-served' | 'raftstore/request-refused',
->(asked: Asked, call: TraceSpan, type: Type): RecordOf<Type>[] {
-  const sent = asked.records.numbered(call.n) as Sent | null;
-  return during(asked, type, call, (record) => {
-    const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
-    return sent !== null && client === sent.event.from && request === callId(sent);
-  });
-}
-
-/** One cause for each store and error. */
-function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
-  const all = calls.flatMap((call) => handled(asked, call, 'raftstore/request-refused'));
-  const keyOf = ({ id, event }: (typeof all)[number]): string => `${id.node} ${event.error.type}`;
-  const kinds = [...new Set(all.map(keyOf))].map((key) =>
-    all.filter((each) => keyOf(each) === key),
-  );
-  return kinds.map((kind) => refusal(asked, kind));
 }
 
 /** A leader waits for its majority, and a follower that serves a read for its leader. */
@@ -367,11 +351,11 @@ function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): C
   return [lockCause(asked, met, { key, startTs: Number(lockTs) }, because)];
 }
 
-/** What killed a node during this time. */
-export const deathsOf = (asked: Asked, node: NodeId, span: Span): Cause[] =>
-  stopsOf(asked, node, span)
-    .filter(({ at, event }) => at >= span.from && event.type !== 'node/paused')
-    .flatMap((stop) => whyStopped(asked, stop, node));
+/** What first killed a node during this time. */
+export function deathOf(asked: Asked, node: NodeId, span: Span): Cause[] {
+  const [death] = deathsIn(asked, node, span);
+  return death === undefined ? [] : whyStopped(asked, death, node);
+}
 
 /**
  * The delays of other operations in this time. A kind counts if it took a quarter as long as the wait for them, and half as
@@ -381,17 +365,11 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
     .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
-  const shareOf = (kind: Delay): Micros =>
-    timeOf(
-      within(
-        delays.filter(({ cost }) => cost === kind.cost),
-        span,
-      ),
-    );
+  const parts = within(delays, span);
+  const shareOf = ({ cost }: Delay): Micros => timeOf(parts.filter((part) => part.cost === cost));
   const most = Math.max(...delays.filter(({ cost }) => cost !== 'conflict').map(shareOf));
-  return delays
-    .filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most))
-    .map((each) => each.cause);
+  const dear = delays.filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most));
+  return longestFirst(dear).map((each) => each.cause);
 }
 
 /** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
@@ -429,15 +407,13 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
   if (locking === null || startTs === 'max') return [];
   const client = locking.id.node;
   const ops = operationsOf(asked, startTs).map(({ op }) => op);
-  const [death] = deathsOf(asked, client, { from: locking.at, to: span.to });
-  const kept =
-    death === undefined
-      ? [
-          ...outages(asked, client, span),
-          ...faultsOf(asked, ops, span, lengthOf(span)),
-          ...stuckCleanups(asked, ops, span),
-        ]
-      : [death];
+  const kept = deathOf(asked, client, { from: locking.at, to: span.to });
+  if (kept.length === 0)
+    kept.push(
+      ...outages(asked, client, span),
+      ...faultsOf(asked, ops, span, lengthOf(span)),
+      ...stuckCleanups(asked, ops, span),
+    );
   const sentence = t('{client} asked for the lock, and was later held up.', {
     client: nodeName(client),
   });

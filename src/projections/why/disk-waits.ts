@@ -2,7 +2,7 @@
 // holds up even where the Region commits without that disk.
 
 import { t } from '../../language/translate.ts';
-import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
 import type { OperatorState } from '../state/pd.ts';
 import { cause, type Cause } from './cause.ts';
@@ -10,17 +10,7 @@ import { lastElection } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { diskTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyOrdered } from './scheduling.ts';
-import {
-  during,
-  isOf,
-  last,
-  type Asked,
-  type Member,
-  type RecordOf,
-  type Span,
-} from '../journal/search.ts';
-
-type Proposed = RecordOf<'raftstore/admin-proposed'>;
+import { during, isOf, last, type Asked, type Member, type Span } from '../journal/search.ts';
 
 /** The admin commands that change a Region, and what a sentence calls each. */
 const CHANGES: Readonly<Record<string, () => string>> = {
@@ -40,19 +30,6 @@ const CHANGE_ENDS = [
   'raftstore/snapshot-installed',
 ] as const;
 
-/** The part of this time in which a store had not yet carried out a change. Null if there is none. */
-function unfinished(asked: Asked, store: NodeId, proposed: Proposed, span: Span): Span | null {
-  const { region, index } = proposed.event;
-  const since = { from: proposed.at, to: span.to };
-  const ends = CHANGE_ENDS.flatMap((type) => during(asked, type, since, isOf({ store, region })))
-    .filter(({ event }) => event.index >= index)
-    .map(({ at }) => at);
-  const end = Math.min(...ends);
-  return end <= span.from
-    ? null
-    : { from: Math.max(proposed.at, span.from), to: Math.min(end, span.to) };
-}
-
 /** What kept a replica from carrying out its Region's changes, or from installing a snapshot, during this time. */
 export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {
   if (asked.records.ofType('disk/fault-set').length === 0) return [];
@@ -61,69 +38,51 @@ export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {
 
 function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
   const { store, region } = member;
-  const proposals = during(
-    asked,
-    'raftstore/admin-proposed',
-    { from: 0, to: span.to },
-    ({ event }) => event.region === region && event.command in CHANGES,
-  );
+  const ever = { from: 0, to: span.to };
+  const ends = CHANGE_ENDS.flatMap((type) => during(asked, type, ever, isOf(member)));
+  const endOf = (index: number): number =>
+    Math.min(...ends.filter(({ event }) => event.index >= index).map(({ at }) => at));
   // A replica that joined later gets the earlier changes with its snapshot.
   const born = last(asked, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
-  const waiting = proposals.findLast((each) => unfinished(asked, store, each, span) === null);
-  const proposed = proposals.find(({ n }) => n > Math.max(born, waiting?.n ?? -1));
-  const wait = proposed === undefined ? null : unfinished(asked, store, proposed, span);
-  if (proposed === undefined || wait === null) return [];
-  const change = CHANGES[proposed.event.command]?.() ?? proposed.event.command;
-  const order = (): Cause[] => whyOrdered(asked, region, proposed);
+  const proposed = during(asked, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
+    ({ event }) =>
+      event.region === region && event.command in CHANGES && endOf(event.index) > span.from,
+  );
+  if (proposed === undefined) return [];
+  const { index, command } = proposed.event;
+  const wait = { from: Math.max(proposed.at, span.from), to: Math.min(endOf(index), span.to) };
   const own = diskTroubles(asked, store, wait, SLOW_DISK);
-  if (own.length > 0)
-    return [
-      cause(
-        ['disk-wait', store],
-        proposed,
-        t(
-          '{store} could not finish {change} in Region {region}, because it had to wait for its disk.',
-          { store: nodeName(store), change, region },
-        ),
-        () => [...own, ...order()],
-      ),
-    ];
-  const others = proposed.id.node === store ? noMajority(asked, member, wait) : [];
-  return others.length === 0
+  const causes =
+    own.length > 0 || proposed.id.node !== store ? own : noMajority(asked, member, wait);
+  const sentence = t(
+    '{store} could not finish {change} in Region {region}{isOwn, select, true {, because it had to wait for its disk} other {}}.',
+    {
+      store: nodeName(store),
+      change: CHANGES[command]?.() ?? command,
+      region,
+      isOwn: own.length > 0,
+    },
+  );
+  const because = (): Cause[] => [...causes, ...whyOrdered(asked, region, proposed)];
+  return causes.length === 0
     ? []
-    : [
-        cause(
-          'no-majority',
-          proposed,
-          t('{store} could not commit {change} in Region {region}.', {
-            store: nodeName(store),
-            change,
-            region,
-          }),
-          () => [...others, ...order()],
-        ),
-      ];
+    : [cause(own.length > 0 ? ['disk-wait', store] : 'no-majority', proposed, sentence, because)];
 }
 
 function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
-  const isOurs = isOf(member);
-  const installed = last(asked, 'raftstore/snapshot-installed', span.from, isOurs)?.n ?? -1;
-  const began =
-    last(asked, 'raftstore/snapshot-installing', span.to, isOurs) ??
-    last(asked, 'raftstore/peer-created', span.to, isOurs);
-  if (began === null || began.n < installed) return [];
+  const { store, region } = member;
+  const installed = last(asked, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
   // A split also fills a replica that a message had created.
-  const isFilled = asked.world.replicas[member.store]?.[member.region]?.initialized === true;
-  if (began.event.type === 'raftstore/peer-created' && isFilled) return [];
-  const disk = diskTroubles(
-    asked,
-    member.store,
-    { ...span, from: Math.max(span.from, began.at) },
-    SLOW_DISK,
-  );
+  const isFilled = asked.world.replicas[store]?.[region]?.initialized === true;
+  const began =
+    last(asked, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
+    (isFilled ? null : last(asked, 'raftstore/peer-created', span.to, isOf(member)));
+  if (began === null || began.n < installed) return [];
+  const wait = { from: Math.max(span.from, began.at), to: span.to };
+  const disk = diskTroubles(asked, store, wait, SLOW_DISK);
   const sentence = t(
     '{store} could not install a snapshot of Region {region}, because it had to wait for its disk.',
-    { store: nodeName(member.store), region: member.region },
+    { store: nodeName(store), region },
   );
   return disk.length === 0 ? [] : [cause('disk-wait', began, sentence, () => disk)];
 }
@@ -153,10 +112,7 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
     ({ id, event }) => id.node === store && event.source.id === source,
   );
   if (merged !== null) return [];
-  const stalled = [
-    ...diskWaits(asked, { store, region: source }, span),
-    ...diskWaits(asked, { store, region: target }, span),
-  ];
+  const stalled = [source, target].flatMap((region) => diskWaits(asked, { store, region }, span));
   const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
   const sentence = t(
     'Region {source} stayed frozen, because its merge had to wait for {store}, the leader of Region {target}.',

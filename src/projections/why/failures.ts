@@ -6,31 +6,22 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
 import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { lengthOf } from '../trace/spans.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from './cause.ts';
 import { cameFirst } from './conflicts.ts';
-import { deathsOf, journeyOf, whyLocked, type Journey } from './delays.ts';
+import { deathOf, journeyOf, whyLocked, type Journey } from './delays.ts';
 import { whyLost } from './recovery.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
+import { longestFirst } from './stretches.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
 
-/** A chain lists only this many of an operation's waits, so that it has room left for their reasons. */
-const DELAYS_SHOWN = 10;
-
 /** Why an operation went as it did: what it waited for, why it failed, and who asked for it. */
 export function journeyCauses(asked: Asked, journey: Journey | null): Cause[] {
   if (journey === null) return [];
-  const longest = journey.delays
-    .toSorted((a, b) => lengthOf(b) - lengthOf(a))
-    .slice(0, DELAYS_SHOWN);
-  const found = [
-    ...whyFailed(asked, journey),
-    ...longest.map((each) => each.cause),
-    ...journey.causes,
-  ];
+  const waits = longestFirst(journey.delays).map((each) => each.cause);
+  const found = [...whyFailed(asked, journey), ...waits, ...journey.causes];
   return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, journey.op)];
 }
 
@@ -104,8 +95,7 @@ function whyNoTransaction(asked: Asked, ended: Ended): Cause[] {
   );
   if (edge?.event.request.type !== 'begin') return [];
   const { op, outcome } = edge.event;
-  if (outcome.status === 'ok')
-    return deathsOf(asked, client, { from: edge.at, to: ended.at }).slice(0, 1);
+  if (outcome.status === 'ok') return deathOf(asked, client, { from: edge.at, to: ended.at });
   const sentence = t('Operation {op} had failed before it.', { op });
   return [
     cause('earlier-failure', edge, sentence, () => journeyCauses(asked, journeyOf(asked, op))),

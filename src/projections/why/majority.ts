@@ -1,7 +1,7 @@
 // Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
 
 import { t } from '../../language/translate.ts';
-import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import {
   during,
@@ -24,7 +24,6 @@ import {
   SLOW_DISK,
   type Awaited,
   type Waiting,
-  type Way,
 } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
 
@@ -32,7 +31,7 @@ import { forceOrder, stageCause, type Stage } from './recovery.ts';
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
   const known = latest(
     (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
-      last(asked, type, at, ({ id, event }) => id.node === store && event.region === region),
+      last(asked, type, at, isOf({ store, region })),
     ),
   );
   const started = last(
@@ -96,12 +95,7 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[
   const other = storeNode(peer.storeId);
   const to = givenAt(asked, member, peer, span) ?? span.to;
   if (to <= span.from && span.from < span.to) return [];
-  const wait = {
-    from: span.from,
-    to,
-    whole: span.whole ?? span,
-    awaited: messagesFor(region, need),
-  };
+  const wait = { ...span, to, awaited: messagesFor(region, need) };
   const disk = diskTroubles(asked, other, wait, SLOW_DISK);
   // A leader counts itself as having answered, whatever its disk does.
   if (other === store) return need === 'answers' ? [] : disk;
@@ -110,19 +104,8 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[
     typeof need === 'object'
       ? catchingUp(asked, member, { store: other, peer: peer.id }, wait)
       : [];
-  // A disk holds up nothing that never reaches it.
-  const isReached = disk.length > 0 && isReachedIn(asked, { from: store, to: other }, wait);
-  return [...behind, ...silent, ...(isReached || silent.length === 0 ? disk : [])];
+  return [...behind, ...silent, ...disk];
 }
-
-/** Whether any message got from one store to another in this time. */
-const isReachedIn = (asked: Asked, { from, to }: Way, span: Span): boolean =>
-  during(
-    asked,
-    'network/delivered',
-    span,
-    ({ event }) => event.sent.node === from && event.to === to,
-  ).length > 0;
 
 /** When a voter acknowledged the needed entry, if it did in this time. */
 function givenAt(asked: Asked, member: Member, peer: Peer, span: Needing): Micros | null {
@@ -151,67 +134,77 @@ export function noMajority(
   need: Need = needOf(asked, member, span),
 ): Cause[] {
   const { store } = member;
+  const peers = regionAt(asked, member, span.to)?.peers ?? [];
   const order = forceOrder(asked, member, span.to);
   if (order !== null) return noSurvivors(asked, member, order, span);
-  const peers = regionAt(asked, member, span.to)?.peers ?? [];
-  const troubled = peers.map((peer) => ({
-    other: storeNode(peer.storeId),
-    role: peer.role,
-    causes: keptBy(asked, member, peer, { ...span, need }),
-  }));
-  // In a joint configuration both the old and the new voters must agree.
-  const blocking = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
-    const voters = troubled.filter(({ role }) => role === 'Voter' || role === side);
+  const troublesFrom = (from: Micros): Troubled[] =>
+    peers.map((peer) => ({
+      peer,
+      causes: keptBy(asked, member, peer, { whole: span, ...span, from, need }),
+    }));
+  const kept = blocking(troublesFrom(span.from));
+  // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
+  const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
+  const isEnough = ({ record }: Cause): boolean =>
+    record.at <= span.from &&
+    blocking(
+      late.map(({ peer, causes }) => ({
+        peer,
+        causes: causes.filter((each) => each.record === record),
+      })),
+    ).length > 0;
+  const all = kept.flatMap((each) => each.causes);
+  const causes = all.some(isEnough) ? all.filter(isEnough) : all;
+  const record = latest(causes.map((each) => each.record));
+  if (record === null) return [];
+  const others = othersIn(
+    kept.filter((each) => each.causes.some((one) => causes.includes(one))),
+    store,
+  );
+  const sentence = t(
+    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}',
+    { count: others.length, store: nodeName(store), others: nodeNames(others) },
+  );
+  return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
+}
+
+interface Troubled {
+  readonly peer: Peer;
+  readonly causes: readonly Cause[];
+}
+
+const othersIn = (kept: readonly Troubled[], store: NodeId): NodeId[] =>
+  kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
+
+/** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */
+function blocking(troubled: readonly Troubled[]): Troubled[] {
+  const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
+    const voters = troubled.filter(({ peer: { role } }) => role === 'Voter' || role === side);
     const kept = voters.filter(({ causes }) => causes.length > 0);
     return 2 * (voters.length - kept.length) > voters.length ? [] : kept;
   });
-  const kept = [...new Set(blocking)];
-  const causes = kept.flatMap((each) => each.causes);
-  const record = latest(causes.map((each) => each.record));
-  if (record === null) return [];
-  const others = kept.map(({ other }) => other).filter((other) => other !== store);
-  const sentence =
-    others.length === 0
-      ? t('{store} had to wait for its own disk.', { store: nodeName(store) })
-      : t(
-          '{store} needed a majority, and {others} {count, plural, one {was} other {were}} slow or silent.',
-          { count: others.length, store: nodeName(store), others: nodeNames(others) },
-        );
-  return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
+  return [...new Set(sides)];
 }
 
 /** A forced leader needs no majority, but every voter that the recovery has not given up. */
 function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
   const { store } = member;
-  const kept = (regionAt(asked, member, span.to)?.peers ?? [])
-    .filter(({ storeId }) => !order.event.failed.includes(storeId))
-    .filter(({ storeId, role }) => role !== 'Learner' || storeNode(storeId) === store)
-    .map(({ storeId }) => storeNode(storeId))
-    .map((other) => ({
-      other,
-      causes: [
-        ...(other === store ? [] : silence(asked, store, other, span)),
-        ...diskTroubles(asked, other, span, [...SLOW_DISK, ...FULL_DISK]),
-      ],
-    }))
-    .filter(({ causes }) => causes.length > 0);
+  const kept = (regionAt(asked, member, span.to)?.peers ?? []).flatMap((peer) => {
+    const other = storeNode(peer.storeId);
+    if (order.event.failed.includes(peer.storeId) || (peer.role === 'Learner' && other !== store))
+      return [];
+    const silent = other === store ? [] : silence(asked, store, other, span);
+    const causes = [...silent, ...diskTroubles(asked, other, span, [...SLOW_DISK, ...FULL_DISK])];
+    return causes.length === 0 ? [] : [{ peer, causes }];
+  });
   if (kept.length === 0) return [];
-  const others = kept.map(({ other }) => other).filter((other) => other !== store);
-  const sentence =
-    others.length === 0
-      ? t('{store} had to wait for its own disk during the unsafe recovery.', {
-          store: nodeName(store),
-        })
-      : t(
-          '{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.',
-          { store: nodeName(store), others: nodeNames(others) },
-        );
-  return [
-    cause(['no-majority', store, ...others], order, sentence, () => [
-      ...kept.flatMap(({ causes }) => causes),
-      stageCause(asked, order),
-    ]),
-  ];
+  const others = othersIn(kept, store);
+  const sentence = t(
+    '{count, plural, =0 {{store} had to wait for its own disk during the unsafe recovery.} other {{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.}}',
+    { count: others.length, store: nodeName(store), others: nodeNames(others) },
+  );
+  const causes = [...kept.flatMap((each) => each.causes), stageCause(asked, order)];
+  return [cause(['no-majority', store, ...others], order, sentence, () => causes)];
 }
 
 /** A lack of a majority that goes on, as what a fault led to. Any other cause says its own effect. */

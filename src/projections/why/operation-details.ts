@@ -14,7 +14,8 @@ import { lengthOf } from '../trace/spans.ts';
 import type { TraceSpan } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { answer, decided, type Root } from './cause.ts';
-import { handled, type Journey } from './delays.ts';
+import type { Journey } from './delays.ts';
+import { handled } from './requests.ts';
 import { entryProgress } from './entry.ts';
 import { journeyCauses } from './failures.ts';
 
@@ -96,11 +97,11 @@ function howServed(asked: Asked, journey: Journey): Root[] {
   if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
     return [];
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
-  const proposed = handled(asked, call, 'raftstore/proposed').at(-1);
+  const proposed = handled(asked, [call], 'raftstore/proposed').at(-1);
   if (proposed !== undefined) return [entryProgress(asked, proposed.event)];
   // A store reads before every step of a transaction, and how it read does not explain such a step.
   const read = ['read', 'write'].includes(call.kind)
-    ? handled(asked, call, 'raftstore/read-served').at(-1)
+    ? handled(asked, [call], 'raftstore/read-served').at(-1)
     : undefined;
   return read === undefined ? [] : howRead(asked, read);
 }

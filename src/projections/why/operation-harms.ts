@@ -4,7 +4,8 @@ import { t } from '../../language/translate.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { handled, type Journey } from './delays.ts';
+import type { Journey } from './delays.ts';
+import { handled } from './requests.ts';
 import { isOverturned, judgedHarm, mentions, overwriteOf, type Harm } from './rule-causes.ts';
 import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
 
@@ -26,7 +27,7 @@ export function harmTo(asked: Asked, journey: Journey): OperationHarm | null {
 function lostWrite(asked: Asked, { calls }: Journey, ended: Ended): OperationHarm | null {
   const { outcome, request } = ended.event;
   if (outcome.status !== 'ok' || !isRawWrite(request)) return null;
-  const proposed = calls.flatMap((call) => handled(asked, call, 'raftstore/proposed')).at(-1);
+  const proposed = handled(asked, calls, 'raftstore/proposed').at(-1);
   const record = proposed === undefined ? null : overwriteOf(asked, proposed);
   if (record === null) return null;
   const effect = t('{store} overwrote this confirmed write', { store: nodeName(record.id.node) });
@@ -74,12 +75,12 @@ function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): Operati
 }
 
 const readsOf = (asked: Asked, { calls }: Journey): RecordOf<'raftstore/read-served'>[] =>
-  calls.flatMap((call) => handled(asked, call, 'raftstore/read-served'));
+  handled(asked, calls, 'raftstore/read-served');
 
 function judgedFor(asked: Asked, journey: Journey): Harm | null {
   if (asked.violations === undefined || asked.violations.length === 0) return null;
   const { op, client, trace: span, ended, calls } = journey;
-  const entries = calls.flatMap((call) => handled(asked, call, 'raftstore/proposed'));
+  const entries = handled(asked, calls, 'raftstore/proposed');
   const records = [ended, ...entries, ...readsOf(asked, journey)];
   const startTs = transactionOf(asked, journey);
   return judgedHarm(asked, (violation) => {

@@ -4,11 +4,13 @@ import { t } from '../../language/translate.ts';
 import { endedHeadline } from '../clients/outcome-words.ts';
 import { during, type Asked } from '../journal/search.ts';
 import { nameIn, nodeName } from '../state/format.ts';
+import { isRefusal } from '../trace/calls.ts';
 import { asSentence } from '../wording/line.ts';
 import { stepAt, stepNow, stepOf } from './brief-steps.ts';
 import type { BriefStep } from './brief.ts';
 import type { CauseKind } from './cause.ts';
-import { handled, type Delay, type Journey } from './delays.ts';
+import type { Delay, Journey } from './delays.ts';
+import { handled } from './requests.ts';
 import { suspectsIn } from './suspects.ts';
 
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
@@ -38,12 +40,12 @@ export function symptomOf(
   const sent = asked.records.numbered(call?.n ?? -1);
   const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
   if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(asked, delay.cause);
-  const [refusal] = handled(asked, call, 'raftstore/request-refused');
+  const [refusal] = handled(asked, [call], 'raftstore/request-refused');
   const [, to = id] = call.nodes;
   const node = nameIn(asked.world, to);
   const client = nodeName(id);
   const { error = 'timed-out' } = call.facts;
-  const isAnswered = error !== 'timed-out' && error !== 'unreachable';
+  const isAnswered = isRefusal(error);
   const words = isAnswered
     ? (REPLIES[error]?.() ?? t('“Not now.”'))
     : t('No answer (context: from a store)');
@@ -62,7 +64,7 @@ export function symptomOf(
 }
 
 export function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
-  const read = calls.flatMap((call) => handled(asked, call, 'raftstore/read-served')).at(-1);
+  const read = handled(asked, calls, 'raftstore/read-served').at(-1);
   if (read === undefined) return null;
   const sentence = t(
     '{path, select, local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',

@@ -5,6 +5,7 @@ import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { callErrorWords } from '../clients/failure-words.ts';
 import { isOf, last, type Asked, type Member, type RecordOf } from '../journal/search.ts';
 import { counted, nodeName } from '../state/format.ts';
+import type { TraceSpan } from '../trace/trace.ts';
 import { cause, type Cause } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, vacancy, whyTransfer } from './elections.ts';
@@ -12,15 +13,23 @@ import { noMajority } from './majority.ts';
 import { whyChanged } from './merges.ts';
 import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
+import { handled } from './requests.ts';
 import { staleRoute } from './routes.ts';
 
+type Refused = RecordOf<'raftstore/request-refused'>;
+
+/** One cause for each store and error. */
+export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
+  const all = handled(asked, calls, 'raftstore/request-refused');
+  const keyOf = ({ id, event }: Refused): string => `${id.node} ${event.error.type}`;
+  const withKey = (key: string): Refused[] => all.filter((each) => keyOf(each) === key);
+  return [...new Set(all.map(keyOf))].map((key) => refusal(asked, withKey(key)));
+}
+
 /** Rejections of one kind by one store. */
-export function refusal(
-  asked: Asked,
-  refusals: readonly RecordOf<'raftstore/request-refused'>[],
-): Cause {
-  const first = refusals[0]!;
-  const final = refusals.at(-1)!;
+export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
+  const first = alike[0]!;
+  const final = alike.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
   const reason =
@@ -29,9 +38,9 @@ export function refusal(
       : callErrorWords({ type: 'refused', error: error.type });
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
-    { store: nodeName(store), count: refusals.length, number: counted(refusals.length), reason },
+    { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },
   );
-  return cause(['refused', refusals.length], first, sentence, () => {
+  return cause(['refused', alike.length], first, sentence, () => {
     const instant = { from: final.at, to: final.at };
     switch (error.type) {
       case 'DiskFull':

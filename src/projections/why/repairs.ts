@@ -35,7 +35,7 @@ const ENDED_BY: Readonly<Partial<Record<Command['type'], readonly Command['type'
   kill: ['restart'],
   pause: ['resume', 'kill', 'destroy'],
   disk: ['disk'],
-  lag: ['lag', 'link', 'latency'],
+  lag: ['lag'],
   latency: ['latency', 'link'],
   loss: ['loss', 'link'],
   link: ['link', 'latency', 'loss'],

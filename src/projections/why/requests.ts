@@ -1,13 +1,38 @@
-// From a call or a message back to its operation, and from there to the person who asked for it.
+// From a call to its records, back to its operation, and from there to the person who asked for it.
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { isPdNode, type NodeId } from '../../tikv/ids.ts';
-import { last, lastCommand, newest, type Asked } from '../journal/search.ts';
+import { during, last, lastCommand, newest, type Asked, type RecordOf } from '../journal/search.ts';
 import { callId, routeOf, type Sent } from '../trace/calls.ts';
 import { originOf } from '../trace/path.ts';
+import type { TraceSpan } from '../trace/trace.ts';
 import type { Cause } from './cause.ts';
 import { commandCause } from './obstacles.ts';
+
+/** The message with which each call began. */
+export const requestsOf = ({ records }: Asked, calls: readonly TraceSpan[]): Sent[] =>
+  calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []);
+
+/** Passes the requests and the answers of these calls. */
+export function ofCalls(asked: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
+  const ids = requestsOf(asked, calls).map(callId);
+  return (message) => ids.includes(callId(message));
+}
+
+/** The stores' records that name these calls. */
+export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | 'request-refused'}`>(
+  asked: Asked,
+  calls: readonly TraceSpan[],
+  type: Type,
+): RecordOf<Type>[] =>
+  calls.flatMap((call) => {
+    const [sent] = requestsOf(asked, [call]);
+    return during(asked, type, call, (record) => {
+      const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
+      return client === sent?.event.from && request === callId(sent);
+    });
+  });
 
 /** Who asked for an operation: a person, or a load that a person started. */
 export function requestOf(asked: Asked, op: number | null): Cause[] {

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import { leavesOf, type Leaf } from '../trace/parts.ts';
+import { lengthOf } from '../trace/spans.ts';
 import type { Trace, TraceSpan } from '../trace/trace.ts';
 
 /** Neighboring spans that count as the same wait, one slow hop, or a discarded attempt with all the waits in it. */
@@ -12,6 +13,10 @@ export interface Stretch extends Leaf {
 }
 
 export const isHop = ({ cost }: Leaf): boolean => cost === 'network' || cost === 'disk';
+
+/** A chain lists only the ten longest waits, so that it has room left for their reasons. */
+export const longestFirst = <Item extends Stretch>(stretches: readonly Item[]): Item[] =>
+  stretches.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 10);
 
 /** Stretches with the same key waited for the same thing, so one sentence can add them up. */
 export function awaitedKey(stretch: Stretch): string {

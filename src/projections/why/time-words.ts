@@ -6,30 +6,23 @@ import { counted, nodeName, seconds } from '../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../trace/parts.ts';
 import { lengthOf } from '../trace/spans.ts';
 import type { Trace } from '../trace/trace.ts';
-import { handled, type Journey } from './delays.ts';
+import type { Journey } from './delays.ts';
+import { handled } from './requests.ts';
 
 /** `It took 0.73 s, nearly all on the network` */
 export function shareWords(trace: Trace): string {
-  const time = seconds(lengthOf(trace));
+  const total = lengthOf(trace);
+  const time = seconds(total);
   const took =
     trace.end === 'open'
       ? t('It has taken {time} so far', { time })
       : t('It took {time}', { time });
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
-  if (most === undefined || 2 * most.time <= lengthOf(trace)) return took;
+  if (most === undefined || 2 * most.time <= total) return took;
+  const share = most.time === total ? 'all' : 10 * most.time >= 9 * total ? 'nearly' : 'most';
   return t(
     '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
-    {
-      took,
-      share:
-        most.time === lengthOf(trace)
-          ? 'all'
-          : 10 * most.time >= 9 * lengthOf(trace)
-            ? 'nearly'
-            : 'most',
-      cost: most.cost,
-      part: most.label,
-    },
+    { took, share, cost: most.cost, part: most.label },
   );
 }
 
@@ -40,16 +33,13 @@ export function roundTripWords(trace: Trace): string[] {
   const wasted = calls.filter(
     ({ kind }, i) => kind === 'failed' || (kind === 'lookup' && calls[i - 1]?.kind === 'failed'),
   ).length;
-  const client = nodeName(trace.client);
+  const count = counted(calls.length);
   const trips = t('{client} made {count} round trips in a row.', {
-    client,
-    count: counted(calls.length),
+    client: nodeName(trace.client),
+    count,
   });
-  if (
-    wasted === 0 ||
-    calls.some(({ facts: { error } }) => error !== undefined && !OUTDATED.includes(error))
-  )
-    return [trips];
+  const errors = calls.flatMap(({ facts }) => facts.error ?? []);
+  if (wasted === 0 || !errors.every((error) => OUTDATED.has(error))) return [trips];
   const words = t(
     '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',
     { count: wasted },
@@ -57,12 +47,7 @@ export function roundTripWords(trace: Trace): string[] {
   return [trips, words];
 }
 
-const OUTDATED: readonly string[] = [
-  'EpochNotMatch',
-  'NotLeader',
-  'KeyNotInRegion',
-  'RegionNotFound',
-];
+const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'RegionNotFound']);
 
 export const hasReplicated = ({ trace }: Journey): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);
@@ -83,14 +68,10 @@ export function calmWords(asked: Asked, journey: Journey): string | null {
   const store = nodeName(only.nodes[1] ?? '');
   if (hasReplicated(journey))
     return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
-  switch (handled(asked, only, 'raftstore/read-served').at(-1)?.event.path) {
-    case 'local':
-      return t('Nothing went wrong: {store} answered at once, under its lease', { store });
-    case 'replica':
-      return t('Nothing went wrong: {store} had to ask its leader how far to apply', { store });
-    case 'read-index':
-      return t('Nothing went wrong: {store} had to confirm that it is still the leader', { store });
-    default:
-      return null;
-  }
+  const path = handled(asked, [only], 'raftstore/read-served').at(-1)?.event.path;
+  if (path === undefined) return null;
+  return t(
+    'Nothing went wrong: {store} {path, select, local {answered at once, under its lease} replica {had to ask its leader how far to apply} other {had to confirm that it is still the leader}}',
+    { store, path },
+  );
 }

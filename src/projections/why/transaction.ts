@@ -8,7 +8,7 @@ import type { Transaction } from '../state/mvcc.ts';
 import { lockedKeys } from '../transactions/transaction.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 import { answer, decided, type Root } from './cause.ts';
-import { deathsOf, transactionJourney, type Journey } from './delays.ts';
+import { deathOf, transactionJourney, type Journey } from './delays.ts';
 import type { Explanation } from './explanation.ts';
 import { journeyCauses } from './failures.ts';
 import { withPositions } from './key.ts';
@@ -67,7 +67,7 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
   const { name, phase, startTs, begunAt } = txn;
   const client = nodeName(txn.client);
   const life = { from: begunAt, to: asked.world.at };
-  const causes = phase === 'abandoned' ? deathsOf(asked, txn.client, life).slice(0, 1) : [];
+  const causes = phase === 'abandoned' ? deathOf(asked, txn.client, life) : [];
   return explain(asked, {
     question: t('What became of transaction {txn}?', { txn: name }),
     answer: answer(null, stateWords(asked, txn, null), () => causes),
