@@ -50,8 +50,10 @@ for (const [name, device] of [
       await playUntil(page, page.getByRole('heading', { name: /^Each store merges/ }));
       const figure = page.getByRole('figure', { name: 'Who serves each key?' });
       await expect(figure.locator('figcaption')).toContainText('S3 has not applied it');
-      await expect(figure.locator('[data-ref^="store:"] [data-look="soft"]')).toHaveCount(2);
-      await expect(figure.locator('[data-ref="store:s3"] [data-look="dashed"]')).toBeVisible();
+      await expect(figure.locator('[data-done=true] .store-card')).toHaveText([/^S1/, /^S2/]);
+      await expect(
+        figure.locator('[data-done=false] [data-ref="store:s3"] .store-card'),
+      ).toBeVisible();
       if (takesShots) await shootThemes(page, `merge-${name}`);
     });
   });

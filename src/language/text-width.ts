@@ -106,3 +106,19 @@ export function clippedTo(text: string, size: number, room: number, bold = false
   while (kept > 1 && textWidth(`${text.slice(0, kept)}…`, size, bold) > room) kept--;
   return `${text.slice(0, cutsAround(text, kept).before)}…`;
 }
+
+/** The first of several wordings that fits in bold type, or else the last. */
+export const fitting = (wordings: readonly string[], size: number, room: number): string =>
+  wordings.find((words) => textWidth(words, size, true) <= room) ?? wordings.at(-1) ?? '';
+
+/** The first wording that fits in bold type, as large as it can be. If none fits, the last is cut short. */
+export function fitted(
+  wordings: readonly string[],
+  [least, most]: readonly [number, number],
+  room: number,
+): { text: string; size: number } {
+  const text = fitting(wordings, least, room);
+  if (text === '') return { text, size: least };
+  const size = Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true))));
+  return { text: clippedTo(text, least, room, true), size };
+}

@@ -64,8 +64,6 @@ import './views/figures/logs/logs-figure.css';
 import './views/figures/election/election-figure.css';
 import './views/figures/majority/majority-figure.css';
 import './views/figures/timestamps/timestamps-figure.css';
-import './views/figures/race/race-figure.css';
-import './views/figures/merge/merge-figure.css';
 import './panels/glossary/terms.css';
 import './screens/lesson-frame/learn.css';
 import './screens/lesson-frame/learn-phone.css';

@@ -28,6 +28,10 @@ export const grown = (box: Box, gap: number): Box => ({
   height: box.height + 2 * gap,
 });
 
+/** The square around a circle. */
+export const around = ({ x, y }: Point, radius: number): Box =>
+  grown({ x, y, width: 0, height: 0 }, radius);
+
 export const mix = (from: number, to: number, part: number): number =>
   from * (1 - part) + to * part;
 
@@ -62,6 +66,10 @@ export function insidePart({ from, to }: Segment, box: Box): readonly [number, n
   }
   return enter < leave ? [enter, leave] : null;
 }
+
+/** The left and the right edge of a box. */
+export const sidesOf = ({ x, y, width, height }: Box): Segment[] =>
+  [x, x + width].map((edge) => ({ from: { x: edge, y }, to: { x: edge, y: y + height } }));
 
 export const crosses = (segment: Segment, box: Box): boolean => insidePart(segment, box) !== null;
 

@@ -27,6 +27,7 @@ export interface RegionBox {
   readonly region: RegionId;
   readonly epoch: number;
   readonly origin: Origin;
+  readonly bounds: Pick<Region, 'startKey' | 'endKey'>;
   /** The places of its first and its last row. */
   readonly first: number;
   readonly last: number;
@@ -167,6 +168,7 @@ export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: r
       region: region.id,
       epoch: region.epoch.version,
       origin,
+      bounds: { startKey: region.startKey, endKey: region.endKey },
       first: rows.findIndex(isOwn),
       last: rows.findLastIndex(isOwn),
       from: Math.max(from, window.from),

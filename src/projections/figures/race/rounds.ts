@@ -32,6 +32,7 @@ export interface HeldLock {
   readonly startTs: number;
   readonly from: Micros;
   readonly to: Micros | null;
+  readonly isPrimary: boolean;
   /** It outlived its lifetime, and the figure is asked to show that. */
   readonly isExpired: boolean;
 }
@@ -186,7 +187,10 @@ function keyLane(world: World, key: Bytes, { from, limit, now, showsExpiry }: Sp
   const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): HeldLock[] => {
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired = showsExpiry && expiresAt !== null && expiresAt <= (endedAt ?? now);
-    return [{ client: txn.client, startTs: txn.startTs, from: lockedAt, to: endedAt, isExpired }];
+    const { client, startTs, primary } = txn;
+    return [
+      { client, startTs, from: lockedAt, to: endedAt, isPrimary: primary === key, isExpired },
+    ];
   });
   let values: KeyValue[] = [];
   const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);

@@ -5,6 +5,7 @@ import { nodeName } from '../../../../projections/state/format.ts';
 import { leastType } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { layOutElection, type ElectionLayout } from './election-layout.ts';
@@ -57,22 +58,16 @@ function StoreTerms({
   });
 }
 
-function Cuts({ narrow, isMarked, cuts }: ElectionProps & Pick<Overlay, 'cuts'>) {
-  return cuts.map(({ box, label }) => (
+function Cuts({ isMarked, cuts }: ElectionProps & Pick<Overlay, 'cuts'>) {
+  return cuts.map((box) => (
     <Thing key={`${box.x} ${box.y}`} refs={['mark:cut']}>
       <Tile {...box} hue="fault" look="soft" isMarked={isMarked('mark:cut')} radius={7} />
-      {label !== null && (
-        <Label {...label} size={leastType(narrow)} weight={600} hue="fault" ink="hue">
-          {t('cut off')}
-        </Label>
-      )}
     </Thing>
   ));
 }
 
 function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overlay }) {
-  const { radius, clocks, rests, requests, beats, note } = overlay;
-  const small = leastType(narrow);
+  const { radius, clocks, rests, requests, beats, notes } = overlay;
   return (
     <>
       {rests.map(({ store, from, to, hasClock }) => (
@@ -97,19 +92,7 @@ function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overl
       {clocks.map((at) => (
         <Badge key={`${at.x} ${at.y}`} {...at} icon="clock" hue="election" radius={radius} />
       ))}
-      {note?.lines.map((text, i) => (
-        <Label
-          key={text}
-          x={note.x}
-          y={note.y + (i - 0.5) * (small + 6)}
-          size={small + 1 - i}
-          weight={i === 0 ? 700 : 400}
-          hue="election"
-          ink="hue"
-        >
-          {text}
-        </Label>
-      ))}
+      <Notes notes={notes} />
     </>
   );
 }
@@ -151,7 +134,7 @@ function TimersAndBallots(props: ElectionProps) {
         <RoundBand key={panel.box.x} panel={panel} />
       ))}
       <Cuts {...props} cuts={overlay.cuts} />
-      <Lanes layout={overlay.lanes} />
+      <Lanes layout={layout.lanes} />
       {layout.termWidth > 0 && <StoreTerms {...props} layout={layout} />}
       <OnLanes {...props} overlay={overlay} />
       {facts.stores.length > 0 && (

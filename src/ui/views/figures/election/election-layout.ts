@@ -202,6 +202,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       height: heights.client,
       barHeight: Math.max(narrow ? 20 : 26, lane * 0.5),
       gap,
+      sides: ['right'],
       bars: clientBars(props),
     });
   }

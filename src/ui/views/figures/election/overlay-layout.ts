@@ -1,14 +1,15 @@
-// What lies on the lanes of the figure Election, and where the bars' labels still have room beside it.
+// What lies on the lanes of the figure Election, and the words that have room beside it.
 
 import { t } from '../../../../language/translate.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
-import { textWidth } from '../../../../language/text-width.ts';
+import { around, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import { beside } from '../../../drawing/placer.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
-import { handleSize } from '../kit/handle.tsx';
-import type { LanesLayout, PlacedBar, PlacedLane } from '../kit/lanes-layout.ts';
+import { handleBox } from '../kit/handle.tsx';
+import { labelLanes, type PlacedLane } from '../kit/lanes-layout.ts';
+import type { Note, Wish } from '../kit/notes.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { returnRow, type ElectionLayout } from './election-layout.ts';
 
@@ -18,13 +19,7 @@ interface Pill {
   readonly spot: (value: HandleValue) => Point;
 }
 
-interface Note extends Point {
-  readonly lines: readonly string[];
-}
-
 export interface Overlay {
-  /** The lanes, with each label clear of all the rest. */
-  readonly lanes: LanesLayout;
   readonly radius: number;
   /** The timers that ran out. */
   readonly clocks: readonly Point[];
@@ -32,16 +27,9 @@ export interface Overlay {
   readonly rests: readonly (Segment & { store: NodeId; hasClock: boolean })[];
   readonly requests: readonly (Segment & { isDashed: boolean })[];
   readonly beats: readonly Segment[];
-  readonly cuts: readonly { box: Box; label: Point | null }[];
+  readonly cuts: readonly Box[];
   readonly pills: readonly Pill[];
-  readonly note: Note | null;
-}
-
-/** A stretch of one lane, in pixels, that no label may enter. */
-interface Taken {
-  readonly y: number;
-  readonly left: number;
-  readonly right: number;
+  readonly notes: readonly Note[];
 }
 
 const laneOf = ({ lanes }: ElectionLayout, store: NodeId): PlacedLane | undefined =>
@@ -88,17 +76,13 @@ function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   });
 }
 
-function cutsOf({ facts, narrow }: ElectionProps, layout: ElectionLayout): Overlay['cuts'] {
+function cutsOf({ facts }: ElectionProps, layout: ElectionLayout): Box[] {
   const { x } = layout.lanes;
-  const size = leastType(narrow);
   return facts.cuts.flatMap(({ store, from, to }) => {
     const lane = laneOf(layout, store);
     if (lane === undefined) return [];
     const width = Math.max(4, x(to ?? facts.to) - x(from));
-    const box = { x: x(from), y: lane.card.y - 2, width, height: lane.height + 4 };
-    const isHeld = layout.grips.some((grip) => grip.store === store && grip.held.place === 'heal');
-    const fits = !isHeld && textWidth(t('cut off'), size, true) <= width;
-    return [{ box, label: fits ? { x: box.x, y: box.y + box.height + size / 2 + 3 } : null }];
+    return [{ x: x(from), y: lane.card.y - 2, width, height: lane.height + 4 }];
   });
 }
 
@@ -112,19 +96,16 @@ function pillsOf({ narrow }: ElectionProps, layout: ElectionLayout): Pill[] {
 }
 
 /** Beside the timer that ran out first, a note says by how much it won. */
-function noteOf(
-  props: ElectionProps,
-  layout: ElectionLayout,
-  taken: readonly Taken[],
-): Note | null {
-  const { facts, room, narrow, isMarked } = props;
+function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly Box[]): Wish[] {
+  const { facts, narrow, isMarked } = props;
   const [first, second] = facts.firsts;
   const own = facts.stores.find(({ spans }) => spans.some((span) => span === first));
   const lane = laneOf(layout, own?.store ?? '');
   const [next] = layout.deadlines
     .filter(({ store }) => store !== own?.store)
     .toSorted((a, b) => a.at - b.at);
-  if (!first || second || !lane || !next || next.at <= first.to) return null;
+  if (!first || second || !lane || !next || next.at <= first.to || !isMarked('mark:first'))
+    return [];
   const lines = [
     t('{store} asks for votes', { store: nodeName(lane.key) }),
     t('{time} before {store} would', {
@@ -132,54 +113,15 @@ function noteOf(
       store: nodeName(next.store),
     }),
   ];
-  const ends = taken.filter(({ y }) => y === lane.y).map(({ right }) => right);
-  const x = Math.max(layout.lanes.x(facts.to), ...ends) + 14;
-  const width = Math.max(...lines.map((line) => textWidth(line, leastType(narrow) + 1, true)));
-  const fits = x + width <= room.width && lane.height >= 36;
-  return isMarked('mark:first') && fits ? { x, y: lane.y, lines } : null;
-}
-
-const PAD = 7;
-
-/** The label starts at the left of its bar, and ends before the first thing that lies on the bar. */
-function relabeled(bar: PlacedBar, lane: PlacedLane, taken: readonly Taken[], narrow: boolean) {
-  const { box, labels } = bar;
-  let left = box.x;
-  let right = box.x + box.width;
-  for (const each of taken.filter(({ y }) => y === lane.y).toSorted((a, b) => a.left - b.left)) {
-    if (each.right <= left || each.left >= right) continue;
-    if (each.left - left > right - each.right) right = each.left;
-    else left = each.right;
-  }
-  const small = leastType(narrow);
-  const sizes = [...(bar.isMarked === true ? [26, 22, 18] : []), small + 2, small];
-  const pad = narrow ? 3 : PAD;
-  const label = labels
-    .flatMap((text) => sizes.map((size) => ({ text, size, width: textWidth(text, size, true) })))
-    .find(({ size, width }) => size <= box.height - 6 && width + 2 * pad <= right - left);
-  if (label === undefined) return { ...bar, label: null };
-  const x = left + Math.min(pad + 6, (right - left - label.width) / 2) + label.width / 2;
-  return { ...bar, label: { text: label.text, size: label.size, x, y: lane.y, isInside: true } };
-}
-
-/** A client's short request says how long it took beside its bar. */
-function besideBar(bar: PlacedBar, lane: PlacedLane, { room, narrow }: ElectionProps): PlacedBar {
-  const after = lane.bars[lane.bars.indexOf(bar) + 1]?.box.x ?? room.width;
-  const left = bar.box.x + bar.box.width + PAD;
-  const small = leastType(narrow);
-  const label = (bar.isMarked === true ? [22, small] : [small])
-    .flatMap((size) =>
-      bar.labels.map((text) => ({ text, size, width: textWidth(text, size, true) })),
-    )
-    .find(({ width }) => left + width + PAD <= after);
-  if (label === undefined) return { ...bar, label: null };
-  const { text, size, width } = label;
-  return { ...bar, label: { text, size, x: left + width / 2, y: lane.y, isInside: false } };
+  const onLane = taken.filter(({ y, height }) => y < lane.y && lane.y < y + height);
+  const x = Math.max(layout.lanes.x(facts.to), ...onLane.map((box) => box.x + box.width));
+  const spots = beside(around({ x, y: lane.y }, 7), 'right');
+  return [{ texts: [lines.join('\n')], sizes: [leastType(narrow) + 1], hue: 'election', spots }];
 }
 
 export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Overlay {
   const { facts, room, narrow } = props;
-  const { x, lanes } = layout.lanes;
+  const { x } = layout.lanes;
   const radius = narrow ? 9 : 15;
   const pills = pillsOf(props, layout);
   const isHeld = (span: unknown) => layout.grips.some(({ wait }) => wait === span);
@@ -194,39 +136,31 @@ export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Ove
   });
   const requests = requestsOf(props, layout);
   const beats = beatsOf(props, layout);
-  const taken: Taken[] = [
-    ...clocks.map((at) => ({ y: at.y, left: at.x - radius, right: at.x + radius })),
-    ...rests.map(({ from, to }) => ({ y: to.y, left: from.x, right: to.x + radius })),
+  const boxes = [
+    ...clocks.map((at) => around(at, radius)),
+    ...rests.map(({ to }) => around(to, radius)),
     ...pills.map(({ held, spot }) => {
       const value = held.value ?? held.values[0] ?? '';
-      const { width } = handleSize(held.label(value), narrow);
-      const left = Math.max(2, Math.min(spot(value).x - width / 2, room.width - width - 2));
-      return { y: spot(value).y, left, right: left + width };
+      return handleBox(held.label(value), spot(value), narrow, room.width);
     }),
-    ...[...requests, ...beats].flatMap(({ from, to }) =>
-      lanes
-        .filter(({ y }) => (y - from.y) * (y - to.y) < 0)
-        .map(({ y }) => ({ y, left: from.x - 2, right: to.x + 2 })),
-    ),
+    ...[...requests, ...beats].map(({ from, to }) => ({
+      x: from.x - 2,
+      y: Math.min(from.y, to.y),
+      width: to.x - from.x + 4,
+      height: Math.abs(to.y - from.y),
+    })),
   ];
-  const labeled = lanes.map((lane) => ({
-    ...lane,
-    bars: lane.bars.map((bar) => {
-      const inside = relabeled(bar, lane, taken, narrow);
-      return inside.label === null && lane.named.look === 'client'
-        ? besideBar(bar, lane, props)
-        : inside;
-    }),
-  }));
-  return {
-    lanes: { ...layout.lanes, lanes: labeled },
-    radius,
-    clocks,
-    rests,
-    requests,
-    beats,
-    cuts: cutsOf(props, layout),
-    pills,
-    note: noteOf(props, layout, taken),
-  };
+  const cuts = cutsOf(props, layout);
+  const wishes = [
+    ...leadWish(props, layout, boxes),
+    ...cuts.map((box): Wish => ({
+      texts: [t('cut off')],
+      sizes: [leastType(narrow)],
+      hue: 'fault',
+      refs: ['mark:cut'],
+      spots: () => [{ x: box.x, y: box.y + box.height }],
+    })),
+  ];
+  const notes = labelLanes(layout.lanes, { boxes, lines: rests, wishes });
+  return { radius, clocks, rests, requests, beats, cuts, pills, notes };
 }

@@ -4,7 +4,7 @@
 import { least } from 'd3';
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Point } from '../../../drawing/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { GRIP_PATH } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from './drawing.ts';
@@ -37,6 +37,13 @@ export const handleSize = (label: string, narrow: boolean) => ({
   height: narrow ? 32 : 38,
 });
 
+/** The box of a pill whose spot is this point. It stays between 0 and `within`. */
+export function handleBox(label: string, point: Point, narrow: boolean, within: number): Box {
+  const { width, height } = handleSize(label, narrow);
+  const x = Math.max(2, Math.min(point.x - width / 2, within - width - 2));
+  return { x, y: point.y - height / 2, width, height };
+}
+
 function pointOf({ currentTarget, clientX, clientY }: PointerEvent<SVGGElement>): Point {
   const toSheet = currentTarget.ownerSVGElement?.getScreenCTM()?.inverse();
   return new DOMPoint(clientX, clientY).matrixTransform(toSheet);
@@ -57,8 +64,7 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
   const value = values[at ?? 0] ?? '';
   const point = at === null && home !== undefined ? home : spot(value);
   const label = held.label(value);
-  const { width, height } = handleSize(label, narrow);
-  const x = Math.max(2, Math.min(point.x - width / 2, within - width - 2));
+  const { x, y, width, height } = handleBox(label, point, narrow, within);
   const go = (index: number | null): void => {
     if (home !== undefined) setAim(index);
     else if (index !== null && index !== at) held.move(values[index] ?? '');
@@ -109,7 +115,7 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
   return (
     <g
       className="figure-handle"
-      transform={`translate(${x} ${point.y - height / 2})`}
+      transform={`translate(${x} ${y})`}
       role="slider"
       tabIndex={0}
       aria-label={name ?? label}

@@ -3,19 +3,24 @@
 import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../drawing/geometry.ts';
-import { textWidth } from '../../../../language/text-width.ts';
-import { leastType } from './drawing.ts';
+import type { Box, Segment } from '../../../drawing/geometry.ts';
+import { beside, inside, Placer, type Side } from '../../../drawing/placer.ts';
 import type { Named } from './name-card.tsx';
+import { largeSizes, placeNote, placeNotes, type Note, type Wish } from './notes.tsx';
 import type { Look } from './sheet.tsx';
 
-export interface Bar {
+export interface Stretch {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Bar extends Stretch {
   readonly key: string;
-  readonly from: Micros;
-  readonly to: Micros;
   readonly hue: Hue;
-  readonly look: Look;
-  /** Wordings from the longest to the shortest. If none fits, the shortest moves below the bar. */
+  /** A `key` is a key’s tile, which has a padlock if its hue is `lock`. */
+  readonly look: Look | 'key';
+  readonly isPrimary?: boolean;
+  /** Wordings from the longest to the shortest. */
   readonly labels: readonly string[];
   readonly refs?: readonly string[];
   /** A marked bar takes the whole height of its lane, and has the largest type. */
@@ -29,8 +34,10 @@ export interface Lane {
   readonly height: number;
   /** The bars' height, if it is less than the lane's. */
   readonly barHeight?: number;
-  /** The space below it, where labels that do not fit their bars go. */
+  /** The space below it. */
   readonly gap: number;
+  /** Where a label may stand if its bar has no room for it. */
+  readonly sides?: readonly Side[];
   readonly bars: readonly Bar[];
 }
 
@@ -42,20 +49,13 @@ export interface LanesPlan {
   readonly from: Micros;
   readonly to: Micros;
   readonly lanes: readonly Lane[];
-  readonly nameWidth?: number;
-}
-
-export interface PlacedLabel {
-  readonly text: string;
-  readonly x: number;
-  readonly y: number;
-  readonly size: number;
-  readonly isInside: boolean;
+  readonly nameWidth: number;
+  /** These long stretches are drawn shorter. */
+  readonly cuts?: readonly Stretch[];
 }
 
 export interface PlacedBar extends Bar {
   readonly box: Box;
-  readonly label: PlacedLabel | null;
 }
 
 export interface PlacedLane extends Omit<Lane, 'bars'> {
@@ -67,9 +67,10 @@ export interface PlacedLane extends Omit<Lane, 'bars'> {
 
 export interface LanesLayout {
   readonly narrow: boolean;
-  /** An instant outside the axis is at the nearer end. */
+  /** An instant outside the axis is at the nearer end. The domain has both ends of each cut. */
   readonly x: ScaleLinear<number, number>;
   readonly lanes: readonly PlacedLane[];
+  readonly top: number;
   /** Where the gap of the last lane ends. */
   readonly bottom: number;
 }
@@ -81,54 +82,91 @@ export function axisEnd(from: Micros, to: Micros): Micros {
   return from + Math.ceil(span / step) * step;
 }
 
+/** So much of a cut is left on the axis. */
+const CUT_TO: Micros = 500_000;
+
+/** How much time the cuts take out of the axis before an instant. */
+export const cutBefore = (cuts: readonly Stretch[], at: Micros): Micros =>
+  cuts.reduce((sum, { from, to }) => sum + (to <= at ? to - from - CUT_TO : 0), 0);
+
+/** The parts of a stretch that none of the others covers. */
+export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): Stretch[] {
+  const parts: Stretch[] = [];
+  let start = from;
+  for (const other of others.toSorted((a, b) => a.from - b.from)) {
+    parts.push({ from: start, to: Math.min(to, other.from) });
+    start = Math.max(start, other.to);
+  }
+  return [...parts, { from: start, to }].filter((part) => part.to > part.from);
+}
+
 export function layOutLanes(plan: LanesPlan): LanesLayout {
-  const { left, width, narrow, nameWidth = narrow ? 62 : 112 } = plan;
-  const start = left + nameWidth + (narrow ? 6 : 14);
-  const x = scaleLinear([plan.from, plan.to], [start, left + width]).clamp(true);
-  let top = plan.top;
+  const { left, width, narrow, nameWidth, from, to, cuts = [] } = plan;
+  const ends = [left + nameWidth + (narrow ? 6 : 14), left + width];
+  const drawn = scaleLinear([from, to - cutBefore(cuts, to)], ends);
+  const bends = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
+  const x = scaleLinear(
+    bends,
+    bends.map((at) => drawn(at - cutBefore(cuts, at))),
+  ).clamp(true);
+  let { top } = plan;
   const lanes = plan.lanes.map((lane) => {
     const card = { x: left, y: top, width: nameWidth, height: lane.height };
     const y = top + lane.height / 2;
     top += lane.height + lane.gap;
-    const shown = lane.bars.filter(({ from, to }) => to >= plan.from && from <= plan.to);
-    return { ...lane, card, y, bars: placeBars({ ...lane, bars: shown }, { x, y, narrow }) };
+    const bars = lane.bars
+      .filter((bar) => bar.to >= from && bar.from <= to)
+      .map((bar): PlacedBar => {
+        const height = bar.isMarked ? lane.height : (lane.barHeight ?? lane.height);
+        const length = Math.max(3, x(bar.to) - x(bar.from) - 2);
+        return { ...bar, box: { x: x(bar.from) + 1, y: y - height / 2, width: length, height } };
+      });
+    return { ...lane, card, y, bars };
   });
-  return { narrow, x, lanes, bottom: top };
+  return { narrow, x, lanes, top: plan.top, bottom: top };
 }
 
-const PAD = 5;
-const MARKED_TYPE = [24, 22, 18];
+/** The room of the bars, with the gaps between them. */
+export function areaOf({ x, top, bottom }: LanesLayout): Box {
+  const [left = 0, right = 0] = [x.range()[0], x.range().at(-1)];
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}
 
-function placeBars(
-  lane: Lane,
-  { x, y, narrow }: Pick<LanesLayout, 'x' | 'narrow'> & { y: number },
-) {
-  const small = leastType(narrow);
-  const [start = 0, end = 0] = x.range();
-  let freeFrom = start;
-  return lane.bars.map((bar): PlacedBar => {
-    const height = bar.isMarked === true ? lane.height : (lane.barHeight ?? lane.height);
-    const width = Math.max(3, x(bar.to) - x(bar.from) - 2);
-    const box = { x: x(bar.from) + 1, y: y - height / 2, width, height };
-    const middle = box.x + width / 2;
-    const sizes = [...(bar.isMarked === true ? MARKED_TYPE : []), small + 2, small];
-    const fitting =
-      bar.isMarked === true
-        ? sizes.flatMap((size) => bar.labels.map((text) => ({ text, size })))
-        : bar.labels.flatMap((text) => sizes.map((size) => ({ text, size })));
-    const inside = fitting.find(
-      ({ text, size }) => size <= height - 4 && textWidth(text, size, true) + 2 * PAD <= width,
-    );
-    if (inside !== undefined)
-      return { ...bar, box, label: { ...inside, x: middle, y, isInside: true } };
-    const text = bar.labels.at(-1) ?? '';
-    const half = textWidth(text, small, true) / 2;
-    const at = Math.min(Math.max(middle, freeFrom + half), end - half);
-    const below = y + lane.height / 2 + small / 2 + 3;
-    // A label that would not touch its own bar would seem to belong to another.
-    const hasRoom = lane.gap >= small + 3 && at - half >= freeFrom && at - half <= box.x + width;
-    if (text === '' || !hasRoom) return { ...bar, box, label: null };
-    freeFrom = at + half + 2 * PAD;
-    return { ...bar, box, label: { text, size: small, x: at, y: below, isInside: false } };
-  });
+interface Overlaid {
+  /** What lies on the lanes, such as badges and handles. */
+  readonly boxes?: readonly Box[];
+  readonly lines?: readonly Segment[];
+  /** Other words that need a place between the bars. They choose before the bars' own. */
+  readonly wishes?: readonly Wish[];
+}
+
+/** Each label goes inside its bar if it has room there, and a marked one wherever it can be large. */
+export function labelLanes(
+  layout: LanesLayout,
+  { boxes = [], lines, wishes = [] }: Overlaid,
+): Note[] {
+  const { lanes, narrow } = layout;
+  const area = areaOf(layout);
+  const placer = new Placer(area, boxes, lines);
+  const large = largeSizes(narrow);
+  const pad = narrow ? 2 : 5;
+  const notes: Note[] = [];
+  const outside: Wish[] = [];
+  for (const { bars, sides = [] } of lanes)
+    for (const { box, labels, hue, look, refs = [], isMarked = false } of bars.toReversed()) {
+      if (look === 'key') continue;
+      const wish = { texts: labels, hue, refs, isMarked, isCentered: true };
+      const spots = inside({ ...box, x: box.x + pad, width: box.width - 2 * pad });
+      const note = placeNote(placer, { ...wish, spots, isOnSolid: look === 'solid' }, narrow);
+      if (note !== null && (!isMarked || large.includes(note.lines[0]?.size ?? 0)))
+        notes.push(note);
+      else
+        outside.push({
+          ...wish,
+          ...(note !== null && { sizes: large, otherwise: note }),
+          spots: beside(box, ...sides),
+        });
+    }
+  const taken = [...boxes, ...lanes.flatMap(({ bars }) => bars.map(({ box }) => box))];
+  return [...notes, ...placeNotes(new Placer(area, taken, lines), [...wishes, ...outside], narrow)];
 }

@@ -1,87 +1,122 @@
 // Draws lanes and their axis. Election, Timestamps, Race and Merge add their own marks on top.
 
 import { pairs, ticks } from 'd3';
+import type { ReactNode } from 'react';
+import { fitted } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { textWidth } from '../../../../language/text-width.ts';
+import { KeyTile } from '../../../drawing/key-tile.tsx';
+import { inside, Placer, type Spots } from '../../../drawing/placer.ts';
 import { leastType } from './drawing.ts';
-import type { LanesLayout, PlacedBar } from './lanes-layout.ts';
+import { areaOf, type LanesLayout, type PlacedBar } from './lanes-layout.ts';
 import { NameCard } from './name-card.tsx';
-import { Label, Thing, Tile } from './sheet.tsx';
+import { Notes, placeNotes, type Wish } from './notes.tsx';
+import { Line, Placed, Thing, Tile } from './sheet.tsx';
 
-export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }) {
+/** The labels of the bars come from `labelLanes`. */
+export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): ReactNode {
   return lanes.map(({ key, named, card, isMarked, bars }) => (
     <g key={key} data-lane={key}>
       <NameCard {...named} box={card} narrow={narrow} isMarked={isMarked} />
-      {bars.map((bar) => (
-        <LaneBar key={bar.key} bar={bar} />
-      ))}
+      {bars.map(({ key: id, look, ...bar }) => {
+        if (look === 'key') return <KeyBar key={id} {...bar} narrow={narrow} />;
+        const { box, hue, refs, isMarked: isLarge = false } = bar;
+        const tile = <Tile key={id} {...box} hue={hue} look={look} isMarked={isLarge} />;
+        return refs === undefined ? (
+          tile
+        ) : (
+          <Thing key={id} refs={refs}>
+            {tile}
+          </Thing>
+        );
+      })}
     </g>
   ));
 }
 
-function LaneBar({ bar: { box, hue, look, label, refs, isMarked = false } }: { bar: PlacedBar }) {
-  const drawn = (
-    <>
-      <Tile {...box} hue={hue} look={look} isMarked={isMarked} />
-      {label !== null && (
-        <Label
-          x={label.x}
-          y={label.y}
-          size={label.size}
-          weight={isMarked ? 700 : hue === 'cloth' ? 400 : 600}
-          anchor="middle"
-          hue={hue}
-          ink={look === 'solid' && label.isInside ? 'on' : 'hue'}
-        >
-          {label.text}
-        </Label>
-      )}
-    </>
+type KeyBarProps = Omit<PlacedBar, 'key' | 'from' | 'to' | 'look'> & { readonly narrow: boolean };
+
+/** `KeyTile` sets the value this much larger than the name. */
+const VALUE = 1.15;
+
+/** A key over a stretch of time, in which it has one value or one lock. */
+export function KeyBar(props: KeyBarProps): ReactNode {
+  const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
+  const most = Math.min(box.height - 8, (isMarked ? 26 : 20) * (narrow ? 0.7 : 1));
+  const { text, size } = fitted([...labels, ''], [leastType(narrow), most], box.width * 0.9 - 6);
+  return (
+    <Thing refs={refs}>
+      <Placed box={box} size={size / VALUE} isMarked={isMarked}>
+        <KeyTile value={text} lock={hue === 'lock' ? { isPrimary } : undefined} />
+      </Placed>
+    </Thing>
   );
-  return refs === undefined ? drawn : <Thing refs={refs}>{drawn}</Thing>;
 }
 
 interface AxisProps {
-  readonly layout: Pick<LanesLayout, 'x' | 'narrow'>;
+  readonly layout: LanesLayout;
   readonly y: number;
-  /** The instant that the labels count from. */
-  readonly zero?: Micros;
+  /** The instant that the labels count from. With null, the axis has only its named instants. */
+  readonly zero?: Micros | null;
+  /** These get a dot and their words, the most important first. */
+  readonly named?: readonly { readonly at: Micros; readonly text: string }[];
   /** No label is drawn between these two x, because something else is there. */
   readonly avoid?: readonly [number, number];
 }
 
-/** The room that an axis takes below its line. */
+/** The room that an axis with one line of words takes below its line. */
 export const AXIS = 28;
+const TICKS_APART = 170;
 
-export function TimeAxis({ layout: { x, narrow }, y, zero = 0, avoid }: AxisProps) {
-  const [from = 0, to = 0] = x.domain();
-  const [left = 0, right = 0] = x.range();
-  const size = leastType(narrow);
-  const marks = ticks(from - zero, to - zero, Math.max(3, (right - left) / 170)).map((time) => {
-    const text = time === 0 ? '0' : duration(time);
-    const half = textWidth(text, size) / 2;
-    const at = x(time + zero);
-    return { time, text, at, half, middle: Math.max(left + half, Math.min(at, right - half)) };
+export function TimeAxis({ layout, y, zero = 0, named = [], avoid }: AxisProps): ReactNode {
+  const { x, narrow } = layout;
+  const sizes = [leastType(narrow)];
+  const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };
+  const pieces = pairs(x.domain()).map(([from, to], i) => {
+    const [left, right] = [x(from), x(to)];
+    const isCut = i % 2 === 1;
+    // A short piece between two cuts has no room for ticks.
+    const isBare = zero === null || isCut || right - left < TICKS_APART;
+    const count = Math.max(3, (right - left) / TICKS_APART);
+    const times = isBare ? [] : ticks(from - zero, to - zero, count);
+    const marks = times.map((time) => ({
+      at: time + (zero ?? 0),
+      text: time === 0 ? '0' : duration(time),
+    }));
+    return { left, right, isCut, marks, time: duration(to - from) };
   });
-  // On a short axis, only every other tick has room for its label.
-  const isCrowded = pairs(marks).some(([a, b]) => a.middle + a.half + 6 > b.middle - b.half);
-  const isLabeled = ({ middle, half }: { middle: number; half: number }, i: number): boolean =>
-    !(isCrowded && i % 2 === 1) &&
-    (avoid === undefined || middle + half < avoid[0] || middle - half > avoid[1]);
+  const below =
+    (at: Micros): Spots =>
+    ({ width }) =>
+      [0.5, ...(zero === null ? [0.05, 0.95] : [])].map((part) => ({
+        x: x(at) - width * part,
+        y: row.y,
+      }));
+  const wishes = [
+    ...named.map(({ at, text }): Wish => ({ texts: [text], hue: 'ink', spots: below(at) })),
+    ...pieces.flatMap(({ left, right, isCut, marks, time }): Wish[] => {
+      if (!isCut) return marks.map(({ at, text }) => ({ texts: [text], spots: below(at) }));
+      const spots = inside({ x: left, y: row.y, width: right - left, height: 18 });
+      return [{ texts: [t('{time} go by', { time }), time], spots }];
+    }),
+  ].map((wish) => ({ ...wish, sizes, isCentered: true }));
+  const taken = avoid === undefined ? [] : [{ ...row, x: avoid[0], width: avoid[1] - avoid[0] }];
+  const placer = new Placer({ ...row, x: 0, width: row.x + row.width }, taken);
   return (
     <g className="figure-axis">
-      <line x1={left} x2={right} y1={y} y2={y} />
-      {marks.map(({ time, text, at, half, middle }, i) => (
-        <g key={time}>
-          <line x1={at} x2={at} y1={y} y2={y + 5} />
-          {isLabeled({ middle, half }, i) && (
-            <Label x={middle} y={y + 17} size={size} anchor="middle" ink="muted">
-              {text}
-            </Label>
-          )}
+      {pieces.map(({ left, right, isCut, marks }, i) => (
+        <g key={i}>
+          <Line from={{ x: left, y }} to={{ x: right, y }} kind={isCut ? 'dotted' : 'thin'} />
+          {marks.map(({ at }) => (
+            <Line key={at} from={{ x: x(at), y }} to={{ x: x(at), y: y + 5 }} kind="thin" />
+          ))}
         </g>
       ))}
+      {named.map(({ at }, i) => (
+        <circle key={i} cx={x(at)} cy={y} r={narrow ? 3 : 4} />
+      ))}
+      <Notes notes={placeNotes(placer, wishes, narrow)} />
     </g>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Box, Point } from '../../../drawing/geometry.ts';
+import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import { PATHS, type IconName } from '../../../components/icon.tsx';
 import { Patterns } from '../../../drawing/patterns.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -165,6 +165,16 @@ export function Badge({ x, y, icon, hue, radius = 12 }: BadgeProps) {
       <circle r={radius} />
       <path d={PATHS[icon]} transform={`scale(${radius / 12}) translate(-8 -8)`} />
     </g>
+  );
+}
+
+interface LineProps extends Segment {
+  readonly kind: 'faint' | 'thin' | 'dotted' | 'dashed' | 'strong' | 'heavy';
+}
+
+export function Line({ from, to, kind }: LineProps): ReactNode {
+  return (
+    <line className="figure-line" data-kind={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
   );
 }
 

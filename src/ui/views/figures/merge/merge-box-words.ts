@@ -1,25 +1,19 @@
-// What a box of the figure Merge says, in wordings from the fullest to the shortest.
+// What the boxes of the figure Merge say, in wordings from the fullest to the shortest.
 
 import { t } from '../../../../language/translate.ts';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import {
   isSplitAfter,
   type MergeFacts,
 } from '../../../../projections/figures/merge/merge-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
-import { leastType } from '../kit/drawing.ts';
+import type { Wish } from '../kit/notes.tsx';
 import type { MergeProps, PlacedBox } from './merge-layout.ts';
-import type { Line, Tally, Words } from './merge-placer.ts';
-
-/** The sizes of a thing's name, from the largest that it may take. */
-export function sizesOf(narrow: boolean, isMarked: boolean): number[] {
-  const small = leastType(narrow);
-  return [...(isMarked ? (narrow ? [22, 17] : [30, 24, 20]) : []), small + 2, small];
-}
 
 const hasEpochs = ({ show, boxes, from }: MergeFacts): boolean =>
   show.includes('epochs') || boxes.some(isSplitAfter(from));
 
-function noteOf({ facts: { subject, show, from } }: MergeProps, box: PlacedBox): string[] {
+export function remarksOf({ subject, show, from }: MergeFacts, box: PlacedBox): string[] {
   const { origin, region, leader, refs } = box;
   if (show.includes('leaders') && leader !== null)
     return [t('led by {store}', { store: nodeName(leader) })];
@@ -32,107 +26,63 @@ function noteOf({ facts: { subject, show, from } }: MergeProps, box: PlacedBox):
   return [t('serves the keys of both Regions'), t('serves all these keys')];
 }
 
-function tallyOf({ facts: { subject, show }, isSecret }: MergeProps, box: PlacedBox) {
+/** Which stores have done something, and which have not. */
+export interface Tally {
+  readonly stores: readonly { readonly store: string; readonly isDone: boolean }[];
+  readonly captions: readonly string[];
+  /** The status of a store that has done it. */
+  readonly done: string;
+  readonly hue: Hue;
+  readonly refs: readonly string[];
+}
+
+export function tallyOf(
+  { facts: { subject, show }, isSecret }: MergeProps,
+  box: PlacedBox,
+): Tally | null {
   if (subject?.kind !== 'merge' || isSecret) return null;
-  const { doubts, voters, stores } = subject;
+  const { doubts, voters } = subject;
   if (box.origin === 'frozen' && show.includes('ballots') && doubts.length > 0) {
-    const isDone = (voter: string) => doubts.some(({ store }) => store === voter);
-    const tiles = voters.map((store) => ({ store, isDone: isDone(store) }));
+    const stores = voters.map((store) => ({
+      store,
+      isDone: doubts.some((each) => each.store === store),
+    }));
     const about = t('Asked to roll back ({needed} of {total} needed):', {
       needed: Math.floor(voters.length / 2) + 1,
       total: voters.length,
     });
-    return { kind: 'ballots', tiles, about, brief: t('Asked to roll back:') } as const;
+    const captions = [about, t('Asked to roll back:')];
+    return { stores, captions, done: t('has asked'), hue: 'election', refs: ['mark:ballots'] };
   }
   if (box.origin !== 'merged' || !show.includes('stores')) return null;
-  const tiles = stores.map(({ store, hasMerged }) => ({ store, isDone: hasMerged }));
-  return {
-    kind: 'stores',
-    tiles,
-    about: t('Stores that have merged:'),
-    brief: t('Merged on:'),
-  } as const;
+  const stores = subject.stores.map(({ store, hasMerged }) => ({ store, isDone: hasMerged }));
+  const captions = [t('Stores that have merged:'), t('Merged on:')];
+  return { stores, captions, done: t('has merged'), hue: 'commit', refs: [] };
 }
 
-/** Each stack comes with the tally in all its sizes, before any comes without it. */
-function withTally(props: MergeProps, box: PlacedBox, stacks: readonly Line[][]): Line[][] {
-  const tally = tallyOf(props, box);
-  if (tally === null) return [...stacks];
-  const { kind, tiles, about, brief } = tally;
-  const small = leastType(props.narrow);
-  const isMarked =
-    kind === 'ballots'
-      ? props.isMarked('mark:ballots')
-      : tiles.some(({ store }) => props.isMarked(`store:${store}`));
-  const rows = (isMarked ? [props.narrow ? 16 : 24, small + 2, small] : [small]).map(
-    (size): Tally => ({ kind, tiles, size }),
-  );
-  const tallied = rows.flatMap((row) =>
-    [...stacks, []].flatMap((stack) =>
-      [about, brief].map((text) => [...stack, { text, size: small }, row]),
-    ),
-  );
-  const named = tallied.filter((stack) => stack.length > 2);
-  return [...named, ...tallied, ...stacks];
-}
-
-function frozenStacks({ facts, narrow, isSecret }: MergeProps, box: PlacedBox): Line[][] {
-  const { subject, breach, to } = facts;
-  const small = leastType(narrow);
-  const lasted = (box.to ?? to) - box.from;
+export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): string[] {
+  const { subject, breach } = facts;
   const heads = [
-    ...(box.to === null ? [] : [t('Frozen for {time}', { time: duration(lasted) })]),
+    ...(box.to === null ? [] : [t('Frozen for {time}', { time: duration(box.to - box.from) })]),
     t('Frozen'),
   ];
   const merge = subject?.kind === 'merge' && subject.source === box.region ? subject : null;
-  const isUnserved = merge?.lease === null && breach === null;
-  const nobody = isUnserved ? [t('Nobody serves these keys.')] : [];
-  const promise =
-    merge === null || isSecret || !hasEpochs(facts)
-      ? []
-      : [
-          t('They can go only to Region {target} at epoch {epoch}.', {
-            target: merge.target,
-            epoch: merge.epoch,
-          }),
-        ];
-  const notes = [...(isUnserved ? [[...nobody, ...promise]] : []), nobody, []];
-  const sizes = sizesOf(narrow, box.isMarked);
-  const stacksOf = (some: readonly number[]) =>
-    notes.flatMap((lines) =>
-      heads.flatMap((text) =>
-        some.map((size): Line[] => [
-          { text, size, weight: 700, hue: 'lock' },
-          ...lines.map((line) => ({ text: line, size: narrow ? small : small + 1 })),
-        ]),
-      ),
-    );
-  return [...stacksOf(sizes.slice(0, -2)), ...stacksOf(sizes.slice(-2))];
-}
-
-export function boxStacks(props: MergeProps, box: PlacedBox): Line[][] {
-  if (box.origin === 'frozen') return withTally(props, box, frozenStacks(props, box));
-  const { narrow } = props;
-  const { region, isMarked } = box;
-  const notes = noteOf(props, box).map((text) => [{ text, size: leastType(narrow) }]);
-  const stacks = [t('Region {region}', { region }), t('R{region}', { region })].flatMap((text) =>
-    [...notes, []].flatMap((note) =>
-      sizesOf(narrow, isMarked).map((size): Line[] => [{ text, size, weight: 600 }, ...note]),
-    ),
-  );
-  return withTally(props, box, stacks);
+  if (merge?.lease !== null || breach !== null) return heads;
+  const { target, epoch } = merge;
+  const unserved = heads.map((head) => `${head}\n${t('Nobody serves these keys.')}`);
+  const promise = t('They can go only to Region {target} at epoch {epoch}.', { target, epoch });
+  const promised =
+    isSecret || !hasEpochs(facts) ? [] : unserved.map((text) => `${text}\n${promise}`);
+  return [...promised, ...unserved, ...heads];
 }
 
 /** Only the epochs that decide something are shown: those of the target, or of the Region that splits. */
-export function epochStacks({ facts, narrow, isMarked }: MergeProps, box: PlacedBox): Words[][] {
+export function epochWords({ facts, isMarked }: MergeProps, box: PlacedBox): Omit<Wish, 'spots'> {
   const { subject } = facts;
   const about = subject?.kind === 'merge' ? subject.target : (subject?.region ?? box.region);
-  if (box.region !== about || box.origin === 'merged' || !hasEpochs(facts)) return [];
+  if (box.region !== about || box.origin === 'merged' || !hasEpochs(facts)) return { texts: [] };
   const isChanged = box.origin === 'split' && box.from > facts.from;
   const ref = isChanged ? 'mark:changed' : 'mark:epoch';
-  const text = t('epoch {epoch}', { epoch: box.epoch });
-  const hue = isChanged ? 'fault' : 'ink';
-  return sizesOf(narrow, isMarked(ref)).map((size) => [
-    { text, size, weight: 700, hue, refs: [ref] },
-  ]);
+  const texts = [t('epoch {epoch}', { epoch: box.epoch })];
+  return { texts, hue: isChanged ? 'fault' : 'ink', refs: [ref], isMarked: isMarked(ref) };
 }

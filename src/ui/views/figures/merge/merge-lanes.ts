@@ -43,7 +43,7 @@ function barsOf(errand: Errand, now: Micros, isMarked: boolean): Bar[] {
       from: at,
       to: parts[i + 1]?.at ?? to ?? now,
       hue: 'cloth',
-      look: 'solid',
+      look: 'outline',
       labels,
       refs: [`client:${client}`],
       isMarked: isMarked && i === parts.length - 1,
@@ -66,6 +66,8 @@ export function clientLanes(
       isMarked: false,
       height,
       gap,
+      // The space below is for the attempts.
+      sides: ['right', 'left'],
       bars: own.flatMap((errand) => barsOf(errand, now, isMarked(ref) && errand === own.at(-1))),
     };
   });

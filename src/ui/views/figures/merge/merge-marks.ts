@@ -1,18 +1,19 @@
-// What lies on the ground of the figure Merge: attempts, arrows, locks and a lease. Words then keep clear of these.
+// What lies on the ground of the figure Merge: keys, locks, a lease, attempts and arrows. Words then keep clear of these.
 
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { KeyRow } from '../../../../projections/figures/merge/merge-boxes.ts';
 import type { Attempt, Errand } from '../../../../projections/figures/merge/merge-clients.ts';
 import { showsLease } from '../../../../projections/figures/merge/merge-sentences.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import { centreOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { IconName } from '../../../components/icon.tsx';
-import { endingRadius, type MergeLayout, type MergeProps, type PlacedBox } from './merge-layout.ts';
+import { uncovered } from '../kit/lanes-layout.ts';
+import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {
   readonly hue: Hue;
-  readonly isDashed?: boolean;
   /** A stroke with a badge ends in it, and any other in an arrowhead. */
   readonly badge?: { readonly icon: IconName; readonly radius: number };
   readonly refs: readonly string[];
@@ -45,24 +46,32 @@ export interface MergeMarks {
   readonly order: Stroke | null;
   /** From the frozen source to the target that it finds changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
-  readonly bands: readonly Band[];
+  readonly locks: readonly Band[];
+  readonly lease: Band | null;
+  readonly keys: readonly (KeyRow & { readonly box: Box })[];
 }
 
 export const boxAt = ({ boxes }: MergeLayout, region: RegionId, at: Micros) =>
   boxes.findLast((box) => box.region === region && box.from <= at && at < (box.to ?? Infinity));
 
-function leaseBand({ facts, narrow, isSecret, isMarked }: MergeProps, layout: MergeLayout) {
+/** A band takes the lower part of a tall row, and leaves the rest to words. */
+function bandIn({ rows, ground, head }: MergeLayout, row: number): Box {
+  const box = rows[row]?.box ?? ground;
+  const height = head > 0 ? box.height : Math.min(box.height, 30);
+  return { ...box, y: box.y + box.height - height, height };
+}
+
+function leaseBand({ facts, isSecret, isMarked }: MergeProps, layout: MergeLayout) {
   const { subject } = facts;
   const frozen = layout.boxes.findLast(({ origin }) => origin === 'frozen');
   if (subject?.kind !== 'merge' || subject.lease === null || frozen === undefined) return null;
   if (!showsLease(facts, isSecret)) return null;
-  const { x, y, height } = frozen.box;
-  const thick = Math.min(height / 2, narrow ? 34 : 60);
-  const width = layout.keys.x(subject.lease.until) - x - 4;
+  const { x } = frozen.box;
+  const width = layout.clients.x(subject.lease.until) - x - 4;
   const store = nodeName(subject.lease.store);
   const { source } = subject;
   return {
-    box: { x: x + 2, y: y + height - thick - 6, width, height: thick },
+    box: { ...bandIn(layout, frozen.last), x: x + 2, width },
     hue: 'fault',
     refs: ['mark:lease'],
     isMarked: isMarked('mark:lease'),
@@ -74,18 +83,38 @@ function leaseBand({ facts, narrow, isSecret, isMarked }: MergeProps, layout: Me
   } satisfies Band;
 }
 
-function lockBands({ facts, narrow, isMarked }: MergeProps, { keys }: MergeLayout): Band[] {
-  return facts.locks.flatMap(({ key, from, to }): Band[] => {
-    const card = keys.lanes[facts.rows.findIndex((row) => row.key === key)]?.card;
-    if (card === undefined) return [];
-    const isBig = isMarked(`lock:${key}`);
-    const height = Math.min(card.height - 8, (narrow ? 20 : 28) + (isBig ? 12 : 0));
-    const x = keys.x(from);
-    const width = Math.max(3, keys.x(to ?? Infinity) - x - 6);
-    const box = { x, y: card.y + 0.7 * (card.height - height), width, height };
-    const labels = [t('{key} is locked', { key }), t('locked')];
-    return [{ box, hue: 'lock', refs: [`lock:${key}`], isMarked: isBig, labels }];
+function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): Band[] {
+  const { x } = layout.clients;
+  return facts.locks.map(({ key, from, to }) => {
+    const row = bandIn(
+      layout,
+      facts.rows.findIndex((each) => each.key === key),
+    );
+    const box = { ...row, x: x(from), width: Math.max(3, x(to ?? Infinity) - x(from) - 10) };
+    const labels = [t('{key} is locked', { key }), t('locked'), key];
+    return { box, hue: 'lock', refs: [`lock:${key}`], isMarked: isMarked(`lock:${key}`), labels };
   });
+}
+
+/** Each Region holds the tiles of the keys that it serves, wherever no band takes their place. */
+function keyTiles(
+  { narrow }: MergeProps,
+  { rows, head, boxes, ground }: MergeLayout,
+  bands: readonly Band[],
+) {
+  if (head === 0)
+    return rows.map((row) => ({ ...row, box: { ...row.box, x: 2, width: ground.x - 8 } }));
+  const pad = narrow ? 3 : 10;
+  return boxes.flatMap(({ box, origin, first, last }) =>
+    rows.slice(first, origin === 'frozen' ? first : last + 1).flatMap((row) => {
+      const covers = bands
+        .filter((band) => band.box.y === row.box.y)
+        .map((band) => ({ from: band.box.x - 3, to: band.box.x + band.box.width + 3 }));
+      return uncovered({ from: box.x + pad, to: box.x + box.width - pad }, covers)
+        .filter(({ from, to }) => to - from >= 24)
+        .map(({ from, to }) => ({ ...row, box: { ...row.box, x: from, width: to - from } }));
+    }),
+  );
 }
 
 function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | null) {
@@ -132,20 +161,19 @@ function mergeStrokes({ facts, narrow }: MergeProps, layout: MergeLayout) {
   const target = layout.boxes.find(({ region }) => region === subject.target);
   if (source === undefined || target === undefined) return { order: null, doubt: null };
   const { y, way } = facing(source, target);
-  const x = source.box.x + Math.min(narrow ? 10 : 22, source.box.width / 2);
+  const x = source.box.x + Math.min(source.box.width, target.box.width) - (narrow ? 8 : 20);
   const order: Stroke = {
-    from: { x, y: y - way * Math.min(narrow ? 22 : 50, source.box.height / 3) },
-    to: { x, y: facing(target, source).y + way * (narrow ? 8 : 16) },
-    hue: 'cloth',
-    isDashed: true,
+    from: { x, y: y - way * (narrow ? 8 : 22) },
+    to: { x, y: facing(target, source).y + way * (narrow ? 12 : 26) },
+    hue: 'ink',
     refs: [],
   };
   const at = subject.doubts[0]?.at;
   const found = at === undefined ? undefined : boxAt(layout, subject.target, at);
   if (at === undefined || found === undefined) return { order, doubt: null };
   const doubt = {
-    from: { x: layout.keys.x(at), y },
-    to: { x: layout.keys.x(at), y: centreOf(found.box).y },
+    from: { x: layout.clients.x(at), y },
+    to: { x: layout.clients.x(at), y: found.box.y + (layout.head || found.box.height) / 2 },
     hue: 'fault',
     badge: { icon: 'close', radius: narrow ? 9 : 13 },
     refs: ['mark:changed'],
@@ -157,16 +185,19 @@ function mergeStrokes({ facts, narrow }: MergeProps, layout: MergeLayout) {
 export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
+  const locks = lockBands(props, layout);
   const endings = facts.errands.flatMap((errand): Ending[] => {
     const lane = layout.clients.lanes.find(({ key }) => key === errand.client);
     if (errand.to === null || lane === undefined) return [];
     const [icon, hue] = endingOf(errand, facts.breach);
-    return [{ x: layout.clients.x(errand.to), y: lane.y, icon, hue, radius: endingRadius(narrow) }];
+    return [{ x: layout.clients.x(errand.to), y: lane.y, icon, hue, radius: narrow ? 9 : 14 }];
   });
   return {
     attempts: attemptStrokes(props, layout, lease),
     endings,
     ...mergeStrokes(props, layout),
-    bands: [...lockBands(props, layout), ...(lease === null ? [] : [lease])],
+    locks,
+    lease,
+    keys: keyTiles(props, layout, [...locks, ...(lease === null ? [] : [lease])]),
   };
 }

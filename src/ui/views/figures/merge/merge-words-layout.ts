@@ -1,111 +1,187 @@
 // Places all the words of the figure Merge, the most important first, so that none covers another or an arrow.
 
+import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Attempt } from '../../../../projections/figures/merge/merge-clients.ts';
 import {
   isSplitAfter,
   type MergeFacts,
 } from '../../../../projections/figures/merge/merge-facts.ts';
+import { rowNames } from '../../../../projections/picture/rows.ts';
 import { duration } from '../../../../projections/state/format.ts';
-import type { Micros } from '../../../../tikv/ids.ts';
-import { centreOf, grown, type Box, type Point } from '../../../drawing/geometry.ts';
+import type { Micros, RegionId } from '../../../../tikv/ids.ts';
+import { around, centreOf, grown, type Box, type Segment } from '../../../drawing/geometry.ts';
+import { inside, Placer } from '../../../drawing/placer.ts';
 import { leastType } from '../kit/drawing.ts';
-import { handleSize } from '../kit/handle.tsx';
-import { boxStacks, epochStacks, sizesOf } from './merge-box-words.ts';
-import type { MergeLayout, MergeProps } from './merge-layout.ts';
-import { boxAt, type MergeMarks, type Stroke } from './merge-marks.ts';
-import { Placer, type PlacedLine, type Words } from './merge-placer.ts';
+import { handleBox } from '../kit/handle.tsx';
+import { labelLanes } from '../kit/lanes-layout.ts';
+import { placeNotes, sizesOf, type Note, type Wish } from '../kit/notes.tsx';
+import { epochWords, frozenWords, remarksOf, tallyOf, type Tally } from './merge-box-words.ts';
+import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
+import { boxAt, type MergeMarks } from './merge-marks.ts';
 
-interface Scene {
-  readonly props: MergeProps;
-  readonly layout: MergeLayout;
-  readonly marks: MergeMarks;
-  readonly placer: Placer;
+interface PlacedName extends Box {
+  readonly keys: string;
+  readonly region: RegionId;
+  readonly size: number;
+  readonly isStacked: boolean;
 }
 
-const around = (point: Point, radius: number): Box =>
-  grown({ ...point, width: 0, height: 0 }, radius);
+export interface PlacedTally extends Tally {
+  readonly cards: readonly Box[];
+}
 
-const upright = (x: number, a: number, b: number): Box => ({
-  x: x - 4,
-  y: Math.min(a, b),
+export interface MergeWords {
+  readonly names: PlacedName[];
+  readonly tallies: PlacedTally[];
+  readonly notes: Note[];
+}
+
+const upright = ({ from, to }: Segment): Box => ({
+  x: from.x - 4,
+  y: Math.min(from.y, to.y),
   width: 8,
-  height: Math.abs(a - b),
+  height: Math.abs(from.y - to.y),
 });
 
-const roomOf = ({ from, to, badge }: Stroke): Box[] => [
-  upright(from.x, from.y, to.y),
-  ...(badge === undefined ? [] : [around(to, badge.radius)]),
-];
-
-function reserveMarks({ props: { narrow, room }, layout, marks, placer }: Scene): void {
-  const { attempts, order, doubt, endings } = marks;
-  placer.reserve(...[...attempts, order, doubt].flatMap((each) => (each ? roomOf(each) : [])));
-  placer.reserve(...endings.map((ending) => around(ending, ending.radius)));
-  for (const { held, spot, foot } of layout.handles) {
-    const { x, y } = spot(held.value ?? 0);
-    const { width, height } = handleSize(held.label(held.value ?? 0), narrow);
-    const left = Math.max(2, Math.min(x - width / 2, room.width - width - 2));
-    placer.reserve(
-      { x: left, y: y - height / 2 - 1, width, height: height + 2 },
-      upright(foot.x, y, foot.y),
-    );
-  }
+function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
+  const strokes = [...marks.attempts, marks.order, marks.doubt].filter((each) => each !== null);
+  return [
+    ...[...strokes, ...handles.map(({ stem }) => stem)].map(upright),
+    ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
+    ...[...marks.keys, ...marks.locks].map(({ box }) => box),
+    ...handles.map(({ held, spot }) =>
+      handleBox(held.label(held.value ?? 0), spot(held.value ?? 0), narrow, room.width),
+    ),
+  ];
 }
 
-function putBands({ props, marks, placer }: Scene): void {
-  for (const { box, labels, hue, refs, isMarked } of marks.bands) {
-    const stacks = sizesOf(props.narrow, isMarked).flatMap((size) =>
-      labels.map((text): Words[] => [{ text, size, weight: 600, hue, refs }]),
-    );
-    const area = { ...box, x: box.x + 4, width: box.width - 8 };
-    placer.put({ stacks, area, near: centreOf(box) });
-    placer.reserve(box);
-  }
+/** `RegionName` in each of its forms, with the measures of its style sheet. */
+function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
+  const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 17, 14];
+  return rowNames(bounds).flatMap((keys) =>
+    sizes.flatMap((size) => {
+      const first = textWidth(keys, 1.07 * size, true) + 2;
+      const second = textWidth(t('Region {region}', { region }), size);
+      const name = { keys, region, size };
+      return [
+        { ...name, isStacked: false, width: first + 0.6 * size + second, height: 1.3 * size },
+        { ...name, isStacked: true, width: Math.max(first, second), height: 2.5 * size },
+      ];
+    }),
+  );
 }
 
-function putBoxes({ props, layout, placer }: Scene): void {
-  const inside = ({ x, y, width, height }: Box): Box => {
-    const side = width < 60 ? 2 : props.narrow ? 4 : width < 130 ? 7 : 12;
-    const top = props.narrow || height < 90 ? 2 : 9;
-    return { x: x + side, y: y + top, width: width - 2 * side, height: height - 2 * top };
-  };
-  for (const each of layout.boxes) {
-    const area = inside(each.box);
-    const isCentered = each.origin === 'frozen';
-    const near = isCentered ? centreOf(area) : area;
-    placer.put({ stacks: boxStacks(props, each), area, near, isCentered });
-  }
-  for (const each of layout.boxes) {
-    const area = inside(each.box);
-    // The two epochs of a change stand on either side of it.
-    const x = each.to === null ? area.x : area.x + area.width;
-    placer.put({ stacks: epochStacks(props, each), area, near: { x, y: area.y + area.height } });
-  }
-}
+/** The width and the height of a store’s card, from the largest to the smallest. */
+const CARDS = [
+  [124, 64],
+  [104, 46],
+  [56, 34],
+  [36, 24],
+] as const;
 
-function putArrowWords({ props: { facts, narrow }, layout, marks, placer }: Scene): void {
-  const { subject } = facts;
-  const { order, doubt } = marks;
-  if (subject?.kind !== 'merge') return;
+function placeTally(placer: Placer, tally: Tally, area: Box, narrow: boolean) {
   const size = leastType(narrow);
-  const source = boxAt(layout, subject.source, facts.from);
-  if (order !== null && source !== undefined) {
-    const stacks = [[{ text: t('should merge into'), size }], [{ text: t('to join'), size }]];
-    const { x, width } = source.box;
-    const side = narrow ? 3 : 7;
-    const area = { ...grown(source.box, -3), x: x + side, width: width - 2 * side };
-    placer.put({ stacks, area, near: order.from, reach: 16 });
+  const gap = narrow ? 4 : 12;
+  const line = 1.25 * size + gap;
+  const choices = CARDS.flatMap(([wide, high]) =>
+    tally.captions.map((text) => {
+      const row = tally.stores.length * (wide + gap) - gap;
+      return {
+        text,
+        wide,
+        high,
+        row,
+        width: Math.max(row, textWidth(text, size, true)),
+        height: line + high,
+      };
+    }),
+  );
+  const found = placer.place(
+    choices,
+    inside(area, { x: centreOf(area).x, y: area.y + area.height }),
+  );
+  if (found === null) return null;
+  const { x, y, width, text, wide, high, row } = found;
+  const left = x + (width - row) / 2;
+  const cards = tally.stores.map((_, i) => ({
+    x: left + i * (wide + gap),
+    y: y + line,
+    width: wide,
+    height: high,
+  }));
+  const caption: Note = { x, y, width, height: line, lines: [{ text, size }], isCentered: true };
+  return { ...tally, cards, caption };
+}
+
+function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: MergeWords): void {
+  const { facts, narrow } = props;
+  const { box, region, isMarked } = each;
+  const side = box.width < 60 ? 2 : narrow ? 4 : 10;
+  const top = narrow || box.height < 110 ? 2 : 7;
+  const area = {
+    x: box.x + side,
+    y: box.y + top,
+    width: box.width - 2 * side,
+    height: box.height - 2 * top,
+  };
+  const say = (wish: Wish): void => void words.notes.push(...placeNotes(placer, [wish], narrow));
+  const isFrozen = each.origin === 'frozen';
+  const name = isFrozen ? null : placer.place(namesOf(each, narrow), inside(area, area, 30));
+  if (name !== null) words.names.push(name);
+  else if (!isFrozen) {
+    const texts = [t('Region {region}', { region }), t('R{region}', { region })];
+    say({ texts, hue: 'ink', spots: inside(area, area) });
   }
-  if (doubt === null || doubt.found.epoch === subject.epoch) return;
+  const tally = tallyOf(props, each);
+  const counted = tally && placeTally(placer, tally, area, narrow);
+  if (counted) {
+    words.tallies.push(counted);
+    words.notes.push(counted.caption);
+  }
+  if (isFrozen)
+    return say({
+      texts: frozenWords(props, each),
+      hue: 'lock',
+      isMarked,
+      isCentered: true,
+      spots: inside(area),
+    });
+  // The two epochs of a change stand on either side of it.
+  const edge = { x: each.to === null ? area.x : area.x + area.width, y: area.y + area.height };
+  say({ ...epochWords(props, each), spots: inside(area, edge) });
+  say({ texts: remarksOf(facts, each), sizes: [leastType(narrow)], spots: inside(area, area, 70) });
+}
+
+function arrowWishes(
+  { facts: { subject }, narrow }: MergeProps,
+  { ground }: MergeLayout,
+  { order, doubt }: MergeMarks,
+): Wish[] {
+  if (subject?.kind !== 'merge' || order === null) return [];
+  const sizes = [leastType(narrow)];
+  const y = Math.max(order.from.y, order.to.y) - 4;
+  const row = { x: ground.x + 4, y: y - 12, width: order.to.x - ground.x - 4, height: 40 };
+  const joins = {
+    texts: [t('should merge into'), t('to join')],
+    sizes,
+    spots: inside(row, { ...order.to, y }, 12),
+  };
+  if (doubt === null || doubt.found.epoch === subject.epoch) return [joins];
   const { epoch } = subject;
-  const found = doubt.found.epoch;
-  const head = (text: string): Words => ({ text, size, weight: 600, hue: 'fault' });
-  const finds = head(t('The source finds epoch {found}, not {epoch}.', { found, epoch }));
-  const never: Words = { text: t('This merge can never finish.'), size, hue: 'fault' };
-  const stacks = [[finds, never], [finds], [head(t('Not epoch {epoch}', { epoch }))]];
-  const near = { x: doubt.to.x + 1, y: doubt.to.y };
-  placer.put({ stacks, area: grown(doubt.found.box, -4), near, reach: 40 });
+  const finds = t('The source finds epoch {found}, not {epoch}.', {
+    found: doubt.found.epoch,
+    epoch,
+  });
+  const texts = [
+    `${finds}\n${t('This merge can never finish.')}`,
+    finds,
+    t('Not epoch {epoch}', { epoch }),
+  ];
+  return [
+    joins,
+    { texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) },
+  ];
 }
 
 function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): string {
@@ -117,51 +193,26 @@ function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): stri
 }
 
 /** A run of equal answers is named once. */
-function putAnswers({ props: { narrow, isMarked }, layout, marks, placer }: Scene): void {
+function answerWishes(
+  { narrow, isMarked }: MergeProps,
+  layout: MergeLayout,
+  marks: MergeMarks,
+): Wish[] {
   let before = '';
-  for (const { attempt, gap, hue, refs, to } of marks.attempts) {
+  return marks.attempts.flatMap(({ attempt, gap, hue, refs, to }) => {
     const answer = answerWords(layout, attempt);
-    if (before === `${answer} ${gap.y} ${hue}`) continue;
+    if (before === `${answer} ${gap.y} ${hue}`) return [];
     before = `${answer} ${gap.y} ${hue}`;
     const isBig = refs.some((ref) => isMarked(ref));
-    const sizes = isBig ? sizesOf(narrow, true).slice(1) : [leastType(narrow)];
     const texts = isBig ? [t('rejected: {reason}', { reason: answer }), answer] : [answer];
-    const stacks = texts.flatMap((text) =>
-      sizes.map((size): Words[] => [{ text, size, hue, refs, ...(isBig && { weight: 600 }) }]),
-    );
     const y = Math.min(to.y, gap.y + gap.height - 14);
-    const near = { x: to.x + (attempt.answer === 'accepted' ? 1 : -1), y };
-    placer.put({ stacks, area: gap, near, reach: 24 });
-  }
-}
-
-/** A label that does not fit its bar stands beside it, because the space below is for the attempts. */
-function putBarWords({ props, layout: { clients, ground }, placer }: Scene): void {
-  for (const { bars, card, y } of clients.lanes) {
-    placer.reserve(...bars.map(({ box }) => box));
-    const area = { ...ground, y: card.y, height: card.height };
-    for (const { label, labels, box, isMarked = false, refs = [] } of bars) {
-      if (label !== null) continue;
-      const stacks = sizesOf(props.narrow, isMarked)
-        .slice(isMarked ? 1 : -1)
-        .map((size): Words[] => [{ text: labels.at(-1) ?? '', size, weight: 600, refs }]);
-      placer.put({
-        stacks,
-        area,
-        near: { x: box.x + box.width / 2 + 1, y },
-        reach: box.width / 2 + 24,
-      });
-    }
-  }
-}
-
-export interface Milestone {
-  readonly at: Micros;
-  readonly name: string;
+    const spots = inside(gap, { x: to.x + (attempt.answer === 'accepted' ? 1 : -1), y }, 24);
+    return [{ texts, sizes: sizesOf(narrow, isBig).slice(1), hue, refs, spots }];
+  });
 }
 
 /** The instants that the axis names, the most important first. */
-export function milestonesOf(facts: MergeFacts): Milestone[] {
+export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] {
   const { subject, boxes, errands, from, to, isUnderWay, splitAskedAt } = facts;
   if (subject === null) return [];
   const merge = subject.kind === 'merge' ? subject : null;
@@ -178,32 +229,33 @@ export function milestonesOf(facts: MergeFacts): Milestone[] {
     [isUnderWay ? to : null, t('Now')],
     [merge === null ? null : from, t('Order')],
   ];
-  return instants.flatMap(([at, name]) => (typeof at === 'number' ? [{ at, name }] : []));
+  return instants.flatMap(([at, name], i) => {
+    if (typeof at !== 'number' || instants.findIndex(([other]) => other === at) < i) return [];
+    return [{ at, text: `${name}\n${at === from ? '0' : duration(at - from)}` }];
+  });
 }
 
-function putMilestones({ props: { facts, narrow, room }, layout, placer }: Scene): void {
-  const size = leastType(narrow);
-  const y = layout.axisY + (narrow ? 3 : 8);
-  const area = { x: 0, y, width: room.width, height: 2 * Math.ceil(1.3 * size) };
-  const named = new Set<Micros>();
-  for (const { at, name } of milestonesOf(facts)) {
-    if (named.has(at)) continue;
-    named.add(at);
-    const time = { text: at === facts.from ? '0' : duration(at - facts.from), size };
-    const stacks = [[{ text: name, size, weight: 600 } as const, time]];
-    const near = { x: layout.keys.x(at), y: centreOf(area).y };
-    placer.put({ stacks, area, near, isCentered: true, reach: 0, margin: narrow ? 2 : 6 });
+export function wordsOf(props: MergeProps, layout: MergeLayout, marks: MergeMarks): MergeWords {
+  const { narrow } = props;
+  const { lease, endings } = marks;
+  const taken = takenBy(props, layout, marks);
+  const notes = labelLanes(layout.clients, {
+    boxes: [...taken, ...endings.map((ending) => around(ending, ending.radius))],
+    wishes: answerWishes(props, layout, marks),
+  });
+  const words: MergeWords = { names: [], tallies: [], notes };
+  const placer = new Placer(layout.ground, taken);
+  if (lease !== null) {
+    const wish = {
+      ...lease,
+      texts: lease.labels,
+      isCentered: true,
+      spots: inside(grown(lease.box, -2)),
+    };
+    notes.push(...placeNotes(placer, [wish], narrow));
+    placer.avoid(lease.box);
   }
-}
-
-export function wordsOf(props: MergeProps, layout: MergeLayout, marks: MergeMarks): PlacedLine[] {
-  const scene = { props, layout, marks, placer: new Placer() };
-  reserveMarks(scene);
-  putBands(scene);
-  putBoxes(scene);
-  putArrowWords(scene);
-  putBarWords(scene);
-  putAnswers(scene);
-  putMilestones(scene);
-  return scene.placer.lines;
+  for (const box of layout.boxes) placeBox(props, box, placer, words);
+  notes.push(...placeNotes(placer, arrowWishes(props, layout, marks), narrow));
+  return words;
 }

@@ -10,23 +10,23 @@ import type {
   KeyLane,
   RaceAttempt,
 } from '../../../../projections/figures/race/rounds.ts';
-import { stageWords } from '../../../../projections/figures/race/stage-words.ts';
+import { stageWords, valueWords } from '../../../../projections/figures/race/stage-words.ts';
 import { HUNDREDTH, seconds, shown } from '../../../../projections/state/format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import type { Bar } from '../kit/lanes-layout.ts';
+import { uncovered, type Bar } from '../kit/lanes-layout.ts';
 
 type IsMarked = (ref: string) => boolean;
 
 /** Words below a stretch of a client's lane. */
-export interface Note {
+export interface Caption {
   readonly from: Micros;
   readonly to: Micros;
   readonly hue: Hue;
   /** Wordings from the longest to the shortest. */
   readonly labels: readonly string[];
   readonly ref: string;
-  readonly isFramed: boolean;
-  readonly isMarked: boolean;
+  /** A frame goes around the stretch and the words. */
+  readonly isFramed?: boolean;
 }
 
 const isRead = ({ does, values }: Stage): boolean =>
@@ -59,7 +59,7 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
   if (does === 'commit') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
   return isMarked && isRead(stage)
     ? { hue: 'replication', look: 'soft' }
-    : { hue: 'cloth', look: 'solid' };
+    : { hue: 'cloth', look: 'outline' };
 }
 
 export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarked): Bar[] {
@@ -92,23 +92,43 @@ export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarke
   return [...bars, dead];
 }
 
-export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: IsMarked): Bar[] {
-  const ref = `lock:${textOf(key)}`;
-  return locks.map(({ client, startTs, from, to, isExpired }, i) => ({
-    key: `${startTs}`,
+/** A key is a row of tiles: one for each lock, and between them one for each value. */
+export function keyBars(
+  { key, locks, values }: KeyLane,
+  round: RaceRound,
+  isMarked: IsMarked,
+): Bar[] {
+  const lockRef = `lock:${textOf(key)}`;
+  const locked = locks.map(({ from, to }) => ({ from, to: to ?? Infinity }));
+  const valueBars = values.flatMap(({ at, value, isKept }, i) => {
+    const plain = valueWords(value);
+    return uncovered({ from: at, to: values[i + 1]?.at ?? Infinity }, locked).map((part): Bar => ({
+      ...part,
+      key: `value ${part.from}`,
+      hue: 'cloth',
+      look: 'key',
+      labels: isKept ? [t('still {value}', { value: plain }), plain] : [plain],
+      refs: [`key:${textOf(key)}`],
+      isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
+    }));
+  });
+  const lockBars = locks.map(({ client, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
+    key: `${startTs} ${from}`,
     from,
     to: to ?? round.to,
     hue: 'lock',
-    look: isExpired ? 'soft' : 'solid',
+    look: 'key',
+    isPrimary,
     labels: [
       ...(isExpired
         ? [t('locked by {client}, expired', { client }), t('expired')]
         : [t('locked by {client}', { client })]),
       client,
     ],
-    refs: [ref],
-    isMarked: i === locks.length - 1 && isMarked(ref),
+    refs: [lockRef],
+    isMarked: i === locks.length - 1 && isMarked(lockRef),
   }));
+  return [...valueBars, ...lockBars];
 }
 
 /** A wait that has only just begun has no length to tell. */
@@ -117,7 +137,7 @@ const waitLabels = (length: Micros): string[] =>
     ? [t('Waits')]
     : [t('Waits {time}', { time: seconds(length) }), seconds(length)];
 
-function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
+function framesOf(attempt: RaceAttempt, round: RaceRound): Caption[] {
   const span = { from: attempt.from, to: attempt.to ?? round.to };
   const time = seconds(lengthOf(attempt, round));
   if (attempt.isWasted) {
@@ -144,7 +164,7 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed'
 }
 
 /** The request that would close a cycle says whose lock it wanted, as the wait in the other lane does. */
-function refusalOf(client: NodeId, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
+function refusalOf(client: NodeId, round: RaceRound): Caption[] {
   const { outcome, attempts } = round;
   if (outcome.kind !== 'deadlock' || outcome.client !== client) return [];
   const stage = attempts
@@ -162,14 +182,14 @@ function refusalOf(client: NodeId, round: RaceRound): Omit<Note, 'isFramed' | 'i
   ];
 }
 
-export function notesOf(
+export function captionsOf(
   { client, losses }: ClientLane,
   round: RaceRound,
-  { isMarked, isTimed }: { isMarked: IsMarked; isTimed: boolean },
-): Note[] {
+  isTimed: boolean,
+): Caption[] {
   const attempts = round.attempts.filter((attempt) => attempt.client === client);
   const frames = attempts.flatMap((attempt) => framesOf(attempt, round));
-  const plain: Omit<Note, 'isFramed' | 'isMarked'>[] = [];
+  const plain: Caption[] = [];
   const { last, outcome } = round;
   if (isTimed && last?.client === client) {
     const label =
@@ -196,8 +216,5 @@ export function notesOf(
     if (attempts[i - 1]?.isWasted === true)
       plain.push({ from, to, hue: 'fault', labels: [t('starts over')], ref: 'mark:again' });
   }
-  return [
-    ...frames.map((note) => ({ ...note, isFramed: true, isMarked: isMarked(note.ref) })),
-    ...plain.map((note) => ({ ...note, isFramed: false, isMarked: isMarked(note.ref) })),
-  ];
+  return [...frames.map((frame) => ({ ...frame, isFramed: true })), ...plain];
 }

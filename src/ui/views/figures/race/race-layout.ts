@@ -1,71 +1,56 @@
 // Where everything of the figure Race goes. Its rounds share the height, and one scale of time.
 
+import { pairs } from 'd3';
 import { textOf } from '../../../../base/bytes.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { RaceFacts, RaceRound } from '../../../../projections/figures/race/race-facts.ts';
 import type { ClientLane, KeyLane } from '../../../../projections/figures/race/rounds.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Point } from '../../../drawing/geometry.ts';
+import { centreOf, sidesOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import { beside, either, inside } from '../../../drawing/placer.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import {
   axisEnd,
+  cutBefore,
+  labelLanes,
   layOutLanes,
-  type Bar,
   type Lane,
   type LanesLayout,
+  type PlacedLane,
+  type Stretch,
 } from '../kit/lanes-layout.ts';
-import { clientBars, lockBars, notesOf, type Note } from './race-bars.ts';
-import {
-  lineAround,
-  valuesAlong,
-  withCaptions,
-  withPadlocks,
-  type Caption,
-  type Room,
-  type Value,
-} from './race-captions.ts';
-import { cutsOf, drawnTime, type Stretch } from './race-time.ts';
-
-export interface KeyLine {
-  readonly ref: string;
-  readonly y: number;
-  readonly pieces: readonly (readonly [number, number])[];
-  readonly values: readonly Value[];
-  /** The middles of the padlocks that stand before the locks' labels. */
-  readonly padlocks: readonly number[];
-}
+import type { Note, Wish } from '../kit/notes.tsx';
+import { captionsOf, clientBars, keyBars, type Caption } from './race-bars.ts';
 
 export interface RoundLayout {
   readonly round: RaceRound;
-  readonly top: number;
   readonly titleY: number;
   readonly lanes: LanesLayout;
-  readonly captions: readonly Caption[];
-  readonly keys: readonly KeyLine[];
+  readonly frames: readonly (Caption & { readonly box: Box })[];
+  readonly notes: readonly Note[];
   /** Where messages were lost. Those that would cover each other are drawn once. */
   readonly losses: readonly Point[];
   readonly axisY: number;
-  readonly cuts: readonly Stretch[];
-  readonly room: Room;
-  /** The instant at the right end of the axis. */
-  readonly end: Micros;
 }
 
 type Props = Omit<DrawingProps<RaceFacts>, 'isSecret'>;
 
-type Row = { readonly client: ClientLane; readonly notes: Note[] } | { readonly key: KeyLane };
+type Row =
+  | { readonly client: ClientLane; readonly captions: Caption[] }
+  | { readonly key: KeyLane };
 
 /** Each height goes from its least to its most as the room grows. */
 const HEIGHTS = {
-  title: [24, 56],
-  client: [24, 76],
-  key: [19, 56],
-  keyGap: [8, 26],
+  title: [24, 64],
+  client: [24, 104],
+  key: [19, 76],
+  keyGap: [10, 40],
   /** Below a client's lane, for the labels of its short bars. */
-  labels: [16, 38],
+  labels: [18, 48],
   /** The same, if the lane may have captions too. */
-  captions: [26, 70],
+  captions: [26, 76],
   axis: [44, 76],
 } as const;
 
@@ -81,10 +66,10 @@ function heightsAt(share: number, narrow: boolean): Heights {
 }
 
 /** The keys lie between the first client and the others. */
-function rowsOf(round: RaceRound, { facts, isMarked }: Props): Row[] {
+function rowsOf(round: RaceRound, { facts }: Props): Row[] {
   const clients = round.clients.map((client) => ({
     client,
-    notes: notesOf(client, round, { isMarked, isTimed: facts.isTimed }),
+    captions: captionsOf(client, round, facts.isTimed),
   }));
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
@@ -92,8 +77,8 @@ function rowsOf(round: RaceRound, { facts, isMarked }: Props): Row[] {
 /** The last lane keeps room for captions, so that the axis does not jump when the first one appears. */
 function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
-  const hasNotes = rows.some((each) => 'notes' in each && each.notes.length > 0);
-  return row.notes.length > 0 || (row === rows.at(-1) && !hasNotes) ? 'captions' : 'labels';
+  const hasCaptions = rows.some((each) => 'captions' in each && each.captions.length > 0);
+  return row.captions.length > 0 || (row === rows.at(-1) && !hasCaptions) ? 'captions' : 'labels';
 }
 
 export function layOutRace(props: Props): { rounds: RoundLayout[]; height: number } {
@@ -122,11 +107,26 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
 /** Half a handle lies above the axis. */
 const AXIS_LEAD = 18;
 const SHORTEST_AXIS: Micros = 800_000;
+/** A longer stretch in which nothing changes is cut, so that the rest stays readable. */
+const LONGEST: Micros = 1_000_000;
+
+function cutsOf({ from, to, attempts, keys }: RaceRound): Stretch[] {
+  const spans = [
+    ...attempts.flatMap(({ stages }) => stages),
+    ...keys.flatMap(({ locks }) => locks),
+  ];
+  const instants = [from, to, ...spans.flatMap((span) => [span.from, span.to ?? to])];
+  return pairs(instants.filter((at) => at >= from && at <= to).toSorted((a, b) => a - b))
+    .filter(([before, after]) => after - before > LONGEST)
+    .map(([before, after]) => ({ from: before, to: after }));
+}
 
 /** The axis holds every round and every place of a handle, with room for the last value after the last lock. */
 function spanOf({ facts, handles, narrow }: Props): Micros {
   const latest = handles.flatMap(({ values }) => values.map((value) => Number(value) * 1e6 || 0));
-  const ends = facts.rounds.map((round) => drawnTime(round.from, cutsOf(round), round.to));
+  const ends = facts.rounds.map(
+    (round) => round.to - round.from - cutBefore(cutsOf(round), round.to),
+  );
   const end = Math.max(...ends, 0);
   const tail = end * (narrow ? 1.17 : 1.1);
   return Math.max(axisEnd(0, Math.max(SHORTEST_AXIS, end, ...latest)), tail);
@@ -148,8 +148,7 @@ function laneOf(row: Row, round: RaceRound, { props, heights }: Placing): Omit<L
       named: { name: shown(row.key.key), status: null, look: 'key', refs: [ref] },
       isMarked: isMarked(ref),
       height: heights.key,
-      barHeight: Math.max(leastType(props.narrow) + 6, heights.key * 0.75),
-      bars: lockBars(row.key, round, isMarked),
+      bars: keyBars(row.key, round, isMarked),
     };
   }
   const { client, diedAt } = row.client;
@@ -166,8 +165,36 @@ function laneOf(row: Row, round: RaceRound, { props, heights }: Placing): Omit<L
     isMarked: isMarked(ref),
     height: heights.client,
     barHeight: Math.max(22, heights.client * 0.88),
+    sides: ['below', 'right'],
     bars: clientBars(row.client, round, isMarked),
   };
+}
+
+/** A frame stands this far off its bars. */
+const FRAME = 4;
+
+/** A frame takes in the gap below its lane if its caption has room there. Any other caption stands below its stretch. */
+function placeCaption(
+  caption: Caption,
+  lane: PlacedLane,
+  { x, narrow }: LanesLayout,
+  isMarked: boolean,
+) {
+  const { from, to, hue, labels, ref, isFramed = false } = caption;
+  const width = Math.max(6, x(to) - x(from) + 2);
+  const bars = { x: x(from) - 2, y: lane.card.y - FRAME, width, height: lane.height + FRAME };
+  const height = Math.min(lane.gap - FRAME, isMarked ? 44 : 32);
+  const row = { x: bars.x + FRAME, y: bars.y + bars.height, width: width - 2 * FRAME, height };
+  const isHeld = isFramed && textWidth(labels.at(-1) ?? '', leastType(narrow), true) <= row.width;
+  const box = { ...bars, height: bars.height + (isHeld ? height : isFramed ? FRAME : 0) };
+  const spots = isHeld
+    ? inside(row)
+    : either(
+        beside(box, 'below'),
+        inside({ ...row, x: row.x - 90, width: width + 180 }, centreOf(row), 60),
+      );
+  const wish: Wish = { texts: labels, hue, refs: [ref], isMarked, isCentered: true, spots };
+  return { ...caption, box, wish };
 }
 
 const LOSSES_APART = 22;
@@ -177,58 +204,36 @@ function layOutRound(
   placing: Placing,
 ): RoundLayout {
   const { props, heights, top, span } = placing;
-  const { narrow, room: size } = props;
+  const { narrow, room, isMarked } = props;
   const cuts = cutsOf(round);
-  const drawn = (at: Micros): Micros => (at === Infinity ? span : drawnTime(round.from, cuts, at));
-  const onAxis = (bar: Bar): Bar => ({ ...bar, from: drawn(bar.from), to: drawn(bar.to) });
-  const placed = layOutLanes({
+  const lanes = layOutLanes({
     left: 5,
     top: top + heights.title,
-    width: size.width - 8,
+    width: room.width - 10,
     narrow,
-    from: 0,
-    to: span,
-    nameWidth: narrow ? 48 : 92,
-    lanes: rows.map((row) => {
-      const lane = laneOf(row, round, placing);
-      const gap = heights[gapOf(row, rows)];
-      return { ...lane, gap, bars: lane.bars.map(onAxis) };
-    }),
-  });
-  const [left = 0, right = 0] = placed.x.range();
-  const x = (at: Micros): number => placed.x(drawn(at));
-  const room = { x, left, right, narrow, large: narrow ? 18 : heights.client < 40 ? 22 : 24 };
-  const captions: Caption[] = [];
-  const keys: KeyLine[] = [];
-  const losses: Point[] = [];
-  const lanes = placed.lanes.map((lane, i) => {
-    const row = rows[i];
-    if (row === undefined) return lane;
-    if ('key' in row) {
-      const values = valuesAlong(lane, row.key, room);
-      const { bars, padlocks } = withPadlocks(lane.bars);
-      keys.push({ ref: lane.key, y: lane.y, pieces: lineAround(values, room), values, padlocks });
-      return { ...lane, bars };
-    }
-    const y = lane.y - lane.height / 2 - 1;
-    for (const { at } of row.client.losses)
-      if (!losses.some((each) => each.y === y && x(at) - each.x < LOSSES_APART))
-        losses.push({ x: x(at), y });
-    const captioned = withCaptions(lane, row.notes, room);
-    captions.push(...captioned.captions);
-    return captioned.lane;
-  });
-  return {
-    round,
-    top,
-    titleY: top + (heights.title - 6) / 2,
-    lanes: { ...placed, lanes },
-    captions,
-    keys,
-    losses,
-    axisY: placed.bottom + AXIS_LEAD,
+    from: round.from,
+    to: round.from + span + cutBefore(cuts, round.to),
     cuts,
-    room,
-    end: round.to + span - drawn(round.to),
-  };
+    nameWidth: narrow ? 48 : 92,
+    lanes: rows.map((row) => ({ ...laneOf(row, round, placing), gap: heights[gapOf(row, rows)] })),
+  });
+  const losses: Point[] = [];
+  const captions = lanes.lanes.flatMap((lane, i) => {
+    const row = rows[i];
+    if (row === undefined || 'key' in row) return [];
+    const y = lane.card.y - 1;
+    for (const x of row.client.losses.map(({ at }) => lanes.x(at)))
+      if (!losses.some((each) => each.y === y && x - each.x < LOSSES_APART)) losses.push({ x, y });
+    return row.captions.map((each) => placeCaption(each, lane, lanes, isMarked(each.ref)));
+  });
+  const frames = captions.filter(({ isFramed }) => isFramed);
+  const notes = labelLanes(lanes, {
+    // Only the part of a frame below the bars is in the way of words.
+    lines: frames.flatMap(({ box }) =>
+      sidesOf({ ...box, y: box.y + heights.client, height: box.height - heights.client }),
+    ),
+    wishes: captions.map(({ wish }) => wish),
+  });
+  const titleY = top + (heights.title - 6) / 2;
+  return { round, titleY, lanes, frames, notes, losses, axisY: lanes.bottom + AXIS_LEAD };
 }

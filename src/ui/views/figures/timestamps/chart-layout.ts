@@ -47,6 +47,8 @@ export interface Start {
 
 export interface Chart {
   readonly plot: Box;
+  /** Round numbers on the number line. */
+  readonly ticks: readonly { readonly ms: number; readonly y: number }[];
   readonly dots: readonly Dot[];
   /** The corners of the staircase of bounds. */
   readonly stairs: readonly Point[];
@@ -82,7 +84,7 @@ function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
   return oracle.stamps.map((stamp, i) => {
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
-    const radius = (narrow ? 5 : 7) + (refs.some(isMarked) ? 3 : 0);
+    const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
     // One millisecond is less than a pixel, but a timestamp above the bound must be seen above it.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
@@ -164,12 +166,14 @@ export function layOutChart(ask: ChartAsk): Chart {
   const dots = dotsOf(ask, y, level ?? null);
   const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
-  return { plot, dots, stairs, level: level ?? null, start, fall, pill: pillOf(ask, start) };
+  const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
+  return { plot, ticks, dots, stairs, level: level ?? null, start, fall, pill: pillOf(ask, start) };
 }
 
 /** The lines that no label may cross. */
-export const linesOf = ({ stairs, level, start, fall }: Chart): Segment[] =>
+export const linesOf = ({ dots, stairs, level, start, fall }: Chart): Segment[] =>
   [
+    ...pairs(dots, (from, to) => ({ from, to })),
     ...pairs(stairs, (from, to) => ({ from, to })),
     level,
     start?.clock,

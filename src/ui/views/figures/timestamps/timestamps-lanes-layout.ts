@@ -1,4 +1,4 @@
-// The lanes of the figure Timestamps: its bars, badges and arrows, and the labels that do not fit their bars.
+// The lanes of the figure Timestamps: its bars, badges and arrows, and their labels.
 
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Deed } from '../../../../projections/figures/timestamps/deeds.ts';
@@ -19,20 +19,20 @@ import type {
   TimestampsFacts,
 } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
-import { overlaps, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import { beside, either, inside } from '../../../drawing/placer.ts';
 import type { IconName } from '../../../components/icon.tsx';
-import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import {
+  labelLanes,
   layOutLanes,
   type Bar,
   type Lane,
   type LanesLayout,
-  type PlacedLabel,
 } from '../kit/lanes-layout.ts';
 import type { Named } from '../kit/name-card.tsx';
+import type { Note, Wish } from '../kit/notes.tsx';
 import type { Look } from '../kit/sheet.tsx';
-import { around, beside, placeNotes, type Note, type Spots, type Wish } from './notes-layout.ts';
 
 export interface LanesAsk {
   readonly facts: TimestampsFacts;
@@ -171,9 +171,7 @@ function leaseCaption(ask: LanesAsk, { lanes }: LanesLayout): Wish[] {
   const bar = lanes.find(({ key }) => key === awaited?.lease.node)?.bars.at(-1);
   if (awaited === null || bar === undefined) return [];
   const texts = unseenEndWords(nameOf(ask.facts, awaited.wait.node));
-  return [
-    { key: 'unseen-end', texts, sizes: [leastType(ask.narrow)], spots: beside(bar.box, 'right') },
-  ];
+  return [{ texts, sizes: [leastType(ask.narrow)], spots: beside(bar.box, 'right') }];
 }
 
 const ROOMY_GAP = 20;
@@ -197,6 +195,8 @@ function laneOf(ask: LanesAsk, party: Party): Lane {
     height,
     barHeight: Math.max(Math.min(height, 24), height * 0.8),
     gap,
+    // Between close lanes, a label below its bar would seem to belong to the next lane.
+    sides: gap < ROOMY_GAP ? ['right', 'left'] : ['right', 'left', 'below'],
     bars: role === 'client' ? deedBars(ask, node) : spans.map((span) => spanBar(ask, span)),
   };
 }
@@ -248,80 +248,35 @@ function overlapOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): Box | null {
   const [upper, lower] = lanes.filter(({ key }) => key === first.node || key === second.node);
   if (upper === undefined || lower === undefined) return null;
   const width = x(Math.min(first.to, second.to)) - x(second.from);
-  return { x: x(second.from), y: upper.y, width, height: lower.y - upper.y };
+  const reach = (upper.barHeight ?? upper.height) / 2;
+  return { x: x(second.from), y: upper.y + reach, width, height: lower.y - upper.y - 2 * reach };
 }
 
-function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[] {
-  const { layout, badges, overlap } = placed;
-  const small = leastType(ask.narrow);
-  const sizesOf = (refs: readonly string[]): number[] =>
-    refs.some(ask.isMarked) ? [...(ask.narrow ? [16] : [24, 20]), small + 2, small] : [small];
-  const bars = layout.lanes.flatMap(({ key, gap, bars: own }) =>
-    own
-      .filter(({ label }) => label === null)
-      .toReversed()
-      .map(({ box, labels, hue, refs = [], ...bar }): Wish => ({
-        key: `${key}/${bar.key}`,
-        texts: labels,
-        sizes: sizesOf(refs),
-        hue,
-        isBold: hue !== 'cloth',
-        refs,
-        // Between close lanes, a label below its bar would seem to belong to the next lane.
-        spots:
-          gap < ROOMY_GAP ? beside(box, 'right', 'left') : beside(box, 'right', 'left', 'below'),
-      })),
-  );
-  const instants = badges
-    .filter(({ instant }) => instant.kind !== 'died')
-    .map(({ key, instant, hue, refs, radius, x, y }): Wish => {
-      const box = around({ x, y }, radius);
-      const spots =
-        instant.kind === 'cut'
-          ? beside({ ...box, y, height: 0 }, 'above-right', 'above-left')
-          : instant.kind === 'restart'
-            ? beside(box, 'left', 'below', 'right')
-            : beside(box, 'right', 'below', 'left');
-      return {
-        key,
-        texts: instantWords(instant),
-        sizes: sizesOf(refs),
-        hue,
-        isBold: true,
-        refs,
-        spots,
-      };
-    });
-  const refs = ['mark:overlap'];
-  const both = (overlap === null ? [] : [overlap]).map((box): Wish => {
-    const spots: Spots = (size) => [
-      ...(size.width + 8 <= box.width ? beside(box, 'inside')(size) : []),
-      ...beside(box, 'right', 'left')(size),
-    ];
-    return {
-      key: 'overlap',
-      texts: overlapWords(),
-      sizes: sizesOf(refs),
-      hue: 'fault',
-      isBold: true,
-      refs,
-      spots,
-    };
-  });
-  const isFirst = ({ refs: own = [] }: Wish): number => Number(own.some(ask.isMarked));
-  return [...both, ...bars, ...instants, ...leaseCaption(ask, layout)].toSorted(
-    (a, b) => isFirst(b) - isFirst(a),
-  );
+function badgeWish({ isMarked }: LanesAsk, badge: PlacedBadge): Wish {
+  const { instant, hue, refs, radius, y } = badge;
+  const box = around(badge, radius);
+  const spots =
+    instant.kind === 'cut'
+      ? beside({ ...box, y, height: 0 }, 'above-right', 'above-left')
+      : instant.kind === 'restart'
+        ? beside(box, 'left', 'below', 'right')
+        : beside(box, 'right', 'below', 'left');
+  return { texts: instantWords(instant), hue, refs, isMarked: refs.some(isMarked), spots };
 }
 
-/** The label of a marked bar has at least this size, if the figure is wide. */
-const LARGE = 18;
+const overlapWish = ({ isMarked }: LanesAsk, box: Box): Wish => ({
+  texts: overlapWords(),
+  hue: 'fault',
+  refs: ['mark:overlap'],
+  isMarked: isMarked('mark:overlap'),
+  spots: either(inside(box), beside(box, 'right', 'left')),
+});
 
 export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
   const { facts, parties, top, width, to, narrow } = ask;
   const lanes = parties.map((party) => laneOf(ask, party));
-  const nameWidth = narrow ? 62 : 128;
-  const plain = layOutLanes({
+  const nameWidth = narrow ? 66 : 132;
+  const layout = layOutLanes({
     left: 0,
     top,
     width,
@@ -331,45 +286,19 @@ export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
     lanes,
     nameWidth,
   });
-  const badges = badgesOf(ask, plain);
-  const badgeBoxes = badges.map((badge) => around(badge, badge.radius));
-  // A label is placed with the others if its bar has no room for it, or a badge would cover it.
-  const layout = {
-    ...plain,
-    lanes: plain.lanes.map((lane) => ({
-      ...lane,
-      bars: lane.bars.map((bar) => {
-        const { label } = bar;
-        const isKept =
-          label?.isInside === true &&
-          (narrow || bar.isMarked !== true || label.size >= LARGE) &&
-          !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
-        return isKept ? bar : { ...bar, label: null };
-      }),
-    })),
-  };
-  const placed = {
-    layout,
-    badges,
-    answers: answersOf(ask, layout),
-    overlap: overlapOf(ask, layout),
-  };
-  const [left = 0] = layout.x.range();
-  const notes = placeNotes(wishesOf(ask, placed), {
-    area: { x: left, y: top - 2, width: width - left, height: layout.bottom - top + 2 },
-    boxes: [...layout.lanes.flatMap(({ bars }) => bars.map(({ box }) => box)), ...badgeBoxes],
-    lines: [...placed.answers, ...sidesOf(placed.overlap)],
+  const badges = badgesOf(ask, layout);
+  const answers = answersOf(ask, layout);
+  const overlap = overlapOf(ask, layout);
+  const notes = labelLanes(layout, {
+    boxes: badges.map((badge) => around(badge, badge.radius)),
+    lines: [...answers, ...(overlap === null ? [] : sidesOf(overlap))],
+    wishes: [
+      ...(overlap === null ? [] : [overlapWish(ask, overlap)]),
+      ...badges
+        .filter(({ instant }) => instant.kind !== 'died')
+        .map((each) => badgeWish(ask, each)),
+      ...leaseCaption(ask, layout),
+    ],
   });
-  return { ...placed, notes };
-}
-
-function sidesOf(box: Box | null): Segment[] {
-  if (box === null) return [];
-  const bottom = box.y + box.height;
-  return [box.x, box.x + box.width].map((x) => ({ from: { x, y: box.y }, to: { x, y: bottom } }));
-}
-
-function boxOf({ text, x, y, size }: PlacedLabel): Box {
-  const width = textWidth(text, size, true);
-  return { x: x - width / 2, y: y - size * 0.3, width, height: size * 0.6 };
+  return { layout, badges, answers, overlap, notes };
 }

@@ -48,8 +48,9 @@ export function layOutTimestamps(props: Props) {
   const head = narrow ? 24 : 40;
   const foot = moment === undefined ? 0 : narrow ? 40 : 46;
   const free = room.height - head - AXIS - 4 - foot;
-  const share = (oracle === null ? free : free * 0.4) / Math.max(1, parties.length);
-  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 124 : 54));
+  const share =
+    (oracle === null ? free : free * (facts.showsBound ? 0.4 : 0.5)) / Math.max(1, parties.length);
+  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 124 : 66));
   const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
   const axis = head + chartHeight;
   const to = endOf(facts, moment);

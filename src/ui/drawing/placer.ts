@@ -1,0 +1,113 @@
+// The one placer of labels. Each label takes the first free spot that it is offered, so the most important must come first.
+// A label that fits nowhere is left out, so none overlap.
+
+import type { Size } from '../components/use-size.ts';
+import {
+  centreOf,
+  crosses,
+  grown,
+  overlaps,
+  within,
+  type Box,
+  type Point,
+  type Segment,
+} from './geometry.ts';
+
+/** The top left corners at which a label of this size may stand, the best first. */
+export type Spots = (size: Size, taken: readonly Box[]) => Point[];
+
+/** A label keeps this distance from what stands at its sides. */
+const APART = 7;
+
+const clamped = (start: number, length: number, from: number, room: number): number =>
+  Math.max(from, Math.min(start, from + room - length));
+
+export class Placer {
+  readonly #area: Box;
+  readonly #taken: Box[];
+  readonly #lines: readonly Segment[];
+
+  /** Labels stay inside the area, and clear of the boxes and the lines. */
+  constructor(area: Box, boxes: readonly Box[] = [], lines: readonly Segment[] = []) {
+    this.#area = area;
+    this.#taken = [...boxes];
+    this.#lines = lines;
+  }
+
+  avoid(...boxes: readonly Box[]): void {
+    this.#taken.push(...boxes);
+  }
+
+  /** Places the first choice that has room. Only as a last resort does it push one in from the side of the area. */
+  place<Choice extends Size>(choices: readonly Choice[], spots: Spots): (Choice & Point) | null {
+    const area = this.#area;
+    for (const choice of choices) {
+      const { width, height } = choice;
+      const offered = spots(choice, this.#taken);
+      const pushed = offered.map(({ x, y }) => ({ x: clamped(x, width, area.x, area.width), y }));
+      const spot = [...offered, ...pushed].find(({ x, y }) =>
+        this.#isFree({ x, y, width, height }),
+      );
+      if (spot === undefined) continue;
+      this.avoid({ x: spot.x - APART, y: spot.y, width: width + 2 * APART, height });
+      return { ...choice, x: spot.x, y: spot.y };
+    }
+    return null;
+  }
+
+  #isFree(box: Box): boolean {
+    // Rounding must not turn a touch into an overlap.
+    const core = grown(box, -0.01);
+    return (
+      within(core, this.#area) &&
+      !this.#taken.some((other) => overlaps(core, other)) &&
+      !this.#lines.some((line) => crosses(line, core))
+    );
+  }
+}
+
+export type Side = 'right' | 'left' | `${'above' | 'below'}${'' | '-left' | '-right'}`;
+
+/** The spots on these sides of a box. */
+export const beside =
+  (box: Box, ...sides: readonly Side[]): Spots =>
+  ({ width, height }) =>
+    sides.map((side) => {
+      let x = box.x + (box.width - width) / 2;
+      let y = box.y + (box.height - height) / 2;
+      if (side.endsWith('left')) x = box.x - width - APART;
+      if (side.endsWith('right')) x = box.x + box.width + APART;
+      if (side.startsWith('above')) y = box.y - height - 2;
+      if (side.startsWith('below')) y = box.y + box.height + 2;
+      return { x, y };
+    });
+
+const distance = ({ x, y, width, height }: Box, to: Point): number =>
+  Math.hypot(Math.max(x - to.x, 0, to.x - x - width), Math.max(y - to.y, 0, to.y - y - height));
+
+/** The spots in an area, from the nearest to a point to those that are `reach` away. They go around what is taken. */
+export const inside =
+  (area: Box, near: Point = centreOf(area), reach = Infinity): Spots =>
+  ({ width, height }, taken) => {
+    const others = taken.filter((box) => overlaps(box, area));
+    const xs = [
+      clamped(near.x - width / 2, width, area.x, area.width),
+      ...others.flatMap((box) => [box.x + box.width + APART / 2, box.x - APART / 2 - width]),
+    ];
+    const ys = [
+      clamped(near.y - height / 2, height, area.y, area.height),
+      ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
+    ];
+    // A label is easier to match with its point if it stands level with it.
+    const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
+    return xs
+      .flatMap((x) => ys.map((y) => ({ x, y, width, height })))
+      .filter((box) => within(box, grown(area, 0.01)) && distance(box, near) <= reach)
+      .toSorted((a, b) => away(a) - away(b));
+  };
+
+/** The spots of each in turn. */
+export const either =
+  (...all: readonly Spots[]): Spots =>
+  (size, taken) =>
+    all.flatMap((spots) => spots(size, taken));

@@ -1,0 +1,98 @@
+// The words of a figure that must find their own place: what each wishes, and how it is drawn.
+
+import type { ReactNode } from 'react';
+import { textWidth } from '../../../../language/text-width.ts';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import type { Placer, Spots } from '../../../drawing/placer.ts';
+import { leastType } from './drawing.ts';
+import { Label, Thing } from './sheet.tsx';
+
+interface Voice {
+  /** Words without a hue are muted. All others but `cloth` are bold. */
+  readonly hue?: Hue;
+  readonly refs?: readonly string[];
+  /** Marked words choose their place first, and would rather be short than small. */
+  readonly isMarked?: boolean;
+  readonly isCentered?: boolean;
+  /** They stand on a solid tile of their hue. */
+  readonly isOnSolid?: boolean;
+}
+
+export interface Wish extends Voice {
+  /** The wordings, from the longest to the shortest. A line break starts a line in plain type. */
+  readonly texts: readonly string[];
+  /** The sizes of type, from the largest to the smallest, if they are not the usual ones. */
+  readonly sizes?: readonly number[];
+  readonly spots: Spots;
+  /** This is shown if no wording finds a place. */
+  readonly otherwise?: Note | null;
+}
+
+export interface Note extends Voice, Box {
+  readonly lines: readonly { readonly text: string; readonly size: number }[];
+}
+
+const LEADING = 1.25;
+
+export const largeSizes = (narrow: boolean): number[] => (narrow ? [18, 16] : [26, 22, 18]);
+
+export const sizesOf = (narrow: boolean, isMarked = false): number[] => [
+  ...(isMarked ? largeSizes(narrow) : []),
+  leastType(narrow) + 2,
+  leastType(narrow),
+];
+
+export function placeNote(placer: Placer, wish: Wish, narrow: boolean): Note | null {
+  const { texts, sizes = sizesOf(narrow, wish.isMarked), spots, otherwise, ...voice } = wish;
+  const choiceOf = (wording: string, first: number) => {
+    const rest = Math.min(first, leastType(narrow) + 1);
+    const lines = wording.split('\n').map((text, i) => ({ text, size: i === 0 ? first : rest }));
+    const width = Math.max(...lines.map(({ text, size }) => textWidth(text, size, true)));
+    return { ...voice, lines, width, height: LEADING * (first + rest * (lines.length - 1)) };
+  };
+  const choices = wish.isMarked
+    ? sizes.flatMap((size) => texts.map((text) => choiceOf(text, size)))
+    : texts.flatMap((text) => sizes.map((size) => choiceOf(text, size)));
+  return placer.place(choices, spots) ?? otherwise ?? null;
+}
+
+export const placeNotes = (placer: Placer, wishes: readonly Wish[], narrow: boolean): Note[] =>
+  wishes
+    .toSorted((a, b) => Number(b.isMarked ?? false) - Number(a.isMarked ?? false))
+    .flatMap((wish) => placeNote(placer, wish, narrow) ?? []);
+
+export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
+  return notes.map((note, key) => {
+    const { x, y, width, height, lines, hue, refs = [], isMarked, isCentered, isOnSolid } = note;
+    const weight = isMarked ? 700 : hue === undefined || hue === 'cloth' ? 400 : 600;
+    const drawn = lines.map(({ text, size }, i) => (
+      <Label
+        key={i}
+        x={isCentered ? x + width / 2 : x}
+        y={
+          i === 0
+            ? y + (size * LEADING) / 2
+            : y + height - (lines.length - i - 0.5) * size * LEADING
+        }
+        size={size}
+        weight={i === 0 ? weight : 400}
+        anchor={isCentered ? 'middle' : 'start'}
+        hue={hue ?? 'ink'}
+        ink={isOnSolid ? 'on' : hue === undefined ? 'muted' : 'hue'}
+      >
+        {text}
+      </Label>
+    ));
+    // Without a name of their own, words let the pointer reach the thing below them.
+    return refs.length === 0 ? (
+      <g key={key} pointerEvents="none">
+        {drawn}
+      </g>
+    ) : (
+      <Thing key={key} refs={refs}>
+        {drawn}
+      </Thing>
+    );
+  });
+}
