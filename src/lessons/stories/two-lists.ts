@@ -82,7 +82,7 @@ export const twoLists: TrueStory = {
         id: 'check',
         do: ['consistency-check r1'],
         until: DIFFERS,
-        show: ['all-stores', 'region'],
+        show: ['all-stores', 'region', 'hashes'],
         highlight: ['store:s2', 'store:s3'],
         title: 'The consistency check fails.',
         say: '[S2](store:s2) and [S3](store:s3) hashed their members and data at the same entry, and the hashes differ. Look around before you name the cause.',

@@ -10,6 +10,7 @@ import type { SceneSource } from '../../scenes/scene-format.ts';
 import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
 import { fourStores } from '../../lessons/scenes/four-stores.ts';
 import { twoStores } from '../../lessons/scenes/two-stores.ts';
+import { twoLists } from '../../lessons/stories/two-lists.ts';
 
 const ASK = { region: 1, show: [], highlight: [] };
 
@@ -103,4 +104,19 @@ test('an empty cluster has no cards and no majority to speak of', () => {
   const facts = MAJORITY.facts({ world: newWorld(), records: [], now: 0 }, ASK);
   expect([facts.cards, MAJORITY.text(facts, false)]).toEqual([[], []]);
   expect(verdictOf(facts)).toBe('No store has a replica yet.');
+});
+
+test('the survivors’ cards show their missing link, and later their different hashes', async () => {
+  const at = await stepsOf(twoLists.scene);
+  expect(at('lost').cards.map(({ reaches }) => reaches)).toEqual([null, [], [], null]);
+  expect(MAJORITY.text(at('lost'), false).join(' ')).toMatch(
+    /S2: .*no link to S3\..*no link to S2/,
+  );
+  expect(at('back').cards.map(({ reaches }) => reaches)).toEqual([null, ['s3'], ['s2'], null]);
+  expect(at('check').cards.map(({ check }) => check?.isEqual)).toEqual([
+    undefined,
+    true,
+    false,
+    undefined,
+  ]);
 });

@@ -44,10 +44,17 @@ export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candida
 }
 
 /** How many rows a round needs for its stacks and their line, and how many below them. */
-export function rowsOf(facts: ElectionFacts, round: Round): { above: number; below: number } {
+export function rowsOf(
+  facts: ElectionFacts,
+  round: Round,
+  isSecret: boolean,
+): { above: number; below: number } {
   const ballots = round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy));
   return {
-    above: Math.max(round.needed ?? 0, ...ballots.map((each) => each.filter(isGranted).length)),
+    above: Math.max(
+      showsMajority(facts, round, isSecret) ? (round.needed ?? 0) : 0,
+      ...ballots.map((each) => each.filter(isGranted).length),
+    ),
     below: Math.max(0, ...ballots.map((each) => each.filter((vote) => !isGranted(vote)).length)),
   };
 }

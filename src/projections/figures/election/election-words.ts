@@ -8,7 +8,7 @@ import type { Hue, Verdict } from '../kit/figure.ts';
 import type { ElectionFacts, Elector } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
 import { decidersOf, outcomeOf } from './election-outcome.ts';
-import { isOpen, winnersOf, type Round, type Vote } from './vote-rounds.ts';
+import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-rounds.ts';
 
 const said = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
 
@@ -139,6 +139,15 @@ export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
     },
   );
   return [long, short];
+}
+
+/** Who asked in a round. */
+export function roundCaption({ candidacies, from }: Round, { stores }: ElectionFacts): string {
+  const count = candidacies.length;
+  if (count === 1) return t('{store} alone', { store: nodeName(candidacies[0]?.store ?? '') });
+  if (candidacies.some(({ at }) => at - from > TOGETHER))
+    return nodeNames(candidacies.map(({ store }) => store).toSorted());
+  return count === stores.length ? t('all at once') : t('{count} at once', { count });
 }
 
 function refusalWords(voter: string, { refusal }: Vote): string[] {

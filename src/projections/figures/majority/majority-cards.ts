@@ -29,6 +29,11 @@ export interface StoreCard {
   readonly isCutOff: boolean;
   /** The leader, if it is out of this store's reach. Without a leader, it is any running member that is. */
   readonly cannotReach: NodeId | null;
+  /** The other live stores with a card that it can talk to. It is null while the store is down. */
+  readonly reaches: readonly NodeId[] | null;
+  /** What it found in its newest consistency check, compared with the leader's hash. */
+  readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
+  readonly isInstalling: boolean;
   readonly peer: PeerId | null;
   readonly copy: Copy | null;
   readonly zone: string | null;
@@ -92,6 +97,17 @@ function standingWithout({ world, records }: FigureRun, region: RegionId, store:
   return hasDeleted ? 'tombstone' : 'vacant';
 }
 
+function checkOf({ records }: FigureRun, region: RegionId, store: NodeId): StoreCard['check'] {
+  const event = records.findLast(
+    (it) =>
+      it.event.type === 'raftstore/hash-verified' &&
+      it.event.region === region &&
+      it.id.node === store,
+  )?.event;
+  if (event?.type !== 'raftstore/hash-verified') return null;
+  return { hash: event.hash, isEqual: event.hash === event.leaderHash };
+}
+
 interface CardsAsk {
   readonly region: RegionId;
   /** The stores without a replica get a card too. */
@@ -111,26 +127,31 @@ export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: Card
     hasAll ||
     (members?.includes(store) ?? true) ||
     world.replicas[store]?.[region]?.role === 'leader';
-  return storesOf(world)
-    .filter(isShown)
-    .map((store) => {
-      const { kind } = storeStatus(world, store);
-      const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
-      const standing =
-        replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
-      const isLed = leader !== null && leader !== store;
-      const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
-      const hasCopy = replica?.initialized === true && key !== null;
-      return {
-        store,
-        standing: kind === 'destroyed' ? kind : standing,
-        isCutOff: kind === 'cut-off',
-        cannotReach: kind === 'running' ? (apart ?? null) : null,
-        peer: replica?.peer ?? null,
-        copy: hasCopy ? copyOf(run, replica, key, committed) : null,
-        zone: zoneOf(world, store),
-        delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
-        atPd: infoOf(world, store)?.state ?? null,
-      };
-    });
+  const stores = storesOf(world).filter(isShown);
+  const alive = stores.filter((store) => isAlive(world, store));
+  return stores.map((store) => {
+    const { kind } = storeStatus(world, store);
+    const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
+    const standing =
+      replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
+    const isLed = leader !== null && leader !== store;
+    const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
+    const hasCopy = replica?.initialized === true && key !== null;
+    return {
+      store,
+      standing: kind === 'destroyed' ? kind : standing,
+      isCutOff: kind === 'cut-off',
+      cannotReach: kind === 'running' ? (apart ?? null) : null,
+      reaches: alive.includes(store)
+        ? alive.filter((other) => other !== store && canTalk(world, other, store))
+        : null,
+      check: replica === undefined ? null : checkOf(run, region, store),
+      isInstalling: alive.includes(store) && Boolean(replica?.installing),
+      peer: replica?.peer ?? null,
+      copy: hasCopy ? copyOf(run, replica, key, committed) : null,
+      zone: zoneOf(world, store),
+      delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
+      atPd: infoOf(world, store)?.state ?? null,
+    };
+  });
 }

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { Bounds } from '../../../tikv/raftstore/region.ts';
 import { operationStatus } from '../../clients/operation-status.ts';
 import { leadersOf, operation, storesOf } from '../../cluster/questions.ts';
 import { mapRegions, regionAt } from '../../cluster/region-map.ts';
@@ -25,6 +26,7 @@ export type MajorityPart =
   | 'zones'
   | 'delays'
   | 'peers'
+  | 'hashes'
   | 'tombstones'
   | 'pd'
   | 'region'
@@ -46,6 +48,8 @@ export interface Request {
 export interface MajorityFacts {
   readonly parts: readonly string[];
   readonly region: RegionId;
+  /** It is null if the Region does not exist. */
+  readonly bounds: Bounds | null;
   readonly regions: number;
   readonly stores: number;
   readonly key: Bytes | null;
@@ -143,6 +147,7 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
   return {
     parts,
     region,
+    bounds: mapped ? { startKey: mapped.region.startKey, endKey: mapped.region.endKey } : null,
     regions: regions.length,
     stores: storesOf(world).length,
     key,

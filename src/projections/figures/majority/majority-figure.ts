@@ -18,6 +18,7 @@ const PARTS: Readonly<Record<MajorityPart, () => string>> = {
   zones: () => t('each store’s zone label'),
   delays: () => t('each store’s delay from the leader, and how long the last write took'),
   peers: () => t('the peer id of each replica'),
+  hashes: () => t('each replica’s hash in its newest consistency check'),
   tombstones: () => t('which stores have deleted a replica'),
   pd: () => t('which replica PD moves, and which stores it misses'),
   region: () => t('the Region’s name, even if it is the only one'),
@@ -33,7 +34,7 @@ export const MAJORITY: Figure<MajorityFacts> = {
     both: { hue: 'ink', about: () => t('the stores that are in both groups') },
     voters: { hue: 'election', about: () => t('the voters, or the newest list of them') },
     'old-voters': { hue: 'lock', about: () => t('the old voters, or another list of them') },
-    open: { hue: 'lock', about: () => t('the values that are not committed') },
+    open: { hue: 'replication', about: () => t('the values that are not committed') },
     spare: { hue: 'commit', about: () => t('the replicas to spare, in the stacks') },
   },
   handles: {

@@ -24,23 +24,43 @@ export function statusWord(facts: MajorityFacts, { standing }: StoreCard): strin
 
 /** The one thing that is most wrong with a store, apart from its status. */
 export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
-  const { isCutOff, cannotReach, copy, atPd } = card;
+  const { isCutOff, cannotReach, reaches, check, copy, atPd } = card;
   if (isCutOff) return { text: t('cut off'), hue: 'fault' };
   if (shows(facts, 'pd') && (atPd === 'Disconnected' || atPd === 'Down'))
     return { text: t('PD: {state}', { state: atPd }), hue: 'fault' };
   if (shows(facts, 'values') && copy?.state === 'open')
-    return { text: t('not committed'), hue: 'lock' };
+    return { text: t('not committed'), hue: 'replication' };
+  if (card.isInstalling) return { text: t('installs a snapshot'), hue: 'replication' };
+  if (shows(facts, 'hashes') && check?.isEqual === false)
+    return { text: t('differs from the leader'), hue: 'fault' };
+  // With two leaders, every store misses one of them, so it says more whom a store does reach.
+  const others = facts.cards.filter((other) => other !== card && other.reaches !== null);
+  if (facts.leaders.length > 1 && reaches?.length && reaches.length < others.length)
+    return { text: t('reaches only {stores}', { stores: nodeNames(reaches) }), hue: 'fault' };
   if (cannotReach !== null && facts.leaders.length <= 1)
     return { text: t('no link to {store}', { store: nodeName(cannotReach) }), hue: 'fault' };
   const hasMissed = shows(facts, 'values') && copy?.state === 'missed';
   return hasMissed ? { text: t('lacks the write'), hue: 'cloth' } : null;
 }
 
-/** Where a store is, in one line for each part that asks. An empty line keeps the cards alike. */
-export function placeLines(facts: MajorityFacts, { zone, delay }: StoreCard): string[] {
-  const label = zone === null ? t('no label') : t('zone {zone}', { zone });
-  const away = delay === null ? '' : t('{ms} ms', { ms: Math.round(delay / 1000) });
-  return [...(shows(facts, 'zones') ? [label] : []), ...(shows(facts, 'delays') ? [away] : [])];
+/** What a card says besides its value, in one line for each part that asks. */
+export function detailsOf(facts: MajorityFacts, { zone, delay, peer, check }: StoreCard): string[] {
+  return [
+    shows(facts, 'zones') && (zone === null ? t('no label') : t('zone {zone}', { zone })),
+    shows(facts, 'delays') && delay !== null && t('{ms} ms', { ms: Math.round(delay / 1000) }),
+    shows(facts, 'peers') && peer !== null && t('peer {peer}', { peer }),
+    shows(facts, 'hashes') &&
+      check !== null &&
+      t('hash {hash}', { hash: (check.hash >>> 0).toString(16).padStart(8, '0') }),
+  ].filter((line) => line !== false);
+}
+
+/** These words take the place of the data that a store does not have. */
+export function absenceOf(facts: MajorityFacts, { standing }: StoreCard): string | null {
+  if (standing === 'destroyed') return t('Its keys are gone.');
+  if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('Its replica was deleted.');
+  if (standing === 'empty') return t('no data yet');
+  return null;
 }
 
 export function requestRemark({ type, status, ...request }: Request): Remark {
@@ -96,8 +116,7 @@ function cardSentence(facts: MajorityFacts, card: StoreCard): string {
   const value = shows(facts, 'values') ? (card.copy?.value ?? null) : null;
   const details = [
     statusWord(facts, card),
-    ...placeLines(facts, card),
-    shows(facts, 'peers') && card.peer !== null ? t('peer {peer}', { peer: card.peer }) : '',
+    ...detailsOf(facts, card),
     value === null
       ? ''
       : t('{key} = {value}', { key: shown(facts.key ?? ''), value: shown(value) }),

@@ -3,6 +3,7 @@
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { drawnAt } from '../../actions/thing-element.ts';
+import { StoreCard, type CardLook } from '../../drawing/store-card.tsx';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useSplitAim } from '../../state/selection/aim-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
@@ -132,12 +133,12 @@ function click(
 /** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */
 function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
   if (glide === null) return null;
-  const ghost = (id: string, status: string, opacity: number): ReactNode => (
-    <div
+  const ghost = (id: string, look: CardLook, opacity: number): ReactNode => (
+    <StoreCard
       key={id}
-      className="store-card replica-passing"
+      look={look}
+      className="replica-passing"
       style={{ ...styleOf(boxIn(boxes, id)), opacity }}
-      data-mark={status}
     />
   );
   return [

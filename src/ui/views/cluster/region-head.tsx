@@ -82,7 +82,7 @@ export function RegionHead(): ReactNode {
       )}
       <button
         type="button"
-        className="region-name"
+        className="region-crumb"
         data-region={region}
         aria-pressed={isSelected}
         onClick={({ shiftKey }) => chooseRegion(region, shiftKey)}

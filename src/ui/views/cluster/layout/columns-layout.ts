@@ -26,7 +26,7 @@ const NARROWEST_IN_ZONE = 60;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
 const THREAD = 28;
-const STRIPE = { usual: 12, thickest: 36 };
+const STRIPE = { usual: 12, thickest: 52 };
 const FOOT = 10;
 /** A minor store keeps this part of an even share. */
 const MINOR = 0.5;
@@ -156,7 +156,7 @@ export function planColumns(
   const { column, widths, top, storeHead, room, name, margin, width } = frame;
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
-  const highest = column < 110 || closed > MANY ? 100 : rows.length > 2 ? 120 : CARD.highest;
+  const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
   const own = cardHeights(overview.topic, rows.length);
   const most = own?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
   const card = Math.floor(clamp(frame.lowest, share - (closed > 0 ? THREAD : frame.thread), most));

@@ -20,8 +20,8 @@ export function cardHeights(
   isNarrow = false,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
-  if (topic === 'zones') return { lowest: 70, highest: 170 };
-  return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 190 : 300 } : null;
+  if (topic === 'zones') return { lowest: 70, highest: 270 };
+  return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 220 : 300 } : null;
 }
 
 /** How many tiles fit in an area, if the topic has tiles of its own. */

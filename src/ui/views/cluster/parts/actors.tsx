@@ -12,6 +12,7 @@ import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { ACTOR_PADDING, placeSteps } from '../layout/actors-layout.ts';
 import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
+import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './stores.tsx';
 
@@ -55,7 +56,13 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
     </span>
   ));
   return (
-    <div className="actor" style={styleOf(box)} data-mark={status} data-names={`client:${node}`}>
+    <StoreCard
+      look={status}
+      isNode
+      className="actor"
+      style={styleOf(box)}
+      data-names={`client:${node}`}
+    >
       <button
         type="button"
         className="actor-main"
@@ -86,7 +93,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
           {chips}
         </button>
       )}
-    </div>
+    </StoreCard>
   );
 }
 
@@ -95,10 +102,16 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   const selected = useSelectedNode();
   const box = boxIn(boxes, idOf.pd);
   const name = <strong>{nodeName(PD_NODE)}</strong>;
-  const card = { className: 'actor', style: styleOf(box), title: doing, 'data-tone': tone };
+  const card = {
+    isNode: true,
+    className: 'actor',
+    style: styleOf(box),
+    title: doing,
+    'data-tone': tone,
+  };
   if (members.length === 0)
     return (
-      <div {...card} data-mark={status} data-names={namesOf('pd', node)}>
+      <StoreCard {...card} look={status} data-names={namesOf('pd', node)}>
         <button
           type="button"
           className="actor-main"
@@ -111,10 +124,10 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           </span>
           <span className="actor-doing">{clippedToLines(doing, box)}</span>
         </button>
-      </div>
+      </StoreCard>
     );
   return (
-    <div {...card} role="group" aria-label={t('PD’s members')} data-names="pd">
+    <StoreCard {...card} look="up" role="group" aria-label={t('PD’s members')} data-names="pd">
       <p className="actor-group ellipsis">
         {name} {doing}
       </p>
@@ -137,7 +150,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           <span className="ellipsis">{member.words}</span>
         </button>
       ))}
-    </div>
+    </StoreCard>
   );
 }
 

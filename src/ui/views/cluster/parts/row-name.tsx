@@ -9,6 +9,7 @@ import type { RegionId } from '../../../../tikv/ids.ts';
 import { showRegion } from '../../../actions/table/one-region-actions.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
+import { RegionName } from '../../../drawing/region-name.tsx';
 import { setViewer, useViewer } from '../../../state/selection/viewer-store.ts';
 import { fitting, styleOf } from './place.ts';
 import { Meter, RemarkWords } from './remark.tsx';
@@ -72,6 +73,21 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
   const names = rowNames(row);
   const name = fitting(names, 15, isInline ? 130 : box.width - 14);
   const more = moreWords(row);
+  const hint = t('{keys}: open this Region', { keys: names[0] ?? '' });
+  const opener = (
+    <button
+      type="button"
+      className="row-keys"
+      tabIndex={-1}
+      aria-label={hint}
+      title={hint}
+      onClick={() => showRegion(region)}
+    >
+      <span className="ellipsis">{name}</span>
+      <Icon name="right" />
+    </button>
+  );
+  const idButton = { tabIndex: -1, 'aria-pressed': isSelected, 'data-region': region };
   return (
     <div
       className="row-name"
@@ -81,30 +97,15 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
       data-inline={isInline || undefined}
       data-thin={(!isInline && box.height < 60) || undefined}
     >
-      {isNamed && isDetached ? (
-        <>
-          <span className="row-keys">{name}</span>
-          <span>{t('Region {region}', { region })}</span>
-        </>
-      ) : isNamed ? (
-        <>
-          <button
-            type="button"
-            className="row-keys"
-            tabIndex={-1}
-            aria-label={t('{keys}: open this Region', { keys: names[0] ?? '' })}
-            title={t('{keys}: open this Region', { keys: names[0] ?? '' })}
-            onClick={() => showRegion(region)}
-          >
-            <span className="ellipsis">{name}</span>
-            <Icon name="right" />
-          </button>
-          <button type="button" tabIndex={-1} aria-pressed={isSelected} data-region={region}>
-            {t('Region {region}', { region })}
-          </button>
-        </>
+      {isNamed ? (
+        <RegionName
+          keys={isDetached ? name : opener}
+          region={region}
+          isStacked={!isInline}
+          idButton={isDetached ? undefined : idButton}
+        />
       ) : (
-        <span className={isInline ? 'unseen' : 'row-keys'}>{name}</span>
+        <strong className={isInline ? 'unseen' : undefined}>{name}</strong>
       )}
       {remark && <RemarkWords remark={remark} />}
       {remark?.share !== undefined && !isInline && (

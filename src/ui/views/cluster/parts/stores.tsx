@@ -9,6 +9,7 @@ import { duration, nodeName, series } from '../../../../projections/state/format
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { type Box, grown, type Point } from '../../../drawing/geometry.ts';
+import { StoreCard } from '../../../drawing/store-card.tsx';
 import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
@@ -25,24 +26,29 @@ export const useSelectedNode = (): NodeId | null =>
 
 export function StoreFrames({ overview, layout: { boxes, cards } }: Drawn): ReactNode {
   const selected = useSelectedNode();
+  const isEmpty = (node: NodeId): boolean =>
+    overview.rows.length > 0 &&
+    !cards.some(({ store }) => store === node) &&
+    !overview.stripes[node]?.some(Boolean);
   return overview.heads.map(
     ({ node, status, remark }) =>
       boxes.has(node) && (
-        <div
+        <StoreCard
           key={node}
+          look={status}
+          isNode
           className="store-frame"
           style={styleOf(boxIn(boxes, node))}
           data-menu-of={node}
-          data-mark={status}
           data-tone={remark?.kind === 'disk' ? remark.tone : undefined}
           data-names={`store:${node}`}
           data-selected={node === selected || undefined}
           data-passing
         >
-          {overview.rows.length === 1 && !cards.some(({ store }) => store === node) && (
+          {isEmpty(node) && (
             <p>{status === 'destroyed' ? t('Its keys are gone.') : t('no replica')}</p>
           )}
-        </div>
+        </StoreCard>
       ),
   );
 }

@@ -145,7 +145,7 @@ function paint(
   const add = (color: string, x: number, width: number, row: Box): void => {
     const name = gutter === 0 && row.height >= NAMED ? AXIS_LINE : 0;
     const height = row.height - name;
-    const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 18);
+    const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 24);
     const top = row.y + name + (height - thickness) / 2;
     if (thickness < 4) paths.get(color)?.rect(x, top, width, thickness);
     else paths.get(color)?.roundRect(x, top, width, thickness, 3);

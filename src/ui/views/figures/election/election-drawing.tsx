@@ -10,8 +10,7 @@ import { Arrow, Badge, Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx
 import type { ElectionProps } from './election-bars.ts';
 import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { layOutOverlay, type Overlay } from './overlay-layout.ts';
-import { RoundBand, RoundPanel } from './round-panel.tsx';
-import { layOutPanels } from './stacks-layout.ts';
+import { Rounds } from './round-panel.tsx';
 import { StoreRow } from './store-row.tsx';
 
 function StoreTerms({
@@ -98,10 +97,9 @@ function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overl
 }
 
 function TimersAndBallots(props: ElectionProps) {
-  const { facts, room, narrow, isMarked } = props;
+  const { facts, room, narrow } = props;
   const layout = layOutElection(props);
   const overlay = layOutOverlay(props, layout);
-  const panels = layOutPanels(props, layout);
   const beforeZero = [0, layout.lanes.x(layout.zero) - 12] as const;
   const handles = overlay.pills.map(({ held, store, spot }) => (
     <Handle
@@ -130,9 +128,7 @@ function TimersAndBallots(props: ElectionProps) {
           {t('Each store’s timer')}
         </Title>
       )}
-      {panels.map((panel) => (
-        <RoundBand key={panel.box.x} panel={panel} />
-      ))}
+      <Rounds {...props} layout={layout} />
       <Cuts {...props} cuts={overlay.cuts} />
       <Lanes layout={layout.lanes} />
       {layout.termWidth > 0 && <StoreTerms {...props} layout={layout} />}
@@ -140,9 +136,6 @@ function TimersAndBallots(props: ElectionProps) {
       {facts.stores.length > 0 && (
         <TimeAxis layout={layout.lanes} y={layout.axisY} zero={layout.zero} avoid={beforeZero} />
       )}
-      {panels.map((panel) => (
-        <RoundPanel key={panel.box.x} panel={panel} isMarked={isMarked} />
-      ))}
     </Sheet>
   );
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../../projections/figures/election/election-secrets.ts';
 import { statusWord } from '../../../../projections/figures/election/election-words.ts';
 import type { Wait } from '../../../../projections/figures/election/timer-spans.ts';
+import type { Round } from '../../../../projections/figures/election/vote-rounds.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
@@ -48,10 +49,13 @@ export interface ElectionLayout {
   readonly zero: Micros;
   readonly grips: readonly Grip[];
   readonly deadlines: readonly Deadline[];
-  /** The room for the opened rounds, and the rows of ballots in the tallest of them. */
+  /** The room for the opened rounds. */
   readonly stacks: Box;
-  readonly slots: number;
 }
+
+/** In a wide panel, the ballots that a lone candidate did not get stand beside its stack instead of below it. */
+export const hasListBeside = ({ facts, room }: ElectionProps, { candidacies }: Round): boolean =>
+  candidacies.length === 1 && room.width / facts.opened.length >= 400;
 
 /** The height of the row below a lane in which the handle for a store's return moves. */
 export const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
@@ -140,12 +144,14 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const hasStacks = facts.opened.length > 0 || props.handles.length > 0;
   const at = (part: number) => {
     const between = (least: number, most: number): number => least + (most - least) * part;
-    const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 72 : 104);
-    const gap = between(narrow ? 4 : 8, hasStacks ? 22 : 40);
+    const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
+    const gap = between(narrow ? 4 : 8, hasStacks ? 32 : 40);
     const head = between(narrow ? 16 : 20, 32);
     const client = facts.client === null ? 0 : Math.min(lane, 56);
     const funnel = between(4, 26);
-    const stacks = between(narrow ? 46 : 62, 104) + slots * between(narrow ? 20 : 25, 50);
+    const stacks =
+      between(narrow ? 62 : 76, 120) +
+      slots * between(narrow ? 19 : 25, facts.opened.length > 1 ? 46 : 66);
     const lanes = count * (lane + gap) + (client && client + gap) + extra;
     const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
     return { lane, gap, head, client, funnel, stacks, total };
@@ -163,11 +169,10 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
-    grips.length > 0 ? facts.stores.length + Math.min(1, returns.length) : 0,
-    ...facts.opened.flatMap((round) => {
-      const { above, below } = rowsOf(facts, round);
-      const voters = round.candidacies[0]?.votes.length ?? 0;
-      return [Math.min((round.needed ?? 0) + 1, voters), above + below];
+    grips.length > 0 ? facts.stores.length + (narrow ? Math.min(1, returns.length) : 0) : 0,
+    ...facts.opened.map((round) => {
+      const { above, below } = rowsOf(facts, round, props.isSecret);
+      return hasListBeside(props, round) ? Math.max(above, below) : above + below;
     }),
   );
   // Below a lane go the handle for its store's return, or else the words for its cut.
@@ -234,6 +239,5 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     grips,
     deadlines,
     stacks: { x: 4, y: stacksTop, width: room.width - 8, height: heights.stacks },
-    slots,
   };
 }

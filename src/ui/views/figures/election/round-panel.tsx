@@ -1,148 +1,293 @@
-// Draws one opened round of the figure Election.
+// The opened rounds of the figure Election. Each is a band across the lanes, which widens into a panel with a stack of
+// ballots for each candidate.
 
-import { curveLinearClosed, line } from 'd3';
-import { Ballot, Label, Thing, Tile } from '../kit/sheet.tsx';
-import type { Panel, PlacedBallot } from './stacks-layout.ts';
+import { range } from 'd3';
+import type { ReactNode } from 'react';
+import { textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import {
+  ballotsOf,
+  isGranted,
+  rowsOf,
+  showsMajority,
+} from '../../../../projections/figures/election/election-secrets.ts';
+import {
+  ballotWords,
+  majorityWords,
+  roundCaption,
+  roundTitles,
+} from '../../../../projections/figures/election/election-words.ts';
+import type {
+  Candidacy,
+  Round,
+  Vote,
+} from '../../../../projections/figures/election/vote-rounds.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { leastType } from '../kit/drawing.ts';
+import { Ballot, Label, Thing } from '../kit/sheet.tsx';
+import type { ElectionProps } from './election-bars.ts';
+import { hasListBeside, type ElectionLayout } from './election-layout.ts';
 
-const outline = line().curve(curveLinearClosed);
+type Props = ElectionProps & { readonly layout: ElectionLayout };
+type PanelProps = Props & { readonly round: Round; readonly box: Box };
 
-/** It lies below the lanes. */
-export function RoundBand({ panel: { band, box, isNewest } }: { panel: Panel }) {
+/** How each vote is drawn, and the highlight that names it. */
+const VOTES = {
+  counted: ['given', 'mark:ballots'],
+  'on-its-way': ['on-its-way', null],
+  uncounted: ['on-its-way', null],
+  refused: ['refused', 'mark:refusals'],
+  asked: ['asked', 'mark:requests'],
+  silent: ['missing', null],
+} as const satisfies Record<Vote['state'], unknown>;
+
+const WIDEST_COLUMN = 340;
+
+/** The longest wording that fits the width, in the largest type that it allows. */
+function fitted<Text>(
+  texts: readonly Text[],
+  sizes: readonly number[],
+  fits: (text: Text, size: number) => boolean,
+) {
+  return texts
+    .flatMap((text) => sizes.map((size) => ({ text, size })))
+    .find(({ text, size }) => fits(text, size));
+}
+
+interface StackProps extends PanelProps {
+  readonly candidacy: Candidacy;
+  /** The granted votes pile up from this box's top, and the others are listed from the top of `list` down. */
+  readonly foot: Box;
+  readonly list: Box;
+  readonly slot: number;
+  /** The height of the line that a stack must reach. It is 0 while that is held back. */
+  readonly line: number;
+}
+
+function Stack(props: StackProps): ReactNode {
+  const { facts, narrow, isMarked, round, candidacy, foot, list, slot, line } = props;
+  const small = leastType(narrow);
+  const needed = line > 0 ? (round.needed ?? 0) : 0;
+  const votes = ballotsOf(facts, round, candidacy);
+  const granted = votes.filter(isGranted);
+  const height = Math.min(0.84 * slot, foot.width / 2);
+  const sizes = [24, 20, 17, 14, small].filter((size) => size <= Math.max(small, height / 2));
+  const piled = (k: number): Box => ({
+    ...foot,
+    height,
+    y: foot.y - (k + 1) * slot - (k < needed ? 0 : line),
+  });
+  const ballot = (vote: Vote, box: Box): ReactNode => {
+    const [state, name] = VOTES[vote.state];
+    const mark = round === facts.opened.at(-1) || state === 'refused' ? name : null;
+    const words = fitted(
+      ballotWords(vote, round),
+      sizes,
+      (text, size) => height + size / 2 + textWidth(text, size, true) <= box.width,
+    );
+    const drawn = (
+      <Ballot
+        key={vote.voter}
+        {...box}
+        state={state}
+        size={words?.size ?? small}
+        isMarked={mark !== null && isMarked(mark)}
+      >
+        {words?.text ?? nodeName(vote.voter)}
+      </Ballot>
+    );
+    return mark === null ? (
+      drawn
+    ) : (
+      <Thing key={vote.voter} refs={[mark]}>
+        {drawn}
+      </Thing>
+    );
+  };
+  const name = t('for {store}', { store: nodeName(candidacy.store) });
+  const size = Math.min(20, foot.height - 8);
   return (
-    <g className="election-round" data-newest={isNewest || undefined}>
-      <path d={outline(band) ?? ''} />
-      <rect {...box} rx={10} />
-    </g>
+    <>
+      {granted.map((vote, k) => ballot(vote, piled(k)))}
+      {range(granted.length, needed).map((k) => (
+        <Ballot key={k} {...piled(k)} width={height} state="missing" size={small} />
+      ))}
+      <path className="election-base" d={`M${foot.x} ${foot.y}h${foot.width}`} />
+      <Label
+        x={foot.x}
+        y={foot.y + foot.height / 2}
+        size={size}
+        weight={candidacy.outcome === 'won' ? 700 : 500}
+      >
+        {textWidth(name, size, true) <= foot.width ? name : nodeName(candidacy.store)}
+      </Label>
+      {votes
+        .slice(granted.length)
+        .map((vote, k) => ballot(vote, { ...list, height, y: list.y + k * slot }))}
+    </>
   );
 }
 
-const STATES = {
-  counted: 'given',
-  'on-its-way': 'on-its-way',
-  uncounted: 'on-its-way',
-  refused: 'refused',
-  asked: 'missing',
-  silent: 'missing',
-} as const;
-
-function StackedBallot({ ballot }: { ballot: PlacedBallot }) {
-  const { vote, box, words, mark, isMarked } = ballot;
-  const hue = vote.state === 'refused' ? 'fault' : 'election';
-  const drawn =
-    isMarked && vote.state !== 'asked' ? (
-      <>
-        <Tile {...box} hue={hue} look="solid" />
-        {words !== null && (
-          <Label
-            x={words.x}
-            y={words.y}
-            size={words.size}
-            weight={700}
-            anchor="middle"
-            hue={hue}
-            ink="on"
-          >
-            {words.text}
-          </Label>
-        )}
-      </>
-    ) : (
-      <>
-        {isMarked && <Tile {...box} hue="cloth" look="dashed" isMarked />}
-        <Ballot {...box} state={STATES[vote.state]} size={words?.size ?? 0}>
-          {words?.text ?? ''}
-        </Ballot>
-      </>
-    );
-  return mark === null ? drawn : <Thing refs={[mark]}>{drawn}</Thing>;
-}
-
-interface RoundPanelProps {
-  readonly panel: Panel;
-  readonly isMarked: (ref: string) => boolean;
-}
-
-export function RoundPanel({ panel, isMarked }: RoundPanelProps) {
-  const { round, isNewest, caption, title, stacks, majority } = panel;
-  const term = `term:${round.term}`;
+/** The line that a stack must reach ends in its own words. */
+function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
+  const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
+  const sizes = [box.height - 4, leastType(narrow)];
+  const words = fitted(
+    majorityWords(round.needed ?? 0),
+    sizes,
+    (text, size) => textWidth(text, size, true) + 20 <= box.width,
+  );
+  const y = box.y + box.height / 2;
+  const length = box.width - (words ? textWidth(words.text, words.size, true) + 6 : 0);
   return (
-    <>
-      {caption !== null && (
+    <Thing refs={['mark:majority']}>
+      <path
+        className="election-majority"
+        data-marked={isPointed || undefined}
+        d={`M${box.x} ${y}h${length}`}
+      />
+      {words && (
         <Label
-          x={caption.x}
-          y={caption.y}
-          size={caption.size}
+          x={box.x + box.width}
+          y={y}
+          size={words.size}
           weight={600}
-          anchor="middle"
+          anchor="end"
           hue="election"
           ink="hue"
         >
-          {caption.text}
+          {words.text}
         </Label>
       )}
+    </Thing>
+  );
+}
+
+function Panel(props: PanelProps): ReactNode {
+  const { facts, narrow, isSecret, isMarked, round, box } = props;
+  const small = leastType(narrow);
+  const term = `term:${round.term}`;
+  const [pad, gap] = narrow ? [6, 4] : [22, 22];
+  const width = box.width - 2 * pad;
+  const head = Math.max(small + 10, Math.min(58, box.height * 0.24));
+  const foot = Math.max(small + 8, Math.min(34, box.height * 0.14));
+  const hasLine = round.needed !== null && showsMajority(facts, round, isSecret);
+  const line = hasLine
+    ? Math.max(small + 4, Math.min(isMarked('mark:majority') ? 26 : 20, box.height / 11))
+    : 0;
+  const { above, below } = rowsOf(facts, round, isSecret);
+  const isBeside = hasListBeside(props, round) && below > 0;
+  const rows = isBeside ? Math.max(above, below) : above + below;
+  const free = box.height - head - foot - line - pad / 3;
+  const slot = Math.min(facts.opened.length > 1 ? 46 : 70, free / Math.max(1, rows));
+  const floor = box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
+  const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
+  const column = (width + gap) / (candidacies.length + Number(isBeside)) - gap;
+  const title = fitted(
+    roundTitles(round, facts),
+    [...(isMarked(term) ? [28] : []), 24, 20, small + 2, small],
+    (parts, size) =>
+      size <= head - 8 && textWidth(parts.map(({ text }) => text).join(''), size, true) <= width,
+  );
+  const x = box.x + pad;
+  return (
+    <>
       <Thing refs={[term]}>
         <text
           className="figure-label election-result"
-          x={title.x}
-          y={title.y}
-          fontSize={title.size}
+          x={x}
+          y={box.y + head / 2}
+          fontSize={title?.size}
         >
-          {title.parts.map(({ text, tone }, i) => (
+          {title?.text.map(({ text, tone }, i) => (
             <tspan
               key={i}
-              data-violet={(tone === 'strong' ? isNewest : isMarked(term)) || undefined}
+              data-violet={
+                (tone === 'strong' ? round === facts.opened.at(-1) : isMarked(term)) || undefined
+              }
             >
               {text}
             </tspan>
           ))}
         </text>
       </Thing>
-      {stacks.map(({ base, name, hasWon, ballots }) => (
-        <g key={base.x}>
-          <line
-            className="election-base"
-            x1={base.x}
-            x2={base.x + base.width}
-            y1={base.y}
-            y2={base.y}
+      {candidacies.map((candidacy, i) => {
+        const base = { x: x + i * (column + gap), y: floor, width: column, height: foot };
+        const list = isBeside
+          ? { ...base, x: x + column + gap, y: floor - below * slot }
+          : { ...base, y: floor + foot };
+        return (
+          <Stack
+            key={candidacy.store}
+            {...props}
+            {...{ candidacy, list, slot, line }}
+            foot={base}
           />
-          {name !== null && (
-            <Label
-              x={name.x}
-              y={name.y}
-              size={name.size}
-              weight={hasWon ? 700 : 400}
-              anchor="middle"
-            >
-              {name.text}
-            </Label>
-          )}
-          {ballots.map((ballot) => (
-            <StackedBallot key={ballot.vote.voter} ballot={ballot} />
-          ))}
-        </g>
-      ))}
-      {majority !== null && (
-        <Thing refs={['mark:majority']}>
-          <path
-            className="election-majority"
-            data-marked={(isNewest && isMarked('mark:majority')) || undefined}
-            d={`M${majority.line.x} ${majority.line.y}h${majority.line.width}`}
-          />
-          {majority.words !== null && (
-            <Label
-              x={majority.words.x}
-              y={majority.words.y}
-              size={majority.words.size}
-              weight={600}
-              hue="election"
-              ink="hue"
-            >
-              {majority.words.text}
-            </Label>
-          )}
-        </Thing>
+        );
+      })}
+      {hasLine && (
+        <MajorityLine
+          {...props}
+          box={{
+            x,
+            y: floor - slot * (round.needed ?? 0) - line - 2,
+            width: isBeside ? column : width,
+            height: line,
+          }}
+        />
       )}
     </>
   );
+}
+
+/** The rounds lie below the lanes. A lone panel is no wider than its stacks need, and stays near its band. */
+export function Rounds(props: Props): ReactNode {
+  const { facts, room, narrow, isSecret, layout } = props;
+  const { stacks: all, lanes, lanesTop, axisY } = layout;
+  const small = leastType(narrow);
+  const [gap, reach] = narrow ? [8, 6] : [24, 14];
+  const share = (all.width + gap) / facts.opened.length - gap;
+  let freeTo = room.width;
+  // The newest round comes first, because its caption has the first claim to the room.
+  return facts.opened.toReversed().map((round, age) => {
+    const left = lanes.x(round.from) - reach;
+    const right = Math.min(room.width, lanes.x(round.to) + reach);
+    const hasList = hasListBeside(props, round) && rowsOf(facts, round, isSecret).below > 0;
+    const wanted = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
+    const width = facts.opened.length > 1 ? share : Math.min(share, wanted);
+    const start = all.x + (facts.opened.length - 1 - age) * (share + gap);
+    const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
+    const box = { ...all, x, width };
+    const neck = Math.min(axisY + 26, box.y);
+    const caption = roundCaption(round, facts);
+    const half = textWidth(caption, small, true) / 2;
+    const middle = Math.min((left + right) / 2, room.width - half);
+    const hasCaption = middle + half <= freeTo;
+    freeTo = middle - half - 8;
+    return (
+      <g key={age}>
+        <g className="election-round" data-newest={age === 0 || undefined}>
+          <path
+            d={`M${left} ${lanesTop - 3}H${right}V${neck}L${x + width - 10} ${box.y + 0.5}H${x + 10}L${left} ${neck}Z`}
+          />
+          <rect {...box} rx={10} />
+        </g>
+        {hasCaption && (
+          <Label
+            x={middle}
+            y={lanesTop - small / 2 - 5}
+            size={small}
+            weight={600}
+            anchor="middle"
+            hue="election"
+            ink="hue"
+          >
+            {caption}
+          </Label>
+        )}
+        <Panel {...props} round={round} box={box} />
+      </g>
+    );
+  });
 }

@@ -1,6 +1,6 @@
 // The sheet that a figure is drawn on, and the pieces that all figures share.
 
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import { PATHS, type IconName } from '../../../components/icon.tsx';
@@ -26,21 +26,27 @@ export function Sheet({ width, height, children, controls }: SheetProps) {
   );
 }
 
-/** What a sentence can name. It lights up together with the words that wear the same mark. */
-export function Thing({ refs, children }: { refs: readonly string[]; children: ReactNode }) {
+function useThing(refs: readonly string[]) {
   const isLit = useMarks(({ lit }) => lit !== null && refs.includes(lit));
   const ref = useMarks(({ hues }) => refs.find((each) => each in hues)) ?? refs[0] ?? '';
-  return (
-    <g
-      className="figure-thing"
-      data-ref={refs.join(' ')}
-      data-lit={isLit || undefined}
-      {...lighting(ref)}
-    >
-      {children}
-    </g>
-  );
+  return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...lighting(ref) };
 }
+
+/** What a sentence can name. It lights up together with the words that wear the same mark. */
+export const Thing = ({ refs, children }: { refs: readonly string[]; children: ReactNode }) => (
+  <g className="figure-thing" {...useThing(refs)}>
+    {children}
+  </g>
+);
+
+/** This is a `Thing` in a figure that is laid out by CSS. */
+export const HtmlThing = ({
+  refs,
+  className = '',
+  ...rest
+}: ComponentProps<'div'> & { refs: readonly string[] }): ReactNode => (
+  <div className={`figure-thing ${className}`} {...useThing(refs)} {...rest} />
+);
 
 interface PlacedProps {
   readonly box: Box;
@@ -206,32 +212,57 @@ export function Arrow({ from, to, hue, weight = 2, isDashed }: ArrowProps) {
   );
 }
 
+const BALLOTS = {
+  given: { hue: 'election', icon: 'check' },
+  'on-its-way': { hue: 'election', icon: 'check' },
+  refused: { hue: 'fault', icon: 'close' },
+  asked: { hue: 'election', icon: 'send' },
+  missing: { hue: 'cloth', icon: null },
+} as const;
+
 interface BallotProps extends Box {
-  readonly state: 'given' | 'on-its-way' | 'refused' | 'missing';
+  readonly state: keyof typeof BALLOTS;
   readonly size: number;
-  readonly children?: string;
+  readonly isMarked?: boolean;
+  readonly children?: string | undefined;
 }
 
-/** One vote, or the empty place for one. */
-export function Ballot({ state, size, children, ...box }: BallotProps) {
-  const hue = state === 'refused' ? 'fault' : state === 'missing' ? 'cloth' : 'election';
-  const look = state === 'given' ? 'outline' : state === 'refused' ? 'soft' : 'dashed';
+/** One vote as a round token, or the empty place for one. Its words stand beside it, or on it if the box has no room there. */
+export function Ballot({ state, size, isMarked, children, ...box }: BallotProps): ReactNode {
+  const { hue, icon } = BALLOTS[state];
+  const radius = Math.min(box.width, box.height) / 2;
+  const isSolid = state === 'given' || state === 'refused';
+  const after = 2 * radius + size / 2;
+  const isBeside = children !== undefined && after + textWidth(children, size, true) <= box.width;
+  const x = box.x + (isBeside ? radius : box.width / 2);
+  const y = box.y + box.height / 2;
   return (
-    <>
-      <Tile {...box} hue={hue} look={look} />
+    <g
+      className="figure-ballot"
+      data-tone={hue}
+      data-solid={isSolid || undefined}
+      data-marked={isMarked || undefined}
+    >
+      <circle cx={x} cy={y} r={radius} />
+      {icon !== null && (isBeside || children === undefined) && (
+        <path
+          d={PATHS[icon]}
+          transform={`translate(${x} ${y}) scale(${radius / 13}) translate(-8 -8)`}
+        />
+      )}
       {children !== undefined && (
         <Label
-          x={box.x + box.width / 2}
-          y={box.y + box.height / 2}
+          x={isBeside ? box.x + after : x}
+          y={y}
           size={size}
-          weight={state === 'on-its-way' ? 400 : 600}
-          anchor="middle"
+          weight={isSolid || isMarked ? 600 : 400}
+          anchor={isBeside ? 'start' : 'middle'}
           hue={hue}
-          ink="hue"
+          ink={isSolid && !isBeside ? 'on' : 'hue'}
         >
           {children}
         </Label>
       )}
-    </>
+    </g>
   );
 }

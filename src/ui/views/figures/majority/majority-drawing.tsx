@@ -1,5 +1,7 @@
-// Draws the figure Majority: the stores' cards, the outlines around them, what c1 and PD are doing, and the stacks.
+// Draws the figure Majority: a grid with a column for each store's card, the outlines around them, what c1 and PD are
+// doing, and the stacks.
 
+import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import {
   shows,
@@ -16,201 +18,168 @@ import {
   requestRemark,
   type Remark,
 } from '../../../../projections/figures/majority/majority-words.ts';
+import { rowNames } from '../../../../projections/picture/rows.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../drawing/geometry.ts';
-import { clippedTo, textWidth } from '../../../../language/text-width.ts';
-import type { DrawingProps } from '../kit/drawing.ts';
-import { NameCard } from '../kit/name-card.tsx';
-import { Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
-import { CardButton, MajorityCard } from './majority-card.tsx';
-import { majorityLayout, outlineShape, runsOf, type MajorityLayout } from './majority-layout.ts';
-import { ReplicasHandle, Stacks } from './majority-stacks.tsx';
+import { Icon } from '../../../components/icon.tsx';
+import { RegionName } from '../../../drawing/region-name.tsx';
+import { StoreCard } from '../../../drawing/store-card.tsx';
+import { leastType, type DrawingProps } from '../kit/drawing.ts';
+import { HtmlThing } from '../kit/sheet.tsx';
+import { MajorityCard } from './majority-card.tsx';
+import { Stacks, stacksHeight } from './majority-stacks.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
-type Placed = Props & { readonly layout: MajorityLayout };
 
-const placesOf = ({ cards }: MajorityFacts, stores: readonly NodeId[]): number[] =>
-  stores.map((store) => cards.findIndex((card) => card.store === store));
+const WIDEST_COLUMN = 400;
 
-function GroupOutline(props: Placed & { outline: Outline; isLower: boolean }) {
-  const { facts, room, layout, outline, isLower, isMarked, narrow } = props;
+/** Each run of neighbors among these stores lies between two lines of the grid. */
+function runsOf({ cards }: MajorityFacts, stores: readonly NodeId[]): [number, number][] {
+  const runs: [number, number][] = [];
+  for (const [i, { store }] of cards.entries()) {
+    const open = runs.at(-1);
+    if (!stores.includes(store)) continue;
+    if (open?.[1] === i + 1) open[1]++;
+    else runs.push([i + 1, i + 2]);
+  }
+  return runs;
+}
+
+const across = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
+
+/**
+ * An outline is a comb: a band for its label, with a tooth around each run of its cards. The cards therefore keep their
+ * places, whichever of them belong together.
+ */
+function Comb({
+  facts,
+  isMarked,
+  outline,
+  isLower,
+}: Props & { outline: Outline; isLower: boolean }): ReactNode {
   const ref = `mark:${outline.mark}`;
-  const size = layout.labelSize + (isMarked(ref) ? (narrow ? 1 : 3) : 0);
-  const words = clippedTo(outline.label, size, room.width - 24, true);
-  const { d, label } = outlineShape(layout, {
-    inside: placesOf(facts, outline.stores),
-    isLower,
-    labelWidth: textWidth(words, size, true),
-    within: room.width,
-  });
+  const runs = runsOf(facts, outline.stores);
   return (
-    <Thing refs={[ref]}>
-      <path
-        className="majority-outline"
-        d={d}
-        data-tone={outline.hue}
-        data-marked={isMarked(ref) || undefined}
-      />
-      <Label
-        {...label}
-        size={size}
-        weight={600}
-        anchor={isLower ? 'end' : 'start'}
-        hue={outline.hue}
-        ink="hue"
-      >
-        {words}
-      </Label>
-    </Thing>
+    <HtmlThing
+      refs={[ref]}
+      className="majority-outline"
+      aria-hidden="true"
+      data-tone={outline.hue}
+      data-lower={isLower || undefined}
+      data-marked={isMarked(ref) || undefined}
+    >
+      <p style={across(runs[0]?.[0], runs.at(-1)?.[1])}>{outline.label}</p>
+      {runs.map(([from, to]) => (
+        <b key={from} style={across(from, to)} />
+      ))}
+      {runs.slice(1).map(([to], i) => (
+        <i key={to} style={across(runs[i]?.[1], to)} />
+      ))}
+    </HtmlThing>
   );
 }
 
-function Bracket({ facts, room, layout, narrow }: Placed) {
-  const { cards, margin, bracket, rows } = layout;
-  const runs = runsOf(cards, placesOf(facts, overlapOf(facts) ?? []));
-  const from = runs[0]?.[0];
-  const to = runs.at(-1)?.[1];
-  if (from === undefined || to === undefined) return null;
-  const words = t('In both, so the write survives');
-  const size = narrow ? 13 : 18;
-  const width = textWidth(words, size, true) + 2 * size;
-  const height = Math.min(bracket - 6, 2 * size);
-  const x = Math.max(4, Math.min((from + to - width) / 2, room.width - width - 4));
-  const top = (cards[0]?.y ?? 0) + rows.height + margin + 6;
-  const y = top + height / 2;
-  const ticks = runs.flat().map((edge) => `M${edge} ${top}V${y}`);
+function Overlap({ facts }: Props): ReactNode {
+  const runs = runsOf(facts, overlapOf(facts) ?? []);
+  if (runs.length === 0) return null;
   return (
-    <Thing refs={['mark:both']}>
-      <path className="majority-bracket" d={`${ticks.join('')}M${from} ${y}H${to}`} />
-      <Tile x={x} y={top} width={width} height={height} hue="ink" look="solid" />
-      <Label x={x + width / 2} y={y} size={size} weight={600} anchor="middle" hue="ink" ink="on">
-        {words}
-      </Label>
-    </Thing>
+    <HtmlThing
+      refs={['mark:both']}
+      className="majority-both"
+      aria-hidden="true"
+      style={across(runs[0]?.[0], runs.at(-1)?.[1])}
+    >
+      {runs.map(([from, to]) => (
+        <i
+          key={from}
+          style={across(from + 1 - (runs[0]?.[0] ?? 1), to + 1 - (runs[0]?.[0] ?? 1))}
+        />
+      ))}
+      <p>{t('In both, so the write survives')}</p>
+    </HtmlThing>
   );
 }
 
-interface Actor {
-  readonly name: string;
-  readonly refs: readonly [string];
-  readonly remark: Remark | null;
-}
+/** A red line parts two neighbors that are alive and cannot talk to each other. */
+const Cuts = ({ facts: { cards } }: Props): ReactNode =>
+  cards.map(
+    ({ store, reaches }, i) =>
+      reaches !== null &&
+      cards[i - 1]?.reaches?.includes(store) === false && (
+        <span key={store} className="majority-cut" style={{ gridColumn: i + 1 }}>
+          <Icon name="close" />
+        </span>
+      ),
+  );
 
-function actorsOf(facts: MajorityFacts): Actor[] {
-  const { request } = facts;
-  const client = request?.client ?? 'c1';
-  const actors: (Actor | false)[] = [
-    shows(facts, 'pd') && { name: t('PD'), refs: ['pd'], remark: moveRemark(facts) },
-    shows(facts, 'client') && {
-      name: nodeName(client),
-      refs: [`client:${client}`],
-      remark: request && requestRemark(request),
-    },
-  ];
-  return actors.filter((actor) => actor !== false);
-}
-
-function ActorRow({ actor, box, narrow, isMarked, room }: Props & { actor: Actor; box: Box }) {
-  const { name, refs, remark } = actor;
-  const marked = isMarked(refs[0]);
-  const size = narrow ? 14 : marked ? 24 : 19;
-  const [card, pad] = narrow ? [36, 10] : [58, 20];
-  const words = clippedTo(remark?.text ?? '', size, room.width - card - 3 * pad - 8, true);
-  const width = remark === null ? 0 : textWidth(words, size, true) + 2 * pad;
-  const x = box.x + (box.width - card - pad - width) / 2;
-  const after = x + card + pad;
+function Actor(props: Props & { name: string; of: string; remark: Remark | null }): ReactNode {
+  const { name, of, remark, isMarked } = props;
+  const words = remark && <b data-tone={remark.hue}>{remark.text}</b>;
   return (
-    <>
-      <NameCard
-        name={name}
-        status={null}
-        look="client"
-        refs={refs}
-        box={{ ...box, x, width: card }}
-        narrow={narrow}
-        isMarked={marked}
-      />
-      {remark !== null && (
-        <Thing refs={refs}>
-          <Tile {...box} x={after} width={width} hue={remark.hue} look="soft" isMarked={marked} />
-          <Label
-            x={after + width / 2}
-            y={box.y + box.height / 2}
-            size={size}
-            weight={600}
-            anchor="middle"
-            hue={remark.hue}
-            ink="hue"
-          >
-            {words}
-          </Label>
-        </Thing>
-      )}
-    </>
+    <HtmlThing
+      refs={[of]}
+      className="majority-actor"
+      aria-hidden="true"
+      data-marked={isMarked(of) || undefined}
+    >
+      <StoreCard look="follower" name={name} words={words} />
+    </HtmlThing>
   );
 }
 
-export function MajorityDrawing(props: Props) {
-  const { facts, room, narrow, isMarked, isSecret, handles } = props;
+export function MajorityDrawing(props: Props): ReactNode {
+  const { facts, room, narrow, isSecret } = props;
+  const { cards, bounds, region, request } = facts;
   const heading = headingOf(facts);
-  const actors = actorsOf(facts);
-  const outlines = outlinesOf(facts).slice(0, 2);
+  const client = request?.client ?? 'c1';
   const hasStacks = shows(facts, 'stacks') && !isSecret;
-  const layout = majorityLayout(
-    room,
-    {
-      cards: facts.cards.length,
-      hasHeading: heading !== null,
-      hasTile: shows(facts, 'values') || shows(facts, 'peers'),
-      placeLines: Number(shows(facts, 'zones')) + Number(shows(facts, 'delays')),
-      hasLower: outlines.length > 1 || shows(facts, 'elected') || shows(facts, 'lists'),
-      hasBracket: shows(facts, 'saved') && shows(facts, 'elected'),
-      remarks: actors.length,
-      hasStacks,
-    },
-    narrow,
+  const column = Math.min(WIDEST_COLUMN, (room.width - 4) / Math.max(1, cards.length));
+  const margin = Math.round(Math.min(18, Math.max(5, column / 13)));
+  const width = column - 2 * margin;
+  const free = room.height - (hasStacks ? stacksHeight(props) : 0);
+  const size = Math.floor(
+    Math.max(leastType(narrow), Math.min(24, width / 10.5, free / (hasStacks ? 20 : 25))),
   );
-  const cards = facts.cards.flatMap((card, i) => {
-    const box = layout.cards[i];
-    return box === undefined ? [] : [{ facts, card, box, rows: layout.rows, isMarked }];
-  });
-  const stacks = { facts, box: layout.stacks, narrow };
-  const slider = hasStacks ? handles.find(({ place }) => place === 'replicas') : undefined;
-  const controls = (
-    <>
-      {cards.map((each) => {
-        const held = handles.find(({ of }) => of === each.card.store);
-        return held && <CardButton key={each.card.store} {...each} held={held} />;
-      })}
-      {slider && <ReplicasHandle {...stacks} held={slider} />}
-    </>
-  );
+  const style = { ...room, fontSize: size, '--margin': `${margin}px` };
   return (
-    <Sheet width={room.width} height={layout.height} controls={controls}>
-      {heading && (
-        <Thing refs={[`region:r${facts.region}`]}>
-          <Title
-            {...layout.heading}
-            width={room.width - layout.heading.x}
-            size={narrow ? 16 : 22}
-            about={heading.about}
-          >
-            {heading.title}
-          </Title>
-        </Thing>
+    <div className="majority" style={style}>
+      {heading && bounds && (
+        <HtmlThing
+          refs={[`region:r${region}`]}
+          className="majority-heading"
+          aria-hidden="true"
+          style={{ width: column * cards.length }}
+        >
+          <RegionName keys={rowNames(bounds)[0] ?? ''} region={region}>
+            {heading.about && <span>· {heading.about}</span>}
+          </RegionName>
+        </HtmlThing>
       )}
-      {outlines.map((outline, i) => (
-        <GroupOutline key={i} {...props} layout={layout} outline={outline} isLower={i === 1} />
-      ))}
-      {cards.map((each) => (
-        <MajorityCard key={each.card.store} {...each} />
-      ))}
-      {!isSecret && <Bracket {...props} layout={layout} />}
-      {layout.remarks.map(
-        (box, i) => actors[i] && <ActorRow key={i} {...props} actor={actors[i]} box={box} />,
+      <div
+        className="majority-grid"
+        style={{ gridTemplateColumns: `repeat(${cards.length}, ${column}px)` }}
+      >
+        {outlinesOf(facts)
+          .slice(0, 2)
+          .map((outline, i) => (
+            <Comb key={i} {...props} outline={outline} isLower={i === 1} />
+          ))}
+        {cards.map((card) => (
+          <MajorityCard key={card.store} {...props} card={card} width={width} size={size} />
+        ))}
+        {facts.leaders.length <= 1 && <Cuts {...props} />}
+        {!isSecret && <Overlap {...props} />}
+      </div>
+      {shows(facts, 'pd') && <Actor {...props} name={t('PD')} of="pd" remark={moveRemark(facts)} />}
+      {shows(facts, 'client') && (
+        <Actor
+          {...props}
+          name={nodeName(client)}
+          of={`client:${client}`}
+          remark={request && requestRemark(request)}
+        />
       )}
-      {hasStacks && <Stacks {...stacks} isMarked={isMarked('mark:spare')} held={slider} />}
-    </Sheet>
+      {hasStacks && <Stacks {...props} />}
+    </div>
   );
 }

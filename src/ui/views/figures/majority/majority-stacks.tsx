@@ -1,168 +1,87 @@
 // The stacks of the figure Majority: how many failures each number of replicas survives, and the slider that picks one.
 
-import { range, scaleBand } from 'd3';
-import { useRef } from 'react';
+import { range } from 'd3';
+import { useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { MajorityFacts } from '../../../../projections/figures/majority/majority-facts.ts';
 import { spareOf, stackSizes } from '../../../../projections/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Box } from '../../../drawing/geometry.ts';
-import { textWidth } from '../../../../language/text-width.ts';
-import { leastType, type Held } from '../kit/drawing.ts';
+import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
-import { Label, Thing, Tile } from '../kit/sheet.tsx';
+import { HtmlThing } from '../kit/sheet.tsx';
 
-interface StacksProps {
-  readonly facts: MajorityFacts;
-  readonly box: Box;
-  readonly narrow: boolean;
-}
+type Props = DrawingProps<MajorityFacts>;
 
-function stacksLayout({ facts, box, narrow }: StacksProps) {
+export const stacksHeight = ({ room, narrow }: Props): number =>
+  Math.max(narrow ? 160 : 210, Math.min(330, Math.round(0.44 * room.height)));
+
+export function Stacks(props: Props): ReactNode {
+  const { facts, room, narrow, isMarked, handles } = props;
   const sizes = stackSizes(facts);
-  const names = narrow ? 62 : 190;
-  const width = Math.min(box.width, names + sizes.length * (narrow ? 100 : 150));
-  const left = box.x + (box.width - width) / 2;
-  const x = scaleBand(sizes, [left + names, left + width]);
-  const track = box.y + box.height - (narrow ? 18 : 22);
-  const numbers = track - (narrow ? 32 : 48);
-  const floor = numbers - (narrow ? 13 : 22);
-  const head = narrow ? 22 : 0;
-  // The caption of a pair stands above its taller stack.
-  const step = Math.min(narrow ? 22 : 34, (floor - box.y - head) / (sizes.length + 0.4));
-  const middle = (size: number): number => (x(size) ?? 0) + x.bandwidth() / 2;
-  return { sizes, left, column: x.bandwidth(), middle, track, numbers, floor, step };
-}
-
-function Legend({ x, y, narrow }: { x: number; y: number; narrow: boolean }) {
-  const size = leastType(narrow);
-  const title = t('How many may fail?');
-  const kinds = [
-    { hue: 'cloth', words: narrow ? t('majority') : t('needed for a majority') },
-    { hue: 'commit', words: t('to spare') },
-  ] as const;
-  const [first, apart] = narrow ? [26, 16] : [44, 24];
-  return (
-    <>
-      <Label x={x} y={y + (narrow ? 8 : 12)} size={size + (narrow ? 2 : 6)} weight={600}>
-        {title}
-      </Label>
-      {kinds.map(({ hue, words }, i) => (
-        <g key={hue} transform={`translate(${x} ${y + first + i * apart})`}>
-          <Tile
-            x={0}
-            y={-size / 2}
-            width={size + 4}
-            height={size}
-            hue={hue}
-            look="solid"
-            radius={3}
-          />
-          <Label x={size + 10} y={0} size={size} ink="muted">
-            {words}
-          </Label>
-        </g>
-      ))}
-    </>
-  );
-}
-
-/** An even number of replicas survives no more than the odd number before it. */
-function Pair(props: StacksProps & { even: number }) {
-  const { even, narrow, box } = props;
-  const { middle, column, floor, numbers, step } = stacksLayout(props);
-  const size = leastType(narrow);
-  const width = 2 * column;
-  const words = [t('One more store, no gain'), t('No gain')].find(
-    (each) => textWidth(each, size, true) <= width - 8,
-  );
-  const x = middle(even) - 1.5 * column;
-  const y = Math.max(box.y, floor - even * step - size - (narrow ? 8 : 18));
-  const height = numbers + (narrow ? 13 : 22) - y;
-  return (
-    <>
-      <Tile x={x} y={y} width={width} height={height} hue="cloth" look="wash" radius={8} />
-      <Label x={x + column} y={y + size} size={size} weight={600} anchor="middle">
-        {words ?? ''}
-      </Label>
-    </>
-  );
-}
-
-export function Stacks(props: StacksProps & { isMarked: boolean; held: Held | undefined }) {
-  const { facts, box, narrow, isMarked, held } = props;
-  const { sizes, left, column, middle, track, numbers, floor, step } = stacksLayout(props);
-  const size = leastType(narrow);
+  const names = narrow ? 76 : 190;
+  const column = Math.min(180, (room.width - names) / sizes.length);
   const now = facts.count?.voters.length ?? 0;
+  // An even number of replicas survives no more than the odd number before it.
   const even = now + (now % 2);
-  const width = column * 0.66;
-  const isPaired = (replicas: number): boolean => replicas + (replicas % 2) === even;
-  const pill = held && pillOf(facts, held);
-  const cover = held === undefined ? 0 : handleSize(pillLabel(held, narrow)(now), narrow).width / 2;
-  const stops = sizes.filter(
-    (each) => pill === undefined || Math.abs(middle(each) - middle(Number(pill))) > cover + 8,
-  );
+  const held = handles.find(({ place }) => place === 'replicas');
+  const style = {
+    height: stacksHeight(props),
+    gridTemplateColumns: `${names}px repeat(${sizes.length}, ${column}px)`,
+    fontSize: leastType(narrow) + (narrow ? 0 : 1),
+  };
   return (
-    <>
-      {sizes.includes(even) && <Pair {...props} even={even} />}
-      <Legend x={left} y={box.y} narrow={narrow} />
-      <Label x={left} y={numbers} size={size + (narrow ? 0 : 2)} weight={600}>
-        {narrow ? t('May fail') : t('Failures it survives')}
-      </Label>
-      <Label x={left} y={track} size={size + (narrow ? 0 : 2)} weight={600}>
-        {t('Replicas')}
-      </Label>
-      <Thing refs={['mark:spare']}>
-        {sizes.map((replicas) => (
-          <g key={replicas}>
-            {range(replicas).map((i) => (
-              <Tile
-                key={i}
-                x={middle(replicas) - width / 2}
-                y={floor - (i + 1) * step + (step > 14 ? 3 : 1.5)}
-                width={width}
-                height={step - (step > 14 ? 3 : 1.5)}
-                hue={i < spareOf(replicas) ? 'commit' : 'cloth'}
-                look="solid"
-                radius={3}
-              />
-            ))}
-            <Label
-              x={middle(replicas)}
-              y={numbers}
-              size={
-                (narrow ? 14 : 20) +
-                (isPaired(replicas) ? (isMarked ? 10 : 6) / (narrow ? 2 : 1) : 0)
-              }
-              weight={isPaired(replicas) ? 700 : 500}
-              anchor="middle"
-              hue={spareOf(replicas) > 0 ? 'commit' : 'cloth'}
-              ink="hue"
-            >
-              {`${spareOf(replicas)}`}
-            </Label>
-          </g>
-        ))}
-      </Thing>
-      <g className="majority-stops">
-        {held !== undefined && (
-          <line x1={middle(1)} x2={middle(sizes.length)} y1={track} y2={track} />
+    <div className="majority-stacks" style={style}>
+      <div aria-hidden="true">
+        <div className="majority-legend">
+          <strong>{t('How many may fail?')}</strong>
+          <span data-tone="cloth">{narrow ? t('majority') : t('needed for a majority')}</span>
+          <span data-tone="commit">{t('to spare')}</span>
+        </div>
+        <b style={{ gridRow: 3 }}>{narrow ? t('May fail') : t('Failures it survives')}</b>
+        <b style={{ gridRow: 4 }}>{t('Replicas')}</b>
+        {sizes.includes(even) && (
+          <b className="majority-pair" style={{ gridColumn: `${even} / span 2` }}>
+            {column < 90 ? t('No gain') : t('One more store, no gain')}
+          </b>
         )}
-        {stops.map((each) => (
-          <g
-            key={each}
-            data-now={each === now || undefined}
-            data-free={held?.values.includes(each) === true || undefined}
-            onClick={() => held?.values.includes(each) === true && held.move(each)}
+        {sizes.map((replicas) => (
+          <HtmlThing
+            key={replicas}
+            refs={['mark:spare']}
+            className="majority-stack"
+            style={{ gridColumn: replicas + 1 }}
+            data-paired={replicas + (replicas % 2) === even || undefined}
+            data-marked={isMarked('mark:spare') || undefined}
           >
-            <circle cx={middle(each)} cy={track} r={narrow ? 11 : 14} />
-            <Label x={middle(each)} y={track} size={size} anchor="middle">
-              {`${each}`}
-            </Label>
-          </g>
+            <div>
+              {range(replicas).map((i) => (
+                <i
+                  key={i}
+                  style={{ height: `${100 / sizes.length}%` }}
+                  data-tone={i < spareOf(replicas) ? 'commit' : 'cloth'}
+                />
+              ))}
+            </div>
+            <b data-tone={spareOf(replicas) > 0 ? 'commit' : 'cloth'}>{spareOf(replicas)}</b>
+          </HtmlThing>
         ))}
-      </g>
-    </>
+        {held && <hr style={{ marginInline: column / 2 }} />}
+        {sizes.map((each) => (
+          <span
+            key={each}
+            className="majority-stop"
+            style={{ gridColumn: each + 1 }}
+            aria-hidden="true"
+            data-now={each === now || undefined}
+            data-free={held?.values.includes(each) || undefined}
+            onClick={() => held?.values.includes(each) && held.move(each)}
+          >
+            {(held === undefined || each !== Number(pillOf(facts, held))) && each}
+          </span>
+        ))}
+      </div>
+      {held && <Slider {...props} held={held} column={column} />}
+    </div>
   );
 }
 
@@ -172,27 +91,34 @@ function pillOf({ wishes, count }: MajorityFacts, { value }: Held): HandleValue 
   return value === null || wishes.includes(Number(value)) ? now : value;
 }
 
-/** On a phone the pill has room only for the number. */
-const pillLabel = (held: Held, narrow: boolean): Held['label'] =>
-  narrow ? (value) => `${value}` : held.label;
+const TRACK = 44;
 
-export function ReplicasHandle(props: StacksProps & { held: Held }) {
-  const { facts, box, narrow, held } = props;
-  const { middle, track } = stacksLayout(props);
+function Slider({
+  facts,
+  narrow,
+  held,
+  column,
+}: Props & { held: Held; column: number }): ReactNode {
+  const value = pillOf(facts, held);
+  const width = column * stackSizes(facts).length;
   const askedAt = useRef<MajorityFacts | null>(null);
   // A pill that has sprung back is still under the hand, and must not ask for the same number again and again.
-  const move = (value: HandleValue): void => {
-    if (value === held.value && (facts.isChangeBlocked || askedAt.current === facts)) return;
+  const move = (to: HandleValue): void => {
+    if (to === held.value && (facts.isChangeBlocked || askedAt.current === facts)) return;
     askedAt.current = facts;
-    held.move(value);
+    held.move(to);
   };
+  // A pill that would cover the next stop has only the number.
+  const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
   return (
-    <Handle
-      held={{ ...held, value: pillOf(facts, held), label: pillLabel(held, narrow), move }}
-      spot={(value) => ({ x: middle(Number(value)), y: track })}
-      narrow={narrow}
-      within={box.width}
-      name={t('Number of replicas')}
-    />
+    <svg width={width} height={TRACK} role="presentation">
+      <Handle
+        held={{ ...held, value, label: fits ? held.label : String, move }}
+        spot={(each) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 })}
+        narrow={narrow}
+        within={width}
+        name={t('Number of replicas')}
+      />
+    </svg>
   );
 }
