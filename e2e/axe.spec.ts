@@ -6,7 +6,6 @@ import { openStand } from './support/action-table.ts';
 import {
   fromClusterMenu,
   fromPanels,
-  menuEntry,
   nodeOf,
   sidePanel,
   thingBar,
@@ -71,12 +70,10 @@ const STATES: readonly State[] = [
     },
   },
   {
-    name: 'the whole log',
+    name: 'the logs',
     open: async (page) => {
       await fromPanels(page, 'Logs');
-      await page.getByRole('button', { name: 'Filter' }).click();
-      await menuEntry(page, /table/).click();
-      await page.getByRole('table').waitFor();
+      await page.locator('[data-log=s1]').waitFor();
     },
   },
   {

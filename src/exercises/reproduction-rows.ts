@@ -1,7 +1,8 @@
 // What the picture of a reproduction's step shows: a row of cells for each store's log, or for each key.
 
 import { t } from '../language/translate.ts';
-import { lastIndexOf } from '../projections/raft/entry.ts';
+import { entryLabel } from '../projections/picture/entry-label.ts';
+import { entryState, lastIndexOf } from '../projections/raft/entry.ts';
 import { isAlive, isPaused, replicasOf } from '../projections/cluster/questions.ts';
 import { canTalk } from '../projections/cluster/reach.ts';
 import { hasEntry } from '../projections/raft/writes.ts';
@@ -24,6 +25,8 @@ export interface Cell {
   readonly column: number;
   /** Of a log entry. */
   readonly index: number | null;
+  /** Of a log entry too. Its color comes from `look`, so this tells only whether it has reached the disk. */
+  readonly state?: 'memory' | 'applied';
   readonly what: string;
   readonly when: string;
   /** For the small picture. */
@@ -85,24 +88,24 @@ class Past {
   }
 }
 
-function entryCell(world: World, region: RegionId, entry: LogEntry, past: Past) {
+function entryCell(
+  world: World,
+  replica: Replica,
+  entry: LogEntry,
+  past: Past,
+): Omit<Cell, 'column'> {
   const { index, term, content } = entry;
-  const isCommitted = past.committed.has(idOf(entry));
-  const cell = { index, when: t('term {term}', { term }) };
-  if (content.type === 'empty') {
-    const leader = world.timeline.terms[region]?.find((span) => span.term === term)?.leader;
-    const what = leader ? t('{store} elected', { store: nodeName(leader) }) : t('new term');
-    return {
-      ...cell,
-      what,
-      short: t('T{term}', { term }),
-      look: isCommitted ? 'first' : 'open',
-    } as const;
-  }
-  const short = 'key' in content ? shown(content.key) : content.type;
-  const what = 'value' in content ? `${short} = ${shown(content.value)}` : short;
-  const look = past.confirmed.has(idOf(entry)) ? 'confirmed' : isCommitted ? 'committed' : 'open';
-  return { ...cell, what, short, look } as const;
+  const what = entryLabel(content);
+  const isEmpty = content.type === 'empty';
+  const settled = past.confirmed.has(idOf(entry)) ? 'confirmed' : isEmpty ? 'first' : 'committed';
+  return {
+    index,
+    what,
+    when: t('term {term}', { term }),
+    short: isEmpty ? t('T{term}', { term }) : 'key' in content ? shown(content.key) : what,
+    look: past.committed.has(idOf(entry)) ? settled : 'open',
+    state: entryState(world, replica, index) === 'memory' ? 'memory' : 'applied',
+  };
 }
 
 const STATE_LABELS: Readonly<Record<StoreState, () => string>> = {
@@ -177,7 +180,10 @@ export function logRows(
       const { store, log } = replica;
       const cells = log.entries
         .filter(({ index }) => index >= from && index <= lastIndexOf(world, replica))
-        .map((entry) => ({ ...entryCell(world, region, entry, past), column: entry.index - from }));
+        .map((entry) => ({
+          ...entryCell(world, replica, entry, past),
+          column: entry.index - from,
+        }));
       const above = replicas[i - 1];
       const state = stateOf(world, replica);
       return {

@@ -18,7 +18,6 @@ import './screens/course/road.css';
 import './screens/course/road-sheet.css';
 import './screens/course/road-vertical.css';
 import './screens/course/sketches.css';
-import './views/logs/log-table.css';
 import './views/logs/logs.css';
 import './panels/events/event-log.css';
 import './drawing/waterfall.css';

@@ -22,7 +22,7 @@ export const followerRead = defineScene({
       expect: ["leader('r1') == 's1'"],
       highlight: ['store:s1'],
       title: 'Three copies, but one store does the reading.',
-      say: 'All three stores have ann = 1. By default only the leader, [S1](store:s1), serves reads. A client can ask a follower instead, to take load off the leader.',
+      say: 'All three stores have ann = 1. By default only the leader, [S1](store:s1), serves reads. A client can ask a follower instead, to take load off the leader. (TiKV’s Stale Read is another feature: it reads at an older timestamp.)',
     },
     {
       id: 'behind',

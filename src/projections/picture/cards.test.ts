@@ -57,7 +57,7 @@ test('a partition has its sides, running timers, and then a doomed entry', async
     ],
   });
   await runAll(lab, ['wait 4s']);
-  expect(doomed()).toEqual(['s3 ann=2']);
+  expect(doomed()).toEqual(['s3 ann = 2']);
   const secret = opened(world, { detail: 'logs', hidesDoom: true }).cards[2]!;
   expect(secret.notes).toContain('was the leader');
   expect(JSON.stringify(secret)).not.toMatch(/"doomed"|"isDoomed":true|lost/);

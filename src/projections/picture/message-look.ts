@@ -111,14 +111,6 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
       'replication',
     );
   const { content } = entry;
-  if (content.type === 'put') return pairLook(content);
-  if (content.type === 'empty') return look(t('Empty entry'), 'replication');
-  if (content.type === 'admin' && content.command === 'change-peer')
-    return look(t('Change members'), 'replication');
-  if (content.type === 'admin' && content.command === 'compact-log')
-    return look(t('Trim the log'), 'replication');
-  if (content.type === 'txn' && content.does === 'collect')
-    return look(t('collect garbage'), 'replication');
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
   return look(entryLabel(content), locks ? 'lock' : 'replication');
 }

@@ -10,7 +10,6 @@ import type { World } from '../state/world.ts';
 import { shown } from '../state/format.ts';
 import { keyRangeWords } from '../clients/request-words.ts';
 import { txnEntryWords } from '../transactions/txn-words.ts';
-import { adminCommandWord } from './entry-kinds.ts';
 import { STATE_WORDS } from './entry-state-words.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
@@ -23,7 +22,8 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
     t('a batch of {count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': (range) => t('delete {keys}', { keys: keyRangeWords(range) }),
   txn: (content, world) => txnEntryWords(world, content),
-  admin: ({ command }) => adminCommandWord(command),
+  // The console prints TiKV's own name of the command.
+  admin: ({ command }) => command,
 };
 
 /** `put ann = 43` */

@@ -8,7 +8,7 @@ interface Options {
   /** A row's height before the type is enlarged. */
   readonly row: number;
   /** Where the list opens. With `newest` it also follows new rows, for as long as you stay at the end. */
-  readonly anchor: 'top' | 'end' | 'newest';
+  readonly anchor: 'top' | 'newest';
   /** How many rows to render beyond each edge. */
   readonly around?: number;
 }

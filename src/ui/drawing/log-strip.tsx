@@ -21,18 +21,19 @@ export interface LogCellProps extends HTMLAttributes<HTMLElement> {
   readonly note?: ReactNode;
   /** The caption stands above the cell, where the picture leaves a line free. */
   readonly caption?: ReactNode;
-  /** A cell that can be selected is a button. */
+  /** A cell that can be selected or clicked is a button. */
   readonly isSelected?: boolean | undefined;
 }
 
 export function LogCell(props: LogCellProps): ReactNode {
   const { state, tone, label, note, caption, isSelected, className, ...rest } = props;
-  const Tag = isSelected === undefined ? 'span' : 'button';
+  const Tag = isSelected === undefined && !rest.onClick ? 'span' : 'button';
   return (
     <Tag
       type={Tag === 'button' ? Tag : undefined}
       className={`log-entry ${className ?? ''}`}
       data-state={state}
+      data-mark={state === 'disk' ? 'on-disk' : state}
       data-tone={tone}
       aria-pressed={isSelected}
       {...rest}

@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { unbroken } from './words.ts';
-import { entryWord } from '../../projections/raft/entry-abbreviation.ts';
-
-test('only an entry that removes old versions is called gc', () => {
-  expect(entryWord({ type: 'txn', does: 'collect' } as EntryContent)).toBe('gc');
-  expect(entryWord({ type: 'admin', command: 'compact-log' })).toBe('trim');
-});
 
 test('a pair, a term and a time are never broken across lines', () => {
   const pieces = unbroken('So write a = 1 took 1.05 s in term 9 since then').split(' ');

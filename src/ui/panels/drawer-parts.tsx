@@ -9,11 +9,10 @@ import { LinkSquares } from './links/link-squares.tsx';
 import { Button } from '../components/button.tsx';
 import { CloseButton } from '../components/close-button.tsx';
 import { Icon } from '../components/icon.tsx';
-import { Menu, MenuItem, MenuLine } from '../components/menu.tsx';
-import { typeScale, useSize } from '../components/use-size.ts';
+import { Menu } from '../components/menu.tsx';
+import { useSize } from '../components/use-size.ts';
 import { showSide, toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
 import { logBounds } from '../views/logs/log-model.ts';
-import { LogTableDialog } from '../views/logs/log-table.tsx';
 import { LogView } from '../views/logs/log-view.tsx';
 import { useModel } from '../state/cluster/live.ts';
 import { useManyRegions, useRegionShown } from '../state/view/use-view.ts';
@@ -57,15 +56,7 @@ export function LogsPart() {
       controls={<Filter without={without} onChange={setWithout} />}
     >
       <div className="drawer-logs" ref={ref}>
-        {size !== null && (
-          <LogView
-            width={size.width / typeScale()}
-            height={size.height / typeScale()}
-            without={without}
-            isCornerFree
-            onChoose={showDetails}
-          />
-        )}
+        {size !== null && <LogView size={size} without={without} onChoose={showDetails} />}
       </div>
     </Part>
   );
@@ -78,7 +69,6 @@ interface FilterProps {
 
 function Filter({ without, onChange }: FilterProps) {
   const stores = useModel((world, now, region) => logBounds(world, now, region).stores, []);
-  const [isTableOpen, setTableOpen] = useState(false);
   const shown = stores.filter((store) => !without.includes(store));
   const opener = (
     <Button look="plain small" icon="filter">
@@ -88,34 +78,23 @@ function Filter({ without, onChange }: FilterProps) {
     </Button>
   );
   return (
-    <>
-      <Menu opener={opener} align="end">
-        {stores.map((store) => (
-          <DropdownMenu.CheckboxItem
-            key={store}
-            className="menu-item"
-            checked={shown.includes(store)}
-            disabled={shown.length === 1 && shown[0] === store}
-            onCheckedChange={(isShown) =>
-              onChange(isShown ? without.filter((each) => each !== store) : [...without, store])
-            }
-            onSelect={(event) => event.preventDefault()}
-          >
-            <span className="menu-check">{shown.includes(store) && <Icon name="check" />}</span>
-            {nodeName(store)}
-          </DropdownMenu.CheckboxItem>
-        ))}
-        <MenuLine />
-        <MenuItem icon="map" onSelect={() => setTableOpen(true)}>
-          {t('The whole log as a table')}
-        </MenuItem>
-      </Menu>
-      <LogTableDialog
-        open={isTableOpen}
-        onClose={() => setTableOpen(false)}
-        onChoose={showDetails}
-      />
-    </>
+    <Menu opener={opener} align="end">
+      {stores.map((store) => (
+        <DropdownMenu.CheckboxItem
+          key={store}
+          className="menu-item"
+          checked={shown.includes(store)}
+          disabled={shown.length === 1 && shown[0] === store}
+          onCheckedChange={(isShown) =>
+            onChange(isShown ? without.filter((each) => each !== store) : [...without, store])
+          }
+          onSelect={(event) => event.preventDefault()}
+        >
+          <span className="menu-check">{shown.includes(store) && <Icon name="check" />}</span>
+          {nodeName(store)}
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </Menu>
   );
 }
 

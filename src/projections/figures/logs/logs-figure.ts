@@ -22,7 +22,7 @@ export const LOGS: Figure<LogsFacts> = {
       hue: 'ink',
       about: () => t('The outline around equal entries on a majority of disks'),
     },
-    memory: { hue: 'lock', about: () => t('The entries that are not on disk yet') },
+    memory: { hue: 'replication', about: () => t('The entries that are not on disk yet') },
     lost: {
       hue: 'fault',
       about: () => t('The entries that were lost with a store’s memory or disk'),

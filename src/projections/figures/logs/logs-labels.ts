@@ -1,31 +1,16 @@
 // The few words that fit in the cells, cards and footers of the figure Logs.
 
-import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
-import type { EntryContent } from '../../../tikv/raftstore/event.ts';
-import { adminCommandWord, txnStepWord } from '../../raft/entry-kinds.ts';
+import { entryLabel } from '../../picture/entry-label.ts';
 import { standingWord } from '../../raft/replica-words.ts';
-import { writeWords } from '../../recovery/recovery-words.ts';
-import { shown } from '../../state/format.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { ClientWrite } from './client-writes.ts';
 import type { Fate } from './entry-fate.ts';
 import type { LogsFacts, Row } from './logs-facts.ts';
 import type { Entry } from './replica-logs.ts';
 
-const CONTENTS: ByType<EntryContent, string> = {
-  empty: () => t('empty'),
-  put: ({ key, value }) => writeWords(key, value),
-  delete: ({ key }) => t('delete {keys}', { keys: shown(key) }),
-  cas: ({ key }) => t('swap {key}', { key: shown(key) }),
-  batch: ({ writes }) =>
-    t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
-  'delete-range': () => t('delete a range'),
-  txn: ({ does }) => txnStepWord(does),
-  admin: ({ command }) => adminCommandWord(command),
-};
-
-export const contentLabel = ({ content }: Entry): string => byType(CONTENTS, content);
+/** The figure's cells are large, so they show more of a long key or value. */
+export const contentLabel = ({ content }: Entry): string => entryLabel(content, 40);
 
 /** In a sentence a put goes by what it writes, and any other entry by its index. */
 export const entryName = (entry: Entry): string =>

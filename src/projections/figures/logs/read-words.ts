@@ -13,7 +13,7 @@ interface ReadStep {
   readonly state: 'done' | 'waiting' | 'failed';
 }
 
-export function dataWords({ key }: Read, { value, applied }: ReadStore): string {
+function dataWords({ key }: Read, { value, applied }: ReadStore): string {
   if (key === null || value === false) return t('as of entry {applied}', { applied });
   return value === null ? t('no {key}', { key: shown(key) }) : `${shown(key)} = ${shown(value)}`;
 }
@@ -114,9 +114,23 @@ function stepsOf(
   return failed === tried && steps[0]?.state !== 'done' ? [...steps, refusal] : [refusal, ...steps];
 }
 
+/** What the client has read. It is null for a write, and for a read without an answer. */
+export function readAnswer({ operation, attempt }: Read): string | null {
+  return attempt !== null && operation?.outcome?.status === 'ok'
+    ? answerWords(operation.outcome)
+    : null;
+}
+
 export function readVerdict(read: Read): Verdict {
   if (read.key === null) return { parts: rich('No key has been read or written yet.'), hues: [] };
   const kinds = [...new Set(read.stores.map((each) => dataWords(read, each)))];
+  if (kinds.length <= 1 && readAnswer(read) !== null && read.attempt !== null)
+    return {
+      parts: rich('{store} answered the read <strong>from its own data</strong>.', {
+        store: nodeName(read.attempt.store),
+      }),
+      hues: ['commit'],
+    };
   if (kinds.length <= 1)
     return {
       parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),

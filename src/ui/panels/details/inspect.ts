@@ -32,7 +32,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { progressCells } from '../../drawing/progress-words.ts';
-import { entryWord } from '../../../projections/raft/entry-abbreviation.ts';
+import { entryLabel } from '../../../projections/picture/entry-label.ts';
 import { isCut } from '../../state/cluster/readings.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
@@ -334,12 +334,15 @@ function inspectEntry(world: World, region: RegionId, index: number): Inspected 
     title: t('Entry {index, number}', { index }),
     under: t('term {term}: {content}', {
       term: entry.term,
-      content: contentWords(world, entry.content),
+      content:
+        entry.content.type === 'admin'
+          ? entryLabel(entry.content)
+          : contentWords(world, entry.content),
     }),
     fields: fieldsOf(ofEntry(), {
       index: commas(index),
       term: commas(entry.term),
-      data: entryWord(entry.content, 40),
+      data: entryLabel(entry.content, 40),
     }),
     tables: [
       {

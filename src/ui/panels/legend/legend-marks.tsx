@@ -2,6 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import type { EntryState } from '../../../projections/raft/entry.ts';
+import { LogCell } from '../../drawing/log-strip.tsx';
 
 export interface Mark {
   /** The values of `data-mark` that it explains. The first is its name. */
@@ -36,12 +38,14 @@ const box = (fill: string, stroke = 'none', dashes?: string) => (
   />
 );
 
-const tile = (fill: string, foot: string) => (
-  <>
-    <rect x="1" y="2" width="30" height="18" rx="1.5" fill={fill} />
-    <rect x="1" y="18" width="30" height="2" fill={foot} />
-  </>
-);
+const entry = (state: EntryState, words: string): Mark =>
+  mark(
+    state === 'disk' ? 'on-disk' : state,
+    words,
+    <foreignObject width="31" height="22">
+      <LogCell state={state} style={{ minHeight: 22 }} />
+    </foreignObject>,
+  );
 
 const line = (d: string, stroke: string, width = 1.2, dashes?: string) => (
   <path d={d} fill="none" stroke={stroke} strokeWidth={width} strokeDasharray={dashes} />
@@ -54,7 +58,6 @@ const both = (under: ReactNode, over: ReactNode) => (
   </>
 );
 
-const HATCH = 'url(#legend-hatch)';
 const LINK = 'M1 11H31';
 
 const stores = (): Mark[] => [
@@ -125,15 +128,11 @@ const messages = (): Mark[] => [
 ];
 
 const logs = (): Mark[] => [
-  mark('applied', t('A log entry, committed and applied'), tile('var(--cloth)', 'var(--ink2)')),
-  mark('committed', t('Committed, but not applied yet'), tile('var(--cloth)', 'var(--cloth)')),
-  mark(
-    'on-disk',
-    t('On disk, but not committed'),
-    box('var(--paper)', 'var(--replication)', '4 2.5'),
-  ),
-  mark('memory', t('Only in memory'), box('none', 'var(--replication)', '1.5 2.5')),
-  mark('compacted', t('Older entries, compacted away'), box(HATCH, 'var(--line2)')),
+  entry('applied', t('A log entry, committed and applied')),
+  entry('committed', t('Committed, but not applied yet')),
+  entry('disk', t('On disk, but not committed')),
+  entry('memory', t('Only in memory')),
+  entry('compacted', t('Older entries, compacted away')),
 ];
 
 const regions = (): Mark[] => [

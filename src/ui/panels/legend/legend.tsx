@@ -3,7 +3,6 @@
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
-import { Patterns } from '../../drawing/patterns.tsx';
 import { JobFrame } from '../job-frame/job-frame.tsx';
 import { markGroups, type Mark } from './legend-marks.tsx';
 
@@ -57,9 +56,6 @@ export function Legend() {
     .filter(({ names }) => names.some((name) => drawn.includes(name)));
   return (
     <JobFrame title={t('Legend')}>
-      <svg className="unseen" aria-hidden="true">
-        <Patterns prefix="legend" />
-      </svg>
       <h3 className="job-label">{t('In the picture now')}</h3>
       {present.length === 0 ? (
         <p className="job-note legend-marks">{t('This picture labels its marks itself.')}</p>

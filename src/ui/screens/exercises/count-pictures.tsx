@@ -1,31 +1,42 @@
 // Pictures of facts that are counted or chosen: a vote, two terms, and how many voters have answered.
 
 import { t } from '../../../language/translate.ts';
+import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { Card, Controls, numberOf, type PictureProps } from './fact-controls.tsx';
 
 interface PickProps {
   readonly word: string;
+  /** Replicas and voters are cards. Terms are not. */
+  readonly isStore?: boolean;
   readonly values: readonly (number | null)[];
-  readonly look: (value: number | null) => 'chosen' | 'committed' | 'none';
-  readonly label: (value: number | null) => string;
+  readonly isChosen: (value: number | null) => boolean;
+  /** The fact that a click sets. */
+  readonly name: string;
   readonly onPick: (value: number | null) => void;
 }
 
-/** A row of cells, of which a click picks one. */
-function Pick({ word, values, look, label, onPick }: PickProps) {
+/** A row of choices, of which a click picks one. */
+function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
   return (
     <div className="rule-pick">
       {values.map((value) => (
         <button
           key={value}
           type="button"
-          className="rule-cell"
-          data-look={look(value)}
-          aria-pressed={look(value) === 'chosen'}
-          title={label(value)}
+          aria-pressed={isChosen(value)}
+          title={t('Set {name} to {value}', { name, value: String(value) })}
           onClick={() => onPick(value)}
         >
-          <span>{value === null ? t('nobody') : word}</span> <strong>{value ?? '–'}</strong>
+          {isStore && value !== null ? (
+            <StoreCard look={isChosen(value) ? 'follower' : 'empty'} className="rule-cell">
+              <span>{word}</span> <strong>{value}</strong>
+            </StoreCard>
+          ) : (
+            <span className="rule-cell" data-tone={isChosen(value) ? 'election' : undefined}>
+              <span>{value === null ? t('nobody') : word}</span> <strong>{value ?? '–'}</strong>
+            </span>
+          )}
         </button>
       ))}
     </div>
@@ -47,14 +58,15 @@ export function Ballot(props: PictureProps) {
     <Pick
       word={t('replica')}
       values={values}
-      look={(value) => (value === facts[name] ? 'chosen' : 'none')}
-      label={(value) => t('Set {name} to {value}', { name, value: String(value) })}
+      isStore
+      isChosen={(value) => value === facts[name]}
+      name={name}
       onPick={(value) => set({ [name]: value })}
     />
   );
   return (
     <>
-      <Card name={t('Candidate')} note={t('asks in this term')} theirs>
+      <Card name={t('Candidate')} note={t('asks in this term')} look="candidate">
         {row('candidate', ids)}
         <Controls names={['candidate', 'longerLog']} of={props} />
       </Card>
@@ -75,11 +87,8 @@ export function TwoTerms(props: PictureProps) {
       <Pick
         word={t('term')}
         values={terms}
-        look={(term) => {
-          if (term === facts[name]) return 'chosen';
-          return (term ?? 0) < numberOf(facts, name) ? 'committed' : 'none';
-        }}
-        label={(term) => t('Set {name} to {value}', { name, value: String(term) })}
+        isChosen={(term) => term === facts[name]}
+        name={name}
         onPick={(term) => set({ [name]: term })}
       />
       <Controls names={[name]} of={props} />
@@ -87,7 +96,7 @@ export function TwoTerms(props: PictureProps) {
   );
   return (
     <>
-      <Card name={t('Sender')} note={t('thinks it leads')} theirs>
+      <Card name={t('Sender')} note={t('thinks it leads')} look="leader">
         {row('senderTerm')}
       </Card>
       {children}
@@ -119,29 +128,40 @@ export function Quorum({ picture, ...props }: PictureProps & { picture: keyof ty
   const have = numberOf(facts, count);
   return (
     <>
-      <Card name={t('Voters')} note={note()} theirs>
+      <Card name={t('Voters')} note={note()}>
         <Pick
           word={t('voter')}
           values={Array.from({ length: numberOf(facts, 'voters') }, (_, i) => i + 1)}
-          look={(voter) => ((voter ?? 0) <= have ? 'chosen' : 'none')}
-          label={(voter) => t('Set {name} to {value}', { name: count, value: String(voter) })}
+          isStore
+          isChosen={(voter) => (voter ?? 0) <= have}
+          name={count}
           onPick={(voter) => set({ [count]: voter === have && have > 1 ? have - 1 : voter })}
         />
         <Controls names={[count, 'voters']} of={props} />
       </Card>
       {children}
-      <Card name={t('You')} note={t('lead in term {term}', { term: numberOf(facts, 'myTerm') })}>
-        <div className="rule-pick" data-wide>
-          <span className="rule-cell" data-marked>
-            <span>{cell()}</span> <strong>{t('term {term}', { term: facts[term] ?? '' })}</strong>
-          </span>
+      <Card
+        name={t('You')}
+        note={t('lead in term {term}', { term: numberOf(facts, 'myTerm') })}
+        look="leader"
+      >
+        <LogStrip density="large" className="rule-own-log">
+          <LogCell
+            state="disk"
+            tone={facts[term] === facts['myTerm'] ? 'term2' : 'term1'}
+            label={t('term {term}', { term: facts[term] ?? '' })}
+            note={cell()}
+            data-marked
+          />
           {facts[term] !== facts['myTerm'] && (
-            <span className="rule-cell" data-look="open">
-              <span>{t('you were elected in')}</span>{' '}
-              <strong>{t('term {term}', { term: numberOf(facts, 'myTerm') })}</strong>
-            </span>
+            <LogCell
+              state="disk"
+              tone="term2"
+              label={t('term {term}', { term: numberOf(facts, 'myTerm') })}
+              note={t('empty')}
+            />
           )}
-        </div>
+        </LogStrip>
         <Controls names={[term, 'myTerm']} of={props} />
       </Card>
     </>

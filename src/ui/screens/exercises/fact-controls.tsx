@@ -4,6 +4,8 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
 import type { Exercise, Fact } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
+import type { ReplicaStatus } from '../../../projections/raft/replica-status.ts';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { Tag } from './rule-parts.tsx';
 
 export interface PictureProps {
@@ -20,16 +22,13 @@ export const numberOf = (facts: Facts, name: string): number => Number(facts[nam
 interface CardProps {
   readonly name: string;
   readonly note: string;
-  /** The one who asks. */
-  readonly theirs?: boolean;
+  readonly look?: ReplicaStatus;
   readonly children: ReactNode;
 }
 
-export const Card = ({ name, note, theirs = false, children }: CardProps) => (
-  <div className="rule-card" data-theirs={theirs || undefined} role="group" aria-label={name}>
-    <div className="rule-who">
-      <strong>{name}</strong> <span>{note}</span>
-    </div>
+export const Card = ({ name, note, look = 'follower', children }: CardProps) => (
+  <div className="rule-card" role="group" aria-label={name}>
+    <StoreCard look={look} name={name} words={note} />
     <div className="rule-holds">{children}</div>
   </div>
 );

@@ -118,7 +118,7 @@ function Drawing(props: PictureProps) {
 
 const PlainFacts = ({ exercise, facts, set, children }: PictureProps) => (
   <>
-    <Card name={t('Facts')} note={t('of one decision')} theirs>
+    <Card name={t('Facts')} note={t('of one decision')}>
       {exercise.facts.map((fact) => (
         <div key={fact.name} className="rule-controls">
           <FactControl fact={fact} facts={facts} set={set} />

@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../components/use-size.ts';
+import { LogCell } from '../../drawing/log-strip.tsx';
 import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';
 import { Tag } from './rule-parts.tsx';
 import { ENDS, factsOf, LENGTH, logsOf, withNextTerm } from './two-logs.ts';
@@ -27,6 +28,7 @@ const names = (): Readonly<Record<LogPicture, Names>> => ({
 });
 
 const ON_A_PHONE = 4;
+const TERM_TONES = ['cloth', 'term1', 'term2'];
 
 export function TwoLogs({ picture, facts, set, children }: PictureProps & { picture: LogPicture }) {
   const [logs, setLogs] = useState(() => logsOf(picture, facts));
@@ -74,34 +76,36 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   );
   const isSent = picture === 'append' && side === 'theirs';
   return (
-    <Card name={name} note={note} theirs={side === 'theirs'}>
+    <Card
+      name={name}
+      note={note}
+      look={side === 'mine' ? 'follower' : picture === 'two-logs' ? 'candidate' : 'leader'}
+    >
       <div className="rule-log">
         {columns.map((index, i) => {
           const column = from + i;
+          const term = terms[column] ?? 0;
           return (
             <div key={index} className="rule-column" style={{ gridColumn: i + 1 }}>
               <span>{column === last && !phone ? tags[0] : index}</span>
               {column <= last ? (
-                <button
-                  type="button"
-                  className="rule-cell"
+                <LogCell
+                  state="disk"
+                  tone={TERM_TONES[term - logs.lowestTerm] ?? 'term3'}
+                  label={t('term {term}', { term })}
                   data-marked={column === marked || undefined}
-                  aria-label={t('term {term}, entry {index}. Change the term', {
-                    term: terms[column] ?? '',
-                    index,
-                  })}
+                  aria-label={t('term {term}, entry {index}. Change the term', { term, index })}
                   onClick={() => change(withNextTerm(logs, side, column))}
-                >
-                  <span>{t('term')}</span> <strong>{terms[column]}</strong>
-                </button>
+                />
               ) : (
-                <span
-                  className="rule-cell"
-                  data-look={isSent && column === last + 1 ? 'open' : 'none'}
-                >
-                  {column === last + 1 &&
-                    (isSent ? t('new (context: log entry)') : phone ? '' : t('drag'))}
-                </span>
+                <LogCell
+                  state="missing"
+                  tone={isSent && column === last + 1 ? 'replication' : undefined}
+                  note={
+                    column === last + 1 &&
+                    (isSent ? t('new (context: log entry)') : phone ? '' : t('drag'))
+                  }
+                />
               )}
               <span>{column === marked && !phone && tags[1]}</span>
             </div>

@@ -18,9 +18,12 @@ import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Ticked } from '../../components/ticked.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { askAbout } from './in-a-cluster.ts';
 import { Exchange, RuleCount, RuleSays, Tag, Think, YesOrNo } from './rule-parts.tsx';
+import { lookOf, ReproductionCell } from './reproduction-cell.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
 
@@ -200,7 +203,6 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
             row={row}
             facts={facts}
             names={factsOf(row)}
-            theirs={row === asker}
             judged={row.id === decision?.node ? judged : null}
             small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
             shows={!hasDecider}
@@ -243,26 +245,18 @@ interface ReproductionRowProps {
   readonly names: readonly string[];
   /** The index of the entry that the rule was asked about. */
   readonly judged: number | null;
-  readonly theirs: boolean;
   readonly small: boolean;
   /** Nothing else is in focus, so the row and its cut are shown on every screen. */
   readonly shows: boolean;
 }
 
-function ReproductionRow({
-  row,
-  facts,
-  names,
-  judged,
-  theirs,
-  small,
-  shows,
-}: ReproductionRowProps) {
+function ReproductionRow({ row, facts, names, judged, small, shows }: ReproductionRowProps) {
   const { phone } = useScreenKind();
   const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
     phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);
   const cells = row.cells.map((cell) => ({
     ...cell,
+    cell,
     above: at(cell.index, (name) => INDEXES.find((each) => each === name)),
     below: at(cell.index, (name) => INDEX_OF_TERM[name]),
     isJudged: judged !== null && cell.index === judged,
@@ -275,17 +269,18 @@ function ReproductionRow({
       role="group"
       aria-label={row.name}
       hidden={phone && small && !shows}
-      data-theirs={theirs || undefined}
       data-small={small || undefined}
       data-role={row.state}
       data-cut={(row.isCut && shows) || undefined}
     >
-      <div className="rule-who">
-        <strong>{row.name}</strong> <span>{row.role}</span>
-      </div>
+      {row.state === null && !row.isClient ? (
+        <KeyTile name={row.name} />
+      ) : (
+        <StoreCard look={lookOf(row)} name={row.name} words={row.role} />
+      )}
       <div className="rule-holds">
         <div className="rule-cells">
-          {cells.map(({ column, index, what, when, look, above, below, isJudged }) => (
+          {cells.map(({ cell, column, index, above, below, isJudged }) => (
             <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
               {isJudged && (
                 <span className="rule-judged">
@@ -297,14 +292,7 @@ function ReproductionRow({
               {index !== null && !isJudged && (
                 <span>{above.length > 0 ? tags(above, facts) : index}</span>
               )}
-              <span
-                className="rule-cell"
-                data-look={look}
-                data-judged={isJudged || undefined}
-                title={what}
-              >
-                <span>{what}</span> <strong>{when}</strong>
-              </span>
+              <ReproductionCell row={row} cell={cell} isMarked={isJudged} />
               {tags(below, facts)}
             </div>
           ))}

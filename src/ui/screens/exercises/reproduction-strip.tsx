@@ -5,6 +5,8 @@ import type { Cell } from '../../../exercises/reproduction-rows.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { typeScale, useScreenKind, useSize } from '../../components/use-size.ts';
+import { StoreCard } from '../../drawing/store-card.tsx';
+import { lookOf, ReproductionCell, TONES } from './reproduction-cell.tsx';
 import { cardsInSight, cardWidth } from './strip-layout.ts';
 import { t } from '../../../language/translate.ts';
 
@@ -65,22 +67,16 @@ export function ReproductionStrip({ steps, at, show }: Props) {
         <p className="rule-legend">
           {first !== undefined && (
             <span>
-              <i data-look="first">{first.short}</i>{' '}
-              {t('first entry of {term}', { term: first.when })}
+              <b>{first.short}</b> {t('the empty entry of {term}', { term: first.when })}
             </span>
           )}
           {legend()
             .filter(([look]) => cells.some((cell) => cell.look === look))
             .map(([look, text]) => (
               <span key={look}>
-                <i data-look={look} /> {text}
+                <i data-tone={TONES[look]} /> {text}
               </span>
             ))}
-          {rows.some(({ state }) => state === 'leader') && (
-            <span>
-              <i data-role="leader" /> {t('leader')}
-            </span>
-          )}
           {rows.some(({ isCut }) => isCut) && (
             <span>
               <i data-cut /> {t('network cut')}
@@ -125,13 +121,21 @@ const Small = ({ step }: { step: StepPicture }) => (
   <span className="rule-small" aria-hidden="true">
     {step.rows
       .filter(({ isClient }) => !isClient)
-      .map(({ id, name, state, isCut, cells }) => (
-        <span key={id} data-cut={isCut || undefined} data-down={state === 'down' || undefined}>
-          <b data-role={state}>{name}</b>
-          {cells.map(({ column, short, look }) => (
-            <i key={column} data-look={look} style={{ gridColumn: column + 2 }}>
-              {short}
-            </i>
+      .map((row) => (
+        <span key={row.id} data-cut={row.isCut || undefined}>
+          {row.state === null ? (
+            <b>{row.name}</b>
+          ) : (
+            <StoreCard look={lookOf(row)}>{row.name}</StoreCard>
+          )}
+          {row.cells.map((cell) => (
+            <ReproductionCell
+              key={cell.column}
+              row={row}
+              cell={cell}
+              isSmall
+              style={{ gridColumn: cell.column + 2 }}
+            />
           ))}
         </span>
       ))}

@@ -82,7 +82,7 @@ export function Timestamps({ picture, ...given }: PictureProps & { picture: Time
     return free === undefined ? undefined : given.set({ [name]: free });
   };
   const [theirs, mine] = parties()[picture].map((party, i) => (
-    <Card key={party.name} name={party.name} note={party.note} theirs={i === 0}>
+    <Card key={party.name} name={party.name} note={party.note}>
       <Line party={party} facts={facts} set={set} />
       <Controls
         names={[...Object.keys(party.marks), ...(party.more ?? [])]}

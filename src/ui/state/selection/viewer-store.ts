@@ -99,8 +99,6 @@ export interface ViewerState {
     /** The form asks for the amount. */
     readonly asks: boolean;
   } | null;
-  /** The log column under the pointer. */
-  readonly hoveredIndex: number | null;
   readonly tool: Tool | null;
   /** It stays in hand after a touch. */
   readonly toolKept: boolean;
@@ -137,7 +135,6 @@ const viewerStore = create<ViewerState>()(() => ({
   demoView: null,
   pinned: [],
   draft: null,
-  hoveredIndex: null,
   tool: null,
   toolKept: false,
   toolEnd: null,

@@ -1,129 +1,127 @@
 // The logs of all replicas on one window of indexes: what each has, how safe it is, and what the leader knows of it. The
 // window follows the newest entry until it is scrolled back, and it moves by whole entries, so that no cell is cut.
 
-import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { Patterns } from '../../drawing/patterns.tsx';
-import { typeScale } from '../../components/use-size.ts';
+import { typeScale, type Size } from '../../components/use-size.ts';
+import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { useStageModel } from '../../state/cluster/live.ts';
-import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
-import { layoutLogs, type LogLayout } from './log-layout.ts';
-import { logBounds, logModel } from './log-model.ts';
-import { Row } from './log-row.tsx';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { clamp } from '../cluster/layout/layout.ts';
+import { logBounds, logRows } from './log-model.ts';
 
-interface LogViewProps {
-  readonly width: number;
-  readonly height: number;
+interface Props {
+  readonly size: Size;
   /** Replicas that are left out. */
-  readonly without?: readonly NodeId[];
-  /** The corner above the names holds a button, and therefore no words. */
-  readonly isCornerFree?: boolean;
+  readonly without: readonly NodeId[];
   /** It is called after an entry has been selected. */
-  readonly onChoose?: () => void;
+  readonly onChoose: () => void;
 }
 
-/** Room for scrollbars that are not drawn over the content. */
-const SCROLLBAR = 10;
+/** A row of two lines needs this height. */
+const ROW = 40;
 
-export const LogView = memo(function LogView(props: LogViewProps) {
-  const { without = [], isCornerFree = false, onChoose } = props;
-  const width = props.width - SCROLLBAR;
-  const height = props.height - SCROLLBAR;
-  const { stores, first: firstIndex, last: lastIndex } = useStageModel(logBounds);
-  const [from, setFrom] = useState<number | null>(null);
-  const rows = stores.filter((store) => !without.includes(store)).length;
-  const layout = useMemo(
-    () => layoutLogs({ rows, firstIndex, lastIndex, from, width, height }),
-    [rows, firstIndex, lastIndex, from, width, height],
-  );
-  const { columns, hidden, older } = layout;
-  const start = columns[0]?.index ?? 0;
-  const end = columns.at(-1)?.index ?? 0;
-  const model = useStageModel(
-    (world, _now, region) => logModel(world, region, start, end),
-    [start, end],
-  );
+/** A flat row has one line, so its card and its cells are wider. That is no help where few cells would fit. */
+function widthsIn({ width, height }: Size, rows: number) {
+  const scale = typeScale();
+  const isNarrow = width < 470 * scale;
+  const isFlat = !isNarrow && height < (rows + 0.7) * ROW * scale;
+  const [card, cell] = isFlat ? [230, 124] : [128, isNarrow ? 70 : 108];
+  return { isFlat, card: card * scale, cell: cell * scale };
+}
+
+export function LogView({ size, without, onChoose }: Props): ReactNode {
+  const { stores, first, last } = useStageModel(logBounds);
+  const shown = stores.filter((store) => !without.includes(store));
+  const { isFlat, card, cell } = widthsIn(size, shown.length);
+  const count = clamp(1, Math.floor((size.width - card - 16) / cell), last - first + 1);
+  const newest = last - count + 1;
+  const [scrolledTo, setScrolledTo] = useState(Infinity);
+  const from = clamp(first, scrolledTo, newest);
+  const older = from - first;
+  const showFrom = (index: number): void => setScrolledTo(index >= newest ? Infinity : index);
+  const scroll = useScrollByEntries(cell, older, (before) => showFrom(first + before));
+  const rows = useStageModel(
+    (world, _now, region) => logRows(world, region, from, count),
+    [from, count],
+  ).filter(({ store }) => shown.includes(store));
   const chosen = useViewer(({ selection }) =>
     selection?.type === 'entry' ? selection.index : null,
   );
-  const hot = useViewer(({ hoveredIndex }) => hoveredIndex) ?? chosen ?? model.question;
-  const scrollTo = (before: number): void => setFrom(before >= hidden ? null : firstIndex + before);
-  const scroll = useScrollByEntries(layout, scrollTo);
   const choose = (index: number): void => {
-    if (index < firstIndex || index > lastIndex) return;
+    // The first column stands for everything that is compacted.
+    if (index === first) return;
     select({ type: 'entry', index });
-    onChoose?.();
+    onChoose();
   };
   const keyed = (event: KeyboardEvent): void => {
-    const index = indexAfter(event.key, chosen, firstIndex, lastIndex);
+    const index = indexAfter(event.key, chosen, first + 1, last);
     if (index === null) return;
     event.preventDefault();
     event.stopPropagation();
+    // A cell that has the focus may leave the window.
+    scroll.ref.current?.focus();
     choose(index);
-    if (index < firstIndex + older) scrollTo(index - firstIndex);
-    else if (index > end) scrollTo(older + index - end);
+    showFrom(clamp(index - count + 1, from, index));
   };
-  const px = (units: number): number => units * typeScale();
   return (
     <div
       className="logs"
       role="group"
       tabIndex={0}
       aria-label={t('Logs of all replicas')}
-      data-density={layout.density}
-      data-narrow={layout.isNarrow}
+      data-flat={isFlat || undefined}
       onKeyDown={keyed}
-      onMouseOver={({ target }) => setViewer({ hoveredIndex: indexAt(target) })}
-      onMouseLeave={() => setViewer({ hoveredIndex: null })}
-      onClick={({ target }) => choose(indexAt(target) ?? 0)}
       {...scroll}
     >
-      <div style={{ width: `calc(100% + ${px(hidden * layout.pitch)}px)` }}>
-        <svg
-          viewBox={`0 0 ${width} ${layout.height}`}
-          style={{ width: px(width), height: px(layout.height) }}
-        >
-          <Patterns prefix="logs" />
-          {isCornerFree && (
-            <text className="log-under" y="15">
-              {older === 0 ? t('entry') : t('‹ {older, number} older', { older })}
-            </text>
-          )}
-          <Heads layout={layout} hot={hot} />
-          {model.rows
-            .filter(({ store }) => !without.includes(store))
-            .map((row, i) => (
-              <Row
-                key={row.store}
-                row={row}
-                top={layout.rowTops[i] ?? 0}
-                layout={layout}
-                written={model.written}
-              />
+      <div style={{ width: `calc(100% + ${(newest - first) * cell}px)` }}>
+        <div className="logs-window" style={{ gridTemplateColumns: `${card}px ${count * cell}px` }}>
+          <span>{older === 0 ? t('entry') : t('‹ {older, number} older', { older })}</span>
+          <p aria-hidden="true">
+            {rows[0]?.cells.map(({ index }) => (
+              <span key={index}>{index}</span>
             ))}
-        </svg>
+          </p>
+          {rows.map(({ store, look, name, word, under, facts, cells }) => [
+            <StoreCard key={store} look={look} name={name} words={word} title={facts}>
+              <span className="ellipsis">{under}</span>
+            </StoreCard>,
+            <LogStrip key={`${store} log`} density="named" data-log={store}>
+              {cells.map(({ index, state, term, label, title }) => (
+                <LogCell
+                  key={index}
+                  state={state}
+                  label={label}
+                  note={
+                    term !== null && (isFlat ? t('T{term}', { term }) : t('term {term}', { term }))
+                  }
+                  title={title}
+                  aria-label={title}
+                  tabIndex={-1}
+                  data-index={index}
+                  isSelected={index === chosen}
+                  onClick={() => choose(index)}
+                />
+              ))}
+            </LogStrip>,
+          ])}
+        </div>
       </div>
     </div>
   );
-});
+}
 
 /** Keeps the scrollbar and the window in step. */
-function useScrollByEntries({ pitch, older }: LogLayout, scrollTo: (older: number) => void) {
+function useScrollByEntries(step: number, older: number, scrollTo: (older: number) => void) {
   const ref = useRef<HTMLDivElement>(null);
-  const step = pitch * typeScale();
   const scrolled = (): number => Math.round((ref.current?.scrollLeft ?? 0) / step);
   useLayoutEffect(() => {
     const box = ref.current;
     if (box !== null && Math.round(box.scrollLeft / step) !== older) box.scrollLeft = older * step;
   }, [older, step]);
   return { ref, onScroll: () => scrolled() !== older && scrollTo(scrolled()) };
-}
-
-function indexAt(target: EventTarget): number | null {
-  const index =
-    target instanceof Element ? target.closest('[data-index]')?.getAttribute('data-index') : null;
-  return index ? Number(index) : null;
 }
 
 /** The entry that a key selects. It is null for any other key. */
@@ -135,16 +133,5 @@ function indexAfter(key: string, from: number | null, first: number, last: numbe
     Home: first,
     End: last,
   }[key];
-  return index === undefined ? null : Math.max(first, Math.min(last, index));
-}
-
-function Heads({ layout, hot }: { readonly layout: LogLayout; readonly hot: number | null }) {
-  return layout.columns.map(({ index, x, width }) => (
-    <g key={index} className="log-head" data-index={index} data-hot={index === hot}>
-      <rect x={x - 2} width={width + 4} height={layout.height} rx="4" />
-      <text className="log-under" x={x + width / 2} y="15">
-        {index}
-      </text>
-    </g>
-  ));
+  return index === undefined ? null : clamp(first, index, last);
 }

@@ -4,15 +4,20 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { leaderOf, replicasOf, votingReplicas } from '../../../projections/cluster/questions.ts';
+import {
+  isAlive,
+  leaderOf,
+  replicasOf,
+  votingReplicas,
+} from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { counted, nodeName, nodeNames } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/raft/quorum-words.ts';
+import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
-export type QuorumSet = QuorumModel['sets'][number];
 
 /** Null where nobody leads: nobody counts. */
 export function quorumModel(world: World, region: RegionId, chosen: number | null) {
@@ -80,11 +85,13 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
   const sorted = voters
     // Untranslated: a peer without a known store gets an id in its place.
     .map((peer) => {
+      const replica = replicas.find((each) => each.peer === peer);
       const store =
-        replicas.find((each) => each.peer === peer)?.store ??
+        replica?.store ??
         leader.progress.find((line) => line.peer === peer)?.store ??
         t('peer {peer}', { peer });
-      return { store, name: nodeName(store), index: matchedBy(leader, peer) };
+      const look = replica === undefined ? 'empty' : replicaStatus(replica, isAlive(world, store));
+      return { look, name: nodeName(store), index: matchedBy(leader, peer) };
     })
     .toSorted((a, b) => b.index - a.index);
   const decided = sorted[needed - 1]?.index ?? 0;

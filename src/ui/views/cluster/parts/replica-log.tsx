@@ -1,6 +1,7 @@
 // The end of a replica's log on its card, as bare marks or as named cells.
 
 import type { ReactNode } from 'react';
+import { lengthInLetters } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Card } from '../../../../projections/picture/cards.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
@@ -38,8 +39,9 @@ export function ReplicaLog({ store, cells, height }: Props): ReactNode {
             ].filter(Boolean),
           )}
           state={isDoomed ? 'undone' : state}
-          data-mark={state === 'disk' ? 'on-disk' : state}
           data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
+          // A long label such as “compact the log” takes room from the short ones.
+          style={isNamed ? { flexGrow: Math.max(7, lengthInLetters(label)) } : undefined}
           label={isNamed && (state === 'compacted' ? '…' : label)}
           note={isNumbered && t('entry {index}', { index })}
         />

@@ -1,5 +1,6 @@
 // The cells of the figure Logs: the entries of each row, its compacted beginning, and the client's writes.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Cell } from '../../../../projections/figures/logs/logs-columns.ts';
@@ -10,73 +11,82 @@ import {
   shortHeardLabel,
   termHue,
 } from '../../../../projections/figures/logs/logs-labels.ts';
+import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
+import { LogCell, LogStrip, type LogCellProps } from '../../../drawing/log-strip.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Label, Thing, Tile, type Look } from '../kit/sheet.tsx';
-import { boxOver, fitted } from './logs-layout.ts';
+import { Placed, Thing } from '../kit/sheet.tsx';
+import { boxOver, fitted, grown } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
-interface Face {
-  readonly hue: Hue;
-  readonly look: Look;
+interface Words {
   /** Each line has its wordings, the longest first. A low cell drops the second line. */
   readonly main: readonly string[];
   readonly note: readonly string[];
+  readonly tone: Hue;
   readonly refs: readonly string[];
 }
 
-interface WordTileProps extends Face {
+interface Face extends Words {
+  readonly state: LogCellProps['state'];
+}
+
+interface WordBoxProps extends Words {
   readonly box: Box;
   readonly narrow: boolean;
+  /** Without a state it is a remark beside the logs, and does not look like an entry. */
+  readonly state?: Face['state'];
   readonly isLarge: boolean;
   readonly isMarked: boolean;
 }
 
-export function WordTile(props: WordTileProps) {
-  const { box, narrow, hue, look, main, note, refs, isLarge, isMarked } = props;
+/** Two lines of words, in the largest type that fits the box. */
+export function WordBox(props: WordBoxProps): ReactNode {
+  const { box, narrow, tone, state, main, note, refs, isLarge, isMarked } = props;
   const least = leastType(narrow);
-  const room = box.width - (narrow ? 4 : 14);
+  const room = box.width - (narrow ? 7 : 16);
   const hasNote = note.length > 0 && box.height >= 2 * least + 10;
-  const wanted = (narrow ? 14 : 19) + (isLarge || isMarked ? 8 : 0);
-  const tallest = hasNote ? (box.height - least - 8) / 1.25 : box.height - 8;
+  const wanted = (narrow ? 14 : 20) + (isLarge || isMarked ? 8 : 0);
+  const tallest = hasNote ? (box.height - least - 10) / 1.25 : box.height - 8;
   const first = fitted(main, Math.min(wanted, tallest), room, narrow);
-  const second = fitted(note, first.size >= 24 && box.height > 64 ? 17 : least, room, narrow);
-  const x = box.x + box.width / 2;
-  const y = box.y + box.height / 2;
-  const ink = look === 'solid' ? 'on' : 'hue';
+  const second = fitted(
+    note,
+    narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15,
+    room,
+    narrow,
+  );
+  const under = hasNote && <span style={{ fontSize: second.size }}>{second.text}</span>;
+  const shared = { 'data-tone': tone, 'data-marked': isMarked || undefined };
   return (
     <Thing refs={refs}>
-      <g className="logs-word-tile" data-marked={isMarked || undefined}>
-        <Tile {...box} hue={hue} look={look} isMarked={isMarked} />
-        <Label
-          x={x}
-          y={hasNote ? y - second.size * 0.64 : y}
-          size={first.size}
-          weight={600}
-          anchor="middle"
-          hue={hue}
-          ink={ink}
-        >
-          {first.text}
-        </Label>
-        {hasNote && (
-          <Label
-            x={x}
-            y={y + first.size * 0.64}
-            size={second.size}
-            anchor="middle"
-            hue={hue}
-            ink={ink}
-          >
-            {second.text}
-          </Label>
+      <Placed box={box} size={first.size}>
+        {state === undefined ? (
+          <p className="logs-remark" {...shared}>
+            <b>{first.text}</b>
+            {under}
+          </p>
+        ) : (
+          <LogStrip density="large" className="logs-cell">
+            <LogCell state={state} label={first.text} note={under} {...shared} />
+          </LogStrip>
         )}
-      </g>
+      </Placed>
     </Thing>
   );
 }
+
+type OffDisk = readonly [state: Face['state'], tone: Hue, why: readonly string[], mark?: string];
+
+const OFF_DISK = {
+  memory: (): OffDisk => ['memory', 'replication', [t('in memory'), t('memory')], 'mark:memory'],
+  gone: (): OffDisk => ['missing', 'fault', [t('lost from memory'), t('lost')], 'mark:lost'],
+  lost: (): OffDisk => ['undone', 'fault', [t('lost')], 'mark:lost'],
+  wiped: (): OffDisk => ['missing', 'cloth', [t('destroyed')]],
+  coming: (): OffDisk => ['missing', 'replication', [t('on its way'), t('sent')], 'message:append'],
+  held: (): OffDisk => ['missing', 'replication', [t('held back'), t('held')], 'message:append'],
+};
 
 function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   if (cell.kind === 'compacted') return null;
@@ -84,9 +94,9 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
     const { count, term } = cell;
     const main = [t('{count, plural, one {# entry} other {# entries}}', { count })];
     const refs = [`log:${store}`];
-    if (term === null) return { hue: 'election', look: 'outline', main, note: [], refs };
+    if (term === null) return { state: 'disk', tone: 'election', main, note: [], refs };
     const note = [t('term {term}', { term })];
-    return { hue: termHue(facts, term), look: 'solid', main, note, refs };
+    return { state: 'disk', tone: termHue(facts, term), main, note, refs };
   }
   const { index, term, content } = cell.entry;
   const what = contentLabel(cell.entry);
@@ -94,65 +104,37 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   const [main, note] = facts.stressesTerms ? [when, what] : [what, when];
   const key = content.type === 'put' ? [`key:${content.key}`] : [];
   const refs = [`entry:${store}/${index}`, `entry:${index}`, `term:${term}`, ...key];
-  const absent = (hue: Hue, look: Look, why: readonly string[], mark: string): Face => {
-    return { hue, look, main: [main], note: why, refs: [mark, ...refs] };
-  };
+  if (cell.kind !== 'disk') {
+    const [state, tone, why, mark = `log:${store}`] = OFF_DISK[cell.kind]();
+    return { state, tone, main: [main], note: why, refs: [mark, ...refs] };
+  }
+  const face = { state: 'disk', tone: termHue(facts, term), main: [main], refs } as const;
   const own = facts.read?.stores.find((each) => each.store === store);
-  if (own !== undefined && cell.kind === 'disk') {
-    const isSure = index <= own.commit;
-    const state = index <= own.applied ? t('applied') : isSure ? t('committed') : t('not sure');
-    const face = { main: [main], note: [`${note} · ${state}`, state], refs };
-    return isSure
-      ? { ...face, hue: termHue(facts, term), look: 'solid' }
-      : { ...face, hue: 'lock', look: 'soft' };
-  }
-  switch (cell.kind) {
-    case 'disk':
-      return { hue: termHue(facts, term), look: 'solid', main: [main], note: [note], refs };
-    case 'memory':
-      return absent('lock', 'dashed', [t('in memory'), t('memory')], 'mark:memory');
-    case 'gone':
-      return absent('fault', 'dashed', [t('lost from memory'), t('lost')], 'mark:lost');
-    case 'lost':
-      return absent('fault', 'soft', [t('lost')], 'mark:lost');
-    case 'wiped':
-      return absent('cloth', 'dashed', [t('destroyed')], `log:${store}`);
-    case 'coming':
-      return absent('replication', 'dashed', [t('on its way'), t('sent')], 'message:append');
-    case 'held':
-      return absent('replication', 'dashed', [t('held back'), t('held')], 'message:append');
-  }
+  if (own === undefined) return { ...face, note: [note] };
+  const word =
+    STATE_WORDS[index <= own.applied ? 'applied' : index <= own.commit ? 'committed' : 'disk']();
+  return { ...face, note: [`${note} · ${word}`, word] };
 }
 
 function compactedFace({ store, first, isFromSnapshot }: Row): Face {
   const index = first - 1;
-  const note = [t('up to entry {index}', { index }), t('up to {index}', { index })];
-  const log = `log:${store}`;
-  return isFromSnapshot
-    ? {
-        hue: 'replication',
-        look: 'soft',
-        main: [t('snapshot')],
-        note,
-        refs: ['mark:snapshot', log],
-      }
-    : { hue: 'cloth', look: 'solid', main: [t('compacted')], note, refs: ['mark:compacted', log] };
+  return {
+    state: 'compacted',
+    tone: isFromSnapshot ? 'replication' : 'cloth',
+    main: [isFromSnapshot ? t('snapshot') : t('compacted')],
+    note: [t('up to entry {index}', { index }), t('up to {index}', { index })],
+    refs: [isFromSnapshot ? 'mark:snapshot' : 'mark:compacted', `log:${store}`],
+  };
 }
 
 /** A snapshot on its way lies over the place of the entries that it stands for. */
-function comingFace({ facts }: LogsSheet): Face {
-  const note = [
-    t('on its way from {store}', { store: nodeName(facts.leader ?? '') }),
-    t('on its way'),
-  ];
-  return {
-    hue: 'replication',
-    look: 'dashed',
-    main: [t('snapshot')],
-    note,
-    refs: ['mark:snapshot'],
-  };
-}
+const comingFace = ({ facts }: LogsSheet): Face => ({
+  state: 'missing',
+  tone: 'replication',
+  main: [t('snapshot')],
+  note: [t('on its way from {store}', { store: nodeName(facts.leader ?? '') }), t('on its way')],
+  refs: ['mark:snapshot'],
+});
 
 interface RowCellsProps {
   readonly sheet: LogsSheet;
@@ -171,7 +153,7 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
     // A marked column is already the largest, so only a mark on fewer cells needs an outline.
     const own = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
     return (
-      <WordTile
+      <WordBox
         key={id}
         {...face}
         box={boxOver(layout, [left, at], [right, at])}
@@ -228,12 +210,11 @@ export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
         const span = layout.columns[i];
         if (write === undefined || span === undefined) return null;
         return (
-          <WordTile
+          <WordBox
             key={from}
-            box={{ ...span, ...client }}
+            box={grown({ ...span, ...client }, narrow ? -2 : -6, 0)}
             narrow={narrow}
-            hue={HEARD_HUES[write.heard]}
-            look="outline"
+            tone={HEARD_HUES[write.heard]}
             main={[heardLabel(write), shortHeardLabel(write)]}
             note={[contentLabel(write.entry)]}
             refs={[ref]}

@@ -3,6 +3,7 @@
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
+import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
 import { entryName, fateLabel } from '../../../../projections/figures/logs/logs-labels.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -11,17 +12,14 @@ import { Label, Thing, Tile } from '../kit/sheet.tsx';
 import { boxOver, fitted, grown, runsOf } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
-export function Tab({
-  box,
-  hue,
-  size,
-  children,
-}: {
-  box: Box;
-  hue: Hue;
-  size: number;
-  children: string;
-}) {
+interface TabProps {
+  readonly box: Box;
+  readonly hue: Hue;
+  readonly size: number;
+  readonly children: string;
+}
+
+export function Tab({ box, hue, size, children }: TabProps) {
   const x = box.x + box.width / 2;
   const y = box.y + box.height / 2;
   return (
@@ -38,8 +36,8 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
   if (last < 0 || !facts.showsCommit) return null;
-  const { tab, foot, gap, narrow } = layout;
-  const { x, width } = grown(boxOver(layout, [0, 0], [last, 0]), gap / 2);
+  const { tab, foot, narrow } = layout;
+  const { x, width } = boxOver(layout, [0, 0], [last, 0]);
   const bottom = foot.y + foot.height;
   const words = t('Committed');
   const size = leastType(narrow) + Number(!narrow);
@@ -49,12 +47,12 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
       <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="commit" look="wash" />
       <line
         className="logs-commit-line"
-        x1={x + width - 1}
-        x2={x + width - 1}
+        x1={x + width + 1}
+        x2={x + width + 1}
         y1={tab.y + 3}
         y2={bottom}
       />
-      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth }} hue="commit" size={size}>
+      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth + 2 }} hue="commit" size={size}>
         {words}
       </Tab>
     </Thing>
@@ -62,15 +60,17 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
 }
 
 function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
-  const { facts, layout, isSecret } = sheet;
-  const { narrow, rowGap, gap } = layout;
+  const { facts, columns, layout, isSecret } = sheet;
+  const { narrow, rowGap } = layout;
   const runs = runsOf(facts.rows.map(({ store }) => fate.disks.includes(store)));
   const boxes = runs.map(([top, bottom]) =>
-    grown(boxOver(layout, [at, top], [at, bottom]), gap * 0.3 + 0.5, rowGap / 2),
+    grown(boxOver(layout, [at, top], [at, bottom]), rowGap / 2 - 1),
   );
   const [first] = boxes;
-  // The tab stands above the first row, and “a majority” would understate an entry that all have.
-  const hasTab = runs[0]?.[0] === 0 && fate.disks.length < facts.voters && !isSecret;
+  // The tab needs a free place above the outline, and “a majority” would understate an entry that all have.
+  const top = runs[0]?.[0] ?? 0;
+  const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
+  const hasTab = isFree && fate.disks.length < facts.voters && !isSecret;
   const words = t('a majority');
   const size = leastType(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);
@@ -100,10 +100,10 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
 
 function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
   const { facts, layout, marked, isSecret } = sheet;
-  const { narrow, foot, gap } = layout;
+  const { narrow, foot } = layout;
   const box = boxOver(layout, [at, 0]);
   const x = box.x + box.width / 2;
-  const room = box.width + gap - 6;
+  const room = box.width - 6;
   const count = fate.disks.length;
   const counts = [
     t('on {count, plural, =0 {no disk} one {# disk} other {# disks}}', { count }),
@@ -142,24 +142,31 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   );
 }
 
+/** A column counts its disks only while no log has compacted its entry. */
+export const isCounted = ({ fate, cells }: Column): boolean =>
+  fate !== null && !cells.some((cell) => cell?.kind === 'compacted');
+
 export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, marked, layout, isMarked } = sheet;
-  const { narrow, gap } = layout;
+  const { narrow } = layout;
   const isAboutRow = facts.rows.some(
     ({ store, snapshot }) => snapshot !== null || isMarked(`log:${store}`),
   );
-  return columns.map(({ from, to, fate, cells }, at) => {
+  return columns.map((column, at) => {
+    const { from, to } = column;
+    const fate = isCounted(column) ? column.fate : null;
     const box = boxOver(layout, [at, 0]);
     const names =
       from === to
         ? [t('Entry {index}', { index: from }), `${from}`]
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
-    const { text, size } = fitted(names, most, box.width + gap - 8, narrow);
+    const { text, size } = fitted(names, most, box.width - 8, narrow);
     // An outline around every committed entry would single out none.
-    const isOpen = from === facts.subject?.entry.index && fate?.disks.length !== facts.voters;
-    const isCompacted = cells.some((cell) => cell?.kind === 'compacted');
-    const isInQuestion = !isCompacted && (marked[at] === true || (isOpen && !isAboutRow));
+    const isOpen = fate?.disks.length !== facts.voters;
+    const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
+    const isInQuestion =
+      marked[at] === true ? isOpen || isMarked('mark:majority') : isOpen && isSubject;
     return (
       <g key={from}>
         <Thing refs={[`entry:${from}`]}>
@@ -173,12 +180,10 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
             {text}
           </Label>
         </Thing>
-        {facts.read === null && fate?.hasMajority === true && isInQuestion && (
+        {fate?.hasMajority === true && isInQuestion && (
           <Majority sheet={sheet} at={at} fate={fate} />
         )}
-        {facts.read === null && fate !== null && !isCompacted && (
-          <Foot sheet={sheet} at={at} fate={fate} />
-        )}
+        {facts.read === null && fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
       </g>
     );
   });

@@ -10,13 +10,13 @@ import type { DrawingProps } from '../kit/drawing.ts';
 import { NameCard, type Named } from '../kit/name-card.tsx';
 import { Sheet, Thing, Title } from '../kit/sheet.tsx';
 import { ClientRow, RowCells } from './log-cells.tsx';
-import { ColumnFrames, CommitBand } from './log-columns.tsx';
+import { ColumnFrames, CommitBand, isCounted } from './log-columns.tsx';
 import { CopyHandle, copyOf, DropPlaces, PowerSwitch, type Copy } from './logs-handles.tsx';
 import { areReadable, boxOver, grown, logsLayout, type Side } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';
-import { DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
+import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
 
 function lookOf({ status }: Row): Named['look'] {
   if (status === 'down' || status === 'destroyed') return 'down';
@@ -99,6 +99,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
     side,
     hasClient: writes !== null,
     hasRead: facts.read !== null,
+    hasFoot: facts.read === null && columns.some(isCounted),
   };
   return { columns, copy, needs };
 }
@@ -114,9 +115,9 @@ function bestPlan(props: DrawingProps<LogsFacts>) {
   return canDrop && !areReadable(few.needs) ? planFor(props, fewColumns.slice(1)) : few;
 }
 
-function aboutWords({ read, rows, terms }: LogsFacts): string {
-  if (read?.stores.some(({ commit }, at) => commit < (rows[at]?.last ?? 0)))
-    return t('Not sure: the store has the entry, but does not know whether it is committed.');
+function aboutWords({ read, terms }: LogsFacts): string {
+  if (read !== null)
+    return t('a green line shows how far each store knows its log to be committed');
   return terms.length > 1
     ? t('the stronger the color, the newer the term')
     : t('one row for each store, with the newest entry at the right');
@@ -153,11 +154,12 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
       )}
       <CommitBand sheet={sheet} />
       {read !== null && <ReadIndex sheet={sheet} read={read} />}
-      <ColumnFrames sheet={sheet} />
       {rows.map((row, at) => (
         <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
       ))}
+      <ColumnFrames sheet={sheet} />
       <ClientRow sheet={sheet} />
+      {read !== null && <CommitPoints sheet={sheet} read={read} />}
       {read !== null && <ReadProgress sheet={sheet} read={read} />}
       {read !== null && side === 'data' && <DataColumn sheet={sheet} read={read} />}
       {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}

@@ -17,8 +17,10 @@ export interface LogsNeeds {
   readonly marked: readonly boolean[];
   readonly side: Side | null;
   readonly hasClient: boolean;
-  /** A read's progress takes the place of the client's row and of the counts of disks. */
+  /** A read's progress takes the place of the client's row. */
   readonly hasRead: boolean;
+  /** Some column has a count of disks below it. */
+  readonly hasFoot: boolean;
 }
 
 interface Span {
@@ -44,7 +46,7 @@ export interface LogsLayout extends Size {
   readonly cards: Span;
   readonly columns: readonly Span[];
   readonly side: Span;
-  /** The space between two rows, and between two columns. */
+  /** The space between two rows, and the space on either side of the logs. */
   readonly rowGap: number;
   readonly gap: number;
 }
@@ -54,7 +56,7 @@ const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number
     winners: [78, 120, 226],
     link: [84, 110, 170],
     power: [80, 100, 130],
-    data: [66, 100, 170],
+    data: [66, 100, 330],
     copy: [78, 90, 170],
   };
 
@@ -69,11 +71,10 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
   const cardWidth = [side === null ? 62 : 56, 72, 106][grade] ?? 0;
   const sideWidth = side === null ? 0 : (SIDE_WIDTHS[side][grade] ?? 0);
   const weights = marked.map((isMarked) => (isMarked ? MARKED - (narrow ? 0.1 : 0) : 1));
-  const fixed =
-    2 * edge + cardWidth + gap * (weights.length + (side === null ? 0.5 : 1)) + sideWidth;
-  const unit = Math.min(narrow ? 120 : 190, (room.width - fixed) / Math.max(1, sum(weights)));
+  const fixed = 2 * edge + cardWidth + gap * (side === null ? 1.5 : 2) + sideWidth;
+  const unit = Math.min(narrow ? 130 : 220, (room.width - fixed) / Math.max(1, sum(weights)));
   const x = edge + (room.width - fixed - unit * sum(weights)) / 2;
-  const ends = cumsum(weights, (weight) => weight * unit + gap);
+  const ends = cumsum(weights, (weight) => weight * unit);
   const columns = weights.map((weight, i) => ({
     x: x + cardWidth + gap + (ends[i - 1] ?? 0),
     width: weight * unit,
@@ -82,22 +83,22 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
     gap,
     cards: { x, width: cardWidth },
     columns,
-    side: { x: x + cardWidth + gap + (ends.at(-1) ?? 0), width: sideWidth },
+    side: { x: x + cardWidth + 2 * gap + (ends.at(-1) ?? 0), width: sideWidth },
   };
 }
 
-function down({ room, narrow, rows, hasClient, hasRead }: LogsNeeds) {
+function down({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
   const isLow = narrow || room.height < (hasRead ? 420 : 300) + 44 * rows;
   const title = isLow ? 0 : 40;
   const [tab, heading] = isLow ? [20, narrow ? 26 : 32] : [28, 36];
-  const tag = hasRead ? 0 : isLow ? (narrow ? 18 : 22) : 27;
-  const foot = hasRead ? 0 : narrow ? 28 : 54;
-  const [low, high] = hasRead ? [116, 170] : hasClient ? [50, 70] : [0, 0];
+  const tag = !hasFoot ? 0 : isLow ? (narrow ? 18 : 22) : 27;
+  const foot = !hasFoot ? 0 : narrow ? 28 : 54;
+  const [low, high] = hasRead ? [116, 150] : hasClient ? [50, 70] : [0, 0];
   const client = isLow ? low : high;
   const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,
-    Math.min(narrow ? 80 : 124, (room.height - fixed) / Math.max(1, rows)),
+    Math.min(narrow ? 80 : 136, (room.height - fixed) / Math.max(1, rows)),
   );
   const height = Math.max(room.height, Math.floor(fixed + pitch * rows));
   const y = (height - fixed - pitch * rows) / 2;
@@ -119,7 +120,7 @@ function down({ room, narrow, rows, hasClient, hasRead }: LogsNeeds) {
 
 /** Whether each column is wide enough for an entry such as “ann = 100”. */
 export const areReadable = (needs: LogsNeeds): boolean =>
-  across(needs).columns.every(({ width }) => width >= (needs.narrow ? 66 : 92));
+  across(needs).columns.every(({ width }) => width >= (needs.narrow ? 70 : 104));
 
 export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
   width: needs.room.width,

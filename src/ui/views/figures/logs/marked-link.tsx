@@ -4,7 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import type { MarkedLink } from '../../../../projections/figures/logs/logs-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import { Arrow } from '../kit/sheet.tsx';
-import { WordTile } from './log-cells.tsx';
+import { WordBox } from './log-cells.tsx';
 import type { LogsSheet } from './logs-sheet.ts';
 
 export function LinkBetween({ sheet, link }: { sheet: LogsSheet; link: MarkedLink }) {
@@ -29,11 +29,10 @@ export function LinkBetween({ sheet, link }: { sheet: LogsSheet; link: MarkedLin
         weight={3}
         isDashed={link.isCut}
       />
-      <WordTile
+      <WordBox
         box={{ ...side, ...to }}
         narrow={narrow}
-        hue={hue}
-        look="soft"
+        tone={hue}
         main={[link.isCut ? t('cut') : duration(link.latency)]}
         note={[t('{from} to {to}', { from: nodeName(link.from), to: nodeName(link.to) })]}
         refs={[ref]}

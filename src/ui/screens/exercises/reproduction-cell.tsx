@@ -1,0 +1,57 @@
+// One cell of a reproduction's row, in the shape of what it is: a log entry, a key's version or lock, or a client's step.
+
+import type { CSSProperties, ReactNode } from 'react';
+import type { Cell, Row } from '../../../exercises/reproduction-rows.ts';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import { LogCell } from '../../drawing/log-strip.tsx';
+import type { ReplicaStatus } from '../../../projections/raft/replica-status.ts';
+
+export const lookOf = ({ state }: Row): ReplicaStatus =>
+  state === null || state === 'frozen' ? 'follower' : state;
+
+export const TONES = {
+  open: 'replication',
+  confirmed: 'commit',
+  lock: 'lock',
+  first: undefined,
+  committed: undefined,
+};
+
+interface Props {
+  readonly row: Row;
+  readonly cell: Cell;
+  /** In a small picture the cell has only its short words. */
+  readonly isSmall?: boolean;
+  readonly isMarked?: boolean;
+  readonly style?: CSSProperties;
+}
+
+export function ReproductionCell({ row, cell, isSmall, isMarked, style }: Props): ReactNode {
+  const { what, when, short, look, state } = cell;
+  const shared = {
+    title: what,
+    style,
+    'data-tone': TONES[look],
+    'data-marked': isMarked || undefined,
+  };
+  if (state !== undefined)
+    return (
+      <LogCell state={state} label={isSmall ? short : what} note={!isSmall && when} {...shared} />
+    );
+  if (row.isClient)
+    return (
+      <span className="rule-cell" {...shared}>
+        <span>{what}</span> <strong>{when}</strong>
+      </span>
+    );
+  return (
+    <KeyTile
+      state={look === 'lock' ? 'locked' : look === 'confirmed' ? 'committed' : 'applied'}
+      lock={look === 'lock' && !isSmall ? {} : undefined}
+      value={isSmall ? undefined : what}
+      {...shared}
+    >
+      <span className="ellipsis">{isSmall ? short : when}</span>
+    </KeyTile>
+  );
+}
