@@ -3,13 +3,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { openStand } from './support/action-table.ts';
-import {
-  fromClusterMenu,
-  fromPanels,
-  nodeOf,
-  sidePanel,
-  thingBar,
-} from './support/bench.ts';
+import { fromClusterMenu, fromPanels, nodeOf, sidePanel, thingBar } from './support/bench.ts';
 import { press, promptOf } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
 import { axeFindings, showStaticPage } from './support/screen-page.ts';

@@ -33,7 +33,8 @@ export function LogCell(props: LogCellProps): ReactNode {
       type={Tag === 'button' ? Tag : undefined}
       className={`log-entry ${className ?? ''}`}
       data-state={state}
-      data-mark={state === 'disk' ? 'on-disk' : state}
+      // The legend explains the colors of states, which a tone replaces.
+      data-mark={tone ? undefined : state === 'disk' ? 'on-disk' : state}
       data-tone={tone}
       aria-pressed={isSelected}
       {...rest}

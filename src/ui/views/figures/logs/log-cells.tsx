@@ -1,6 +1,6 @@
 // The cells of the figure Logs: the entries of each row, its compacted beginning, and the client's writes.
 
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Cell } from '../../../../projections/figures/logs/logs-columns.ts';
@@ -57,19 +57,20 @@ export function WordBox(props: WordBoxProps): ReactNode {
     room,
     narrow,
   );
-  const under = hasNote && <span style={{ fontSize: second.size }}>{second.text}</span>;
-  const shared = { 'data-tone': tone, 'data-marked': isMarked || undefined };
+  const under = hasNote && second.text;
+  const style = { '--note-size': `${second.size}px` } as CSSProperties;
+  const shared = { style, 'data-marked': isMarked || undefined };
   return (
     <Thing refs={refs}>
       <Placed box={box} size={first.size}>
         {state === undefined ? (
-          <p className="logs-remark" {...shared}>
+          <p className="logs-remark" data-tone={tone} {...shared}>
             <b>{first.text}</b>
-            {under}
+            <small>{under}</small>
           </p>
         ) : (
           <LogStrip density="large" className="logs-cell">
-            <LogCell state={state} label={first.text} note={under} {...shared} />
+            <LogCell state={state} tone={tone} label={first.text} note={under} {...shared} />
           </LogStrip>
         )}
       </Placed>

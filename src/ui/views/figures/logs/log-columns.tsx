@@ -1,5 +1,6 @@
 // What the figure Logs says about its columns: their indexes, the commit point, the majority, and the count of disks.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
@@ -32,30 +33,31 @@ export function Tab({ box, hue, size, children }: TabProps) {
   );
 }
 
-export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
+/** The band lies under the rows, and the line at its end lies over them. */
+export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: ReactNode }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
-  if (last < 0 || !facts.showsCommit) return null;
-  const { tab, foot, narrow } = layout;
-  const { x, width } = boxOver(layout, [0, 0], [last, 0]);
-  const bottom = foot.y + foot.height;
+  const isShown = last >= 0 && facts.showsCommit;
+  const { tab, foot, gap, narrow } = layout;
+  const cells = boxOver(layout, [0, 0], [last, 0]);
+  const [x, right] = [cells.x - gap / 2, cells.x + cells.width + 2];
+  const band = { x, y: tab.y, width: right - x, height: foot.y + foot.height - tab.y };
   const words = t('Committed');
   const size = leastType(narrow) + Number(!narrow);
-  const tabWidth = Math.max(width, textWidth(words, size, true) + 10);
+  const width = Math.max(band.width, textWidth(words, size, true) + 10);
   return (
-    <Thing refs={['mark:committed']}>
-      <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="commit" look="wash" />
-      <line
-        className="logs-commit-line"
-        x1={x + width + 1}
-        x2={x + width + 1}
-        y1={tab.y + 3}
-        y2={bottom}
-      />
-      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth + 2 }} hue="commit" size={size}>
-        {words}
-      </Tab>
-    </Thing>
+    <>
+      {isShown && (
+        <Thing refs={['mark:committed']}>
+          <Tile {...band} hue="commit" look="wash" />
+          <Tab box={{ ...tab, x: right - width, width }} hue="commit" size={size}>
+            {words}
+          </Tab>
+        </Thing>
+      )}
+      {children}
+      {isShown && <Tile {...band} x={right - 3} width={3} hue="commit" look="solid" radius={1} />}
+    </>
   );
 }
 
@@ -71,6 +73,8 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
   const top = runs[0]?.[0] ?? 0;
   const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
   const hasTab = isFree && fate.disks.length < facts.voters && !isSecret;
+  // Beside a read, an outline without its tab would explain nothing.
+  if (facts.read !== null && !hasTab) return null;
   const words = t('a majority');
   const size = leastType(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);

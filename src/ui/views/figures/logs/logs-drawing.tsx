@@ -152,11 +152,12 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
           {read === null ? t('Logs') : t('Logs and data')}
         </Title>
       )}
-      <CommitBand sheet={sheet} />
       {read !== null && <ReadIndex sheet={sheet} read={read} />}
-      {rows.map((row, at) => (
-        <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
-      ))}
+      <CommitBand sheet={sheet}>
+        {rows.map((row, at) => (
+          <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
+        ))}
+      </CommitBand>
       <ColumnFrames sheet={sheet} />
       <ClientRow sheet={sheet} />
       {read !== null && <CommitPoints sheet={sheet} read={read} />}
