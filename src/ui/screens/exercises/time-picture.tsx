@@ -81,7 +81,7 @@ export function Timestamps({ picture, ...given }: PictureProps & { picture: Time
     );
     return free === undefined ? undefined : given.set({ [name]: free });
   };
-  const [theirs, mine] = parties()[picture].map((party, i) => (
+  const [theirs, mine] = parties()[picture].map((party) => (
     <Card key={party.name} name={party.name} note={party.note}>
       <Line party={party} facts={facts} set={set} />
       <Controls

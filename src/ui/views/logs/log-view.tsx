@@ -88,7 +88,7 @@ export function LogView({ size, without, onChoose }: Props): ReactNode {
             <StoreCard key={store} look={look} name={name} words={word} title={facts}>
               <span className="ellipsis">{under}</span>
             </StoreCard>,
-            <LogStrip key={`${store} log`} density="named" data-log={store}>
+            <LogStrip key={`log:${store}`} density="named" data-log={store}>
               {cells.map(({ index, state, term, label, title }) => (
                 <LogCell
                   key={index}
