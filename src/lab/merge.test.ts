@@ -41,7 +41,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
   expect(lab.world.timeline.merges.map(mergeSentence)).toEqual(['One Region now holds −∞ to +∞.']);
   await runAll(lab, ['get ann', 'wait 1s']);
   expect(JSON.stringify(await lab.run('why op 3'))).toMatch(
-    /had been merged into Region 1.*CommitMerge.*PrepareMerge.*PD planned to merge/,
+    /was merged into Region 1.*CommitMerge.*PrepareMerge.*PD planned to merge/,
   );
 });
 

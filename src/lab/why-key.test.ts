@@ -179,3 +179,24 @@ test('an outside program locks, commits and destroys a key', async () => {
   await program.ask(leader, { type: 'unsafe-destroy-range', startKey: 'b', endKey: 'd' });
   expect(ask(lab, 'b').first).toContain('destroyed a range with b in it');
 });
+
+test('a lock leads with its own request, and not with the one that its holder waits for', async () => {
+  const lab = await after(
+    'begin pessimistic;; c2: begin pessimistic;; lock ann;; c2: lock bob;; lock bob',
+  );
+  expect(ask(lab, 'ann').first).toMatch(/^You asked c1 to lock ann/);
+});
+
+test('a key without a value names the write that has not taken effect', async () => {
+  const { first } = ask(await after('hold MsgAppend; put ann 1'), 'ann');
+  expect(first).toBe(
+    'The raw key ann has no value. Operation 1 asked to write ann = 1, but that has not taken effect.',
+  );
+});
+
+test('a deleted key has a tombstone until it is collected', async () => {
+  const lab = await after('begin;; put ann 1;; commit;; begin;; delete ann;; commit');
+  expect(ask(lab, 'ann').text).toContain('Its newest version is a tombstone');
+  await runAll(lab, ['wait 25s', 'gc', 'wait until {ops().every(o => o.ended)} within 60s']);
+  expect(ask(lab, 'ann').text).not.toContain('tombstone');
+});

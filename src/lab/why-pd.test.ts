@@ -117,3 +117,8 @@ test('a member that stops leading PD does not blame a fault that left it a major
   expect(text).toContain('You paused PD1');
   expect(text).not.toContain('PD5');
 });
+
+test('a chain tells each command once', async () => {
+  const text = await said('kill {pdLeader()}; wait 8s; why {pdLeader()}', 3, { 'pd.members': 3 });
+  expect(text.match(/\d {2}You killed PD\d/g)).toHaveLength(1);
+});

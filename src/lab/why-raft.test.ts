@@ -1,6 +1,7 @@
 // Each answer about a store, an entry or a Region says only what the records prove.
 import { expect, test } from 'vitest';
 import type { RecordOf } from '../projections/journal/search.ts';
+import { momentOf } from '../projections/status/moment.ts';
 import { leaderGaps } from '../projections/why/leader-gaps.ts';
 import { kindOf } from '../sim/network.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
@@ -136,4 +137,50 @@ test('a link that holds messages back is impaired before it has met one', async 
   const lab = await after('hold MsgRequestVote from s2');
   expect(await told(lab, 'why link s2 s3')).toMatch(/^You started to hold back MsgRequestVote/);
   expect(await told(lab, 'why link s3 s2')).toMatch(/^Nothing is wrong/);
+});
+
+test('a commit counts the copies that the leader knew of, and not the disks', async () => {
+  const lab = await after('hold MsgAppendResponse from s3; put ann 1; wait 1s');
+  expect(lab.world.replicas['s3']?.[1]?.persistedIndex).toBe(7);
+  expect(await told(lab, 'why entry 7')).toContain(
+    'the leader knew that 2 of 3 voters had entry 7',
+  );
+});
+
+test('a store whose answer is held is not said to have given none', async () => {
+  const lab = await after('kill s3; hold MsgAppendResponse from s2; put ann 1; wait 500ms');
+  expect(await told(lab, 'why entry 7')).toContain('S1 has no answer from S2 yet');
+});
+
+test('a count of lost messages says which ones it counts', async () => {
+  const lab = await after('get ann; wait 1s; kill s3; loss s1 s2 100%; put ann 1; wait 600ms');
+  expect(await told(lab, 'why entry 7')).toMatch(/lost (a message|\d messages) that this wait/);
+});
+
+test('an entry is named with its Region when there are several', async () => {
+  const lab = await after('split m; wait 2s; put zed 1; wait 1s');
+  const { brief, text } = await whyOf(lab, newestEntry(lab));
+  expect(brief.question).toMatch(/entry \d+ of Region 1 /);
+  expect(text).toMatch(/appended entry \d+ of Region 1 for c1/);
+  expect(await told(lab, 'why op 1')).toMatch(/committed entry \d+ of Region 1 at/);
+});
+
+test('a leader with nothing to commit is not said to wait', async () => {
+  const lab = await after('kill s2; kill s3; wait 100ms');
+  expect(await told(lab, 'why s1')).toMatch(/^You killed S2 and S3, and S1 has nothing to commit/);
+  await runAll(lab, ['put ann 1', 'wait 200ms']);
+  expect(await told(lab, 'why s1')).toMatch(/^You killed S2 and S3, and S1 is waiting for a maj/);
+});
+
+test('a store that joined after the election follows because it got a replica', async () => {
+  const lab = await after('join s4; wait 2s; operator add transfer-peer r1 s2 s4; wait 5s');
+  expect(await told(lab, 'why s4')).toMatch(
+    /^You asked PD to move .* S4 got a replica of Region 1/,
+  );
+  expect(await told(lab, 'why s3')).toMatch(/^You set the election timers/);
+});
+
+test('full disks are called that', async () => {
+  const { world } = await after('disk s2 full; disk s3 full; wait 1s');
+  expect(momentOf(world, 1, world.at).chip).toBe('2 of 3 disks are full');
 });

@@ -43,7 +43,7 @@ describe('why', () => {
     const index = Number(lab.world.replicas[leader]?.[1]?.log.lastIndex);
     const committed = await ask(lab, `why entry ${index}`);
     expect(committed).toMatch(
-      new RegExp(`^S\\d committed entry ${index} at .*is on \\d of 3 disks\\.`),
+      new RegExp(`^S\\d committed entry ${index} at .*\\d of 3 voters had entry \\d+ on disk`),
     );
     expect(committed).toContain(
       'because any two majorities share a store.\n  rule raft/commit-quorum, ',

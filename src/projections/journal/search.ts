@@ -50,6 +50,14 @@ export const isOf =
   ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
     id.node === store && event.region === region;
 
+/** Passes the records whose events have these values. */
+export function having<const Fields extends object>(
+  fields: Fields,
+): (record: { readonly event: { readonly [Name in keyof Fields]: unknown } }) => boolean {
+  const names = Object.keys(fields) as (keyof Fields)[];
+  return ({ event }) => names.every((name) => event[name] === fields[name]);
+}
+
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;
 
 /** A stretch of time, with both ends. */
@@ -58,7 +66,9 @@ export interface Span {
   readonly to: Micros;
 }
 
-export const present = ({ world }: Asked): Span => ({ from: world.at, to: world.at });
+export const instantAt = (at: Micros): Span => ({ from: at, to: at });
+
+export const present = ({ world }: Asked): Span => instantAt(world.at);
 
 /** Either a record, and then what came before it, or an instant, and then what came up to it. */
 export type Limit = JournalRecord | Micros;
@@ -73,7 +83,7 @@ export function last<T extends Type>(
   asked: Asked,
   type: T,
   limit: Limit,
-  test: Test<T>,
+  test: Test<T> = () => true,
 ): RecordOf<T> | null {
   const list = listOf(asked, type);
   for (let i = countTo(list, limit) - 1; i >= 0; i--) if (test(list[i]!)) return list[i]!;
@@ -87,7 +97,7 @@ export function during<T extends Type>(
   asked: Asked,
   type: T,
   { from, to }: Span,
-  test: Test<T>,
+  test: Test<T> = () => true,
 ): RecordOf<T>[] {
   const list = listOf(asked, type);
   return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);

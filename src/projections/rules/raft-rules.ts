@@ -104,7 +104,7 @@ export const RAFT_RULES: Readonly<Record<Verdict['rule'], RuleWords>> = {
         'An entry is committed when a majority has it on disk, because any two majorities share a store.',
       ),
     found: (f) =>
-      t('entry {index} is on {holders} of {voters} disks', {
+      t('the leader knew that {holders} of {voters} voters had entry {index} on disk', {
         index: f('index'),
         holders: f('holders'),
         voters: f('voters'),

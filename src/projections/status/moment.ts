@@ -223,6 +223,14 @@ function noMajorityMoment(world: World, status: StatusOfKind<'no-majority'>, at:
   // Reads are not mentioned, because the leader may still answer them from its lease.
   const stuck = t('{store} leads, but cannot commit.', { store: nodeName(leader.store) });
   const lines = [stuck, pendingEntryLine(world, leader) ?? cause];
+  // Stores with full disks still vote and answer their leader.
+  const missing = missingVoters(world, [availability]).map((store) => world.nodes[store]);
+  const isFull = missing.every((node) => node?.status === 'up' && node.diskFault.type === 'full');
+  const full = t('{count} of {voters} disks {count, plural, one {is} other {are}} full', {
+    count: missing.length,
+    voters: availability.voters.length,
+  });
+  if (isFull) return { title: t('No room'), lines, chip: full, tone: 'fault' };
   return { title, lines, chip: t('no majority'), tone: 'fault' };
 }
 

@@ -1,14 +1,13 @@
 // Chooses the root among the causes of something: a disturbance, else a setting, PD's own plan, a request, or chance.
 
 import { t } from '../../language/translate.ts';
-
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { nameIn } from '../state/format.ts';
+import { planWords } from '../pd/operator-words.ts';
+import { nameIn, nodeName, shown } from '../state/format.ts';
 import { withoutStop } from '../wording/line.ts';
 import { stepOf } from './brief-steps.ts';
 import { reasonOf, type BriefStep, type Reason } from './brief.ts';
 import type { Cause, CauseKind } from './cause.ts';
-import { effectAlong } from './effects.ts';
 import { switchedOff } from './rule-causes.ts';
 import type { Asked } from '../journal/search.ts';
 import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
@@ -47,7 +46,7 @@ export function blameAmong(
   const suspect =
     faults.find(({ path }) => !path.some(isSmallRegion)) ??
     first('grown') ??
-    all.find(({ cause }) => cause.kind === 'operator') ??
+    first('operator') ??
     all.find(({ cause }) => cause.record.event.type === 'node/panicked') ??
     all.find(({ cause }) => isWork(commandOf(cause))) ??
     first('split-vote') ??
@@ -65,35 +64,23 @@ export function blameOn(
   region: RegionId | null,
 ): Blame {
   const { cause, path } = suspect;
-  const base = { suspect, step: stepOf(asked, cause), others: others.map((each) => each.cause) };
+  const base = { suspect, step: stepOf(cause), others: [], isWhole: false };
   const effect = effectAlong(asked, path);
   if (cause.kind === 'action') {
+    const causes = others.map((each) => each.cause);
+    const own = commandRoot(asked, cause, region);
+    const killed = killedWith(cause, causes);
+    const root = own.kind === 'command' && killed.length > 1 ? { ...own, killed } : own;
+    const more = others.length + 1 - Math.max(1, killed.length);
     const because = aggravation(asked, suspect);
-    const root = commandRoot(asked, cause, region);
-    const killed = killedWith(cause, base.others);
-    const reason =
-      root.kind === 'command' && killed.length > 1
-        ? { root: { ...root, killed }, effect, because, more: others.length + 1 - killed.length }
-        : { root, effect, because, more: others.length };
-    return { ...base, reason, isWhole: false };
+    return { ...base, reason: { root, effect, because, more }, others: causes };
   }
   const whole = wholeReason(asked, cause);
-  if (whole !== null) return { ...base, reason: whole, others: [], isWhole: true };
+  if (whole !== null) return { ...base, reason: whole, isWhole: true };
   const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
-  if (equal)
-    return {
-      ...base,
-      reason: reasonOf(equal.root, effect),
-      step: equal.steps[0] ?? null,
-      isWhole: false,
-    };
+  if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
   const clause = chanceWords(asked, cause);
-  return {
-    ...base,
-    reason: reasonOf({ kind: 'chance', clause }, effect),
-    others: [],
-    isWhole: false,
-  };
+  return { ...base, reason: reasonOf({ kind: 'chance', clause }, effect) };
 }
 
 /** Kills at one instant are one deed to the reader, so they are named together. */
@@ -108,8 +95,6 @@ function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): strin
   const node = nameIn(world, record.id.node);
   if (kind === 'timeout-drawn')
     return t('By chance, {node}’s election timer ran out first', { node });
-  if (kind === 'first-pd-election')
-    return t('By chance, {node} won the first election of PD’s members', { node });
   return kind === 'split-vote' ? t('By chance, the vote was split') : withoutStop(sentence);
 }
 
@@ -160,3 +145,57 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
     ? { ...reason, root: settingRoot(asked, name, at) }
     : { ...reason, because: timeoutClause(asked) };
 }
+
+/** What a root led to: the effect that is nearest to the question. Null if no cause on the way says more than the question does. */
+export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
+  const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
+  for (const cause of path) {
+    const { kind, record, gist } = cause;
+    const node = nameIn(world, record.id.node);
+    if (kind === 'elected' && has('recovery-stage'))
+      return t('an unsafe recovery made {node} the leader', { node });
+    if (kind === 'elected' && has('ordered-tie'))
+      return t('{node} won the election after a split vote', { node });
+    const effect = gist?.effect ?? EFFECTS[kind]?.(cause, node);
+    if (effect) return effect;
+  }
+  return null;
+}
+
+const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
+  typeof store === 'string' ? nodeName(store) : otherwise;
+
+/** `node` is where the cause's record was made. */
+type Effect = (cause: Cause, node: string) => string | null;
+
+/** These kinds have one effect wherever they come up. Any other cause brings its own. */
+const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
+  'disk-wait': (cause, node) =>
+    t('{store} had to wait for its disk', { store: storeIn(cause, node) }),
+  campaign: ({ because }, store) =>
+    because().some((each) => commandOf(each)?.type === 'campaign')
+      ? null
+      : t('{store} started an election', { store }),
+  'stepped-down': (_, node) => t('{node} stepped down', { node }),
+  'no-majority': (cause, node) =>
+    cause.details.length === 1
+      ? t('{store} had to wait for its own disk', { store: storeIn(cause, node) })
+      : t('{store} had to wait for a majority', { store: storeIn(cause, node) }),
+  behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),
+  waited: (_, client) => t('{client} had to wait', { client }),
+  refused: (_, store) => t('{store} turned the request away', { store }),
+  'no-route': () => t('PD could not say where the key was'),
+  'earlier-failure': () => t('the transaction had already failed'),
+  locked: ({ record: { event } }) =>
+    'key' in event ? t('{key} was still locked', { key: shown(event.key) }) : null,
+  'held-up': (_, client) => t('{client} could not finish its transaction', { client }),
+  conflict: () => t('there was a deadlock'),
+  'rolled-back': (_, client) =>
+    t('{client} found this transaction’s lock expired and rolled it back', { client }),
+  operator: ({ act }) =>
+    act?.type !== 'operator' || act.plan.reason.type === 'asked'
+      ? null
+      : t('PD planned to {operation}', { operation: planWords(act.plan.regionId, act.plan.steps) }),
+  unreported: () => t('PD had to wait for a store’s report'),
+  'recovery-effect': () => t('an unsafe recovery changed the Region'),
+};

@@ -12,8 +12,7 @@ import { namesIn } from '../state/format.ts';
 import type { Trace } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
-import { actWords } from './acts.ts';
-import { deedWords, ruleOffWords, withStanding } from './deed-words.ts';
+import { actWords, deedWords, ruleOffWords, withStanding } from './deed-words.ts';
 
 export interface Deed {
   readonly given: GivenCommand;

@@ -4,6 +4,8 @@ import { t } from '../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type PeerId } from '../../tikv/ids.ts';
 import {
   during,
+  having,
+  instantAt,
   isOf,
   last,
   latest,
@@ -14,8 +16,7 @@ import {
 } from '../journal/search.ts';
 import { duration, nodeName } from '../state/format.ts';
 import type { Replica } from '../state/raft.ts';
-import { asSentence } from '../wording/line.ts';
-import { cause, type Cause } from './cause.ts';
+import { cause, outcome, type Cause } from './cause.ts';
 import {
   cuts,
   diskTroubles,
@@ -31,7 +32,7 @@ import { whyOrdered } from './scheduling.ts';
 type Growth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
 /** The last time that a replica's log grew. */
-export const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
+const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
   latest<Growth>([
     last(asked, 'raft/appended', at, isOf(member)),
     last(asked, 'raftstore/snapshot-installed', at, isOf(member)),
@@ -79,51 +80,32 @@ export function catchingUp(
     });
     return [cause(['behind', member.store], stalled, sentence, because)];
   }
-  const until = installedAt(asked, member, { from: wanted.at, to: span.to });
+  const since = { from: wanted.at, to: span.to };
+  const until =
+    during(asked, 'raftstore/snapshot-installed', since, isOf(member))[0]?.at ?? span.to;
   const effect = t(
     '{store} {isOver, select, true {waited} other {has waited}} {time} for a snapshot',
-    {
-      store,
-      isOver: until < asked.world.at,
-      time: duration(until - wanted.at),
-    },
+    { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
   );
-  return [
-    {
-      ...cause(['snapshot-wait', member.store], wanted, asSentence(effect), because),
-      gist: { effect },
-    },
-  ];
+  return [outcome(['fact', member.store], wanted, effect, because)];
 }
 
 function isAway(asked: Asked, leader: NodeId, store: NodeId, at: Micros): boolean {
-  const instant = { from: at, to: at };
-  const ways = [
-    { from: leader, to: store },
-    { from: store, to: leader },
-  ];
-  const isCut = ways.some((way) => cuts(asked, way, instant).length > 0);
-  return isCut || outages(asked, store, instant).length > 0;
+  const isCut = (from: NodeId, to: NodeId): boolean =>
+    cuts(asked, { from, to }, instantAt(at)).length > 0;
+  return (
+    isCut(leader, store) || isCut(store, leader) || outages(asked, store, instantAt(at)).length > 0
+  );
 }
 
 /** When a leader first set about the snapshot that a follower still lacked as this time began. */
-function snapshotWanted(
-  asked: Asked,
-  member: Member,
-  peer: PeerId,
-  span: Span,
-): RecordOf<'raft/snapshot-postponed' | 'raft/snapshot-sent'> | null {
+function snapshotWanted(asked: Asked, member: Member, peer: PeerId, span: Span) {
   const since = { from: (lastGrowth(asked, member, span.from)?.at ?? -1) + 1, to: span.to };
-  const isFor = ({ event }: { event: { region: number; to: number } }): boolean =>
-    event.region === member.region && event.to === peer;
-  const begun = during(asked, 'raft/snapshot-postponed', since, isFor).find(
-    ({ event }) => event.reason === 'not-ready',
-  );
-  return begun ?? during(asked, 'raft/snapshot-sent', since, isFor)[0] ?? null;
+  const isFor = having({ region: member.region, to: peer });
+  const postponed = during(asked, 'raft/snapshot-postponed', since, isFor);
+  const [sent = null] = during(asked, 'raft/snapshot-sent', since, isFor);
+  return postponed.find(having({ reason: 'not-ready' })) ?? sent;
 }
-
-const installedAt = (asked: Asked, member: Member, span: Span): Micros =>
-  during(asked, 'raftstore/snapshot-installed', span, isOf(member))[0]?.at ?? span.to;
 
 const ofRegion =
   ({ region }: Member): Awaited =>
@@ -143,18 +125,10 @@ export function whyBehind(
   leader: NodeId | null,
   at: Micros,
 ): Cause[] {
-  const { store, region } = member;
+  const { store } = member;
   const had = lastGrowth(asked, member, at - 1);
-  const added = membershipChange(asked, member, at);
-  if (had === null && added !== null)
-    return [
-      cause(
-        ['behind', store],
-        added,
-        t('{store} had just been given a replica, which starts empty.', { store: nodeName(store) }),
-        () => whyOrdered(asked, region, added),
-      ),
-    ];
+  const added = had === null ? whyMembership(asked, member, at) : [];
+  if (added.length > 0) return added;
   if (leader === null || leader === store) return [];
   const span = { from: had?.at ?? 0, to: at };
   const missed = [
@@ -168,19 +142,25 @@ export function whyBehind(
 }
 
 /** The change that gave a store its replica, or took it away if it has none by then, as the first replica applied it. */
-export function membershipChange(
-  asked: Asked,
-  { store, region }: Member,
-  at: Micros,
-): RecordOf<'raftstore/region-changed'> | null {
-  const changes = during(
-    asked,
-    'raftstore/region-changed',
-    { from: 0, to: at },
-    ({ event }) => event.region === region,
-  ).toSorted((a, b) => a.event.index - b.event.index);
+export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[] {
+  const { store, region } = member;
+  const ever = { from: 0, to: at };
+  const changes = during(asked, 'raftstore/region-changed', ever, having({ region })).toSorted(
+    (a, b) => a.event.index - b.event.index,
+  );
   const has = changes.map(({ event }) =>
     event.to.peers.some(({ storeId }) => storeNode(storeId) === store),
   );
-  return changes[has.lastIndexOf(!has.at(-1)) + 1] ?? null;
+  const turn = has.lastIndexOf(!has.at(-1)) + 1;
+  const change = changes[turn];
+  if (change === undefined) return [];
+  // The oldest change on record has none before it to compare with. A replica begins as a learner without a log.
+  const peer = change.event.to.peers.find(({ storeId }) => storeNode(storeId) === store);
+  const hadLog = lastGrowth(asked, member, change.at - 1) !== null;
+  if (turn === 0 && !(hadLog ? peer === undefined : peer?.role === 'Learner')) return [];
+  const effect = t(
+    '{store} {has, select, true {got a replica} other {lost its replica}} of Region {region}',
+    { store: nodeName(store), has: peer !== undefined, region },
+  );
+  return [outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change))];
 }

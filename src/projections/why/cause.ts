@@ -7,13 +7,16 @@ import { asSentence } from '../wording/line.ts';
 import { verdictWords, type AnyVerdict } from '../rules/rule-words.ts';
 import type { Asked } from '../journal/search.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { actWords } from './acts.ts';
+import { capital } from '../state/format.ts';
 import type { Claim } from './claims.ts';
+import { actWords } from './deed-words.ts';
 
 export type ChanceKind = 'timeout-drawn' | 'split-vote' | 'messages-lost' | 'first-pd-election';
 
 export type CauseKind =
   | 'answer'
+  // Nothing looks for a cause of this kind.
+  | 'fact'
   | 'action'
   | ChanceKind
   // Nodes, disks and messages
@@ -23,22 +26,17 @@ export type CauseKind =
   | 'synced'
   | 'routine'
   // Elections
-  | 'last-heard'
   | 'campaign'
   | 'ordered-tie'
   | 'elected'
   | 'stepped-down'
   | 'vacancy'
-  | 'lease-wait'
   | 'no-majority'
   // The log
   | 'appended'
-  | 'acknowledged'
   | 'committed'
-  | 'applied'
   | 'replaced'
   | 'behind'
-  | 'snapshot-wait'
   // Requests and transactions
   | 'waited'
   | 'refused'
@@ -51,17 +49,13 @@ export type CauseKind =
   // Regions and PD
   | 'operator'
   | 'region-changed'
-  | 'merge-step'
   | 'frozen'
   | 'grown'
   | 'unreported'
-  | 'slow-store'
-  | 'away'
   // Unsafe recovery
   | 'recovery-stage'
   | 'recovery-wait'
   | 'recovery-effect'
-  | 'region-given-up'
   | 'lost-entry';
 
 type Detail = string | number;
@@ -77,8 +71,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly rule?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
-  /** The same for a brief, as what a root led to. */
-  readonly gist?: { readonly effect?: string };
+  /** The same for a brief: as a clause that says what a root led to, and as a shorter step. */
+  readonly gist?: { readonly effect?: string; readonly step?: string };
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }
@@ -97,20 +91,19 @@ export function cause<Source extends JournalRecord | null>(
   return { kind, details, sentence, record, because };
 }
 
-/** What a person commanded, or what PD planned. */
-export const acted = (
+/** A cause whose clause also says, in a brief, what a root led to. */
+export const outcome = (
+  topic: Parameters<typeof cause>[0],
   record: JournalRecord,
-  act: Act,
-  because: Cause['because'] = NONE,
-): Cause => ({
-  ...cause(
-    act.type === 'command' ? 'action' : 'operator',
-    record,
-    asSentence(actWords(act)),
-    because,
-  ),
-  act,
-});
+  effect: string,
+  because: Cause['because'],
+): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), gist: { effect } });
+
+/** What a person commanded, or what PD planned. */
+export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {
+  const kind = act.type === 'command' ? 'action' : 'operator';
+  return { ...cause(kind, record, asSentence(actWords(act)), because), act };
+}
 
 export const answer = (
   record: JournalRecord | null,

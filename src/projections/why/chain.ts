@@ -33,50 +33,47 @@ const ORIGINS: Readonly<Partial<Record<CauseKind, Origin>>> = {
   'first-pd-election': 'chance',
 } satisfies Record<'action' | ChanceKind, Origin>;
 
-export interface Branch {
+/** A cause, with the causes above it from the question down. */
+export interface Placed {
   readonly cause: Cause;
-  readonly branches: Branch[];
+  readonly path: readonly Cause[];
 }
 
-/** The tree in reading order, and what its steps claim. */
+/** The tree in reading order, and what its steps claim. A command is told only where it first comes up. */
 export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Claim[] } {
-  const tree = treeOf(causes, STEPS_MAX);
-  return { steps: stepsOf(tree, 0), claims: claimsOf(tree) };
+  const told = treeOf(causes, STEPS_MAX).filter(
+    ({ cause: { kind, record } }, i, all) =>
+      kind !== 'action' ||
+      all.findIndex(({ cause }) => cause.kind === kind && cause.record === record) === i,
+  );
+  const steps = told.map(({ cause: { kind, sentence, record, act }, path }) => ({
+    depth: path.length,
+    sentence,
+    origin: ORIGINS[kind] ?? null,
+    record: record.id,
+    n: record.n,
+    at: record.at,
+    ...(act && { act }),
+  }));
+  return { steps, claims: told.flatMap(({ cause }) => cause.claims ?? []) };
 }
 
-const claimsOf = (branches: readonly Branch[]): Claim[] =>
-  branches.flatMap(({ cause, branches: inner }) => [...(cause.claims ?? []), ...claimsOf(inner)]);
-
-/** A cause that several steps share is given once, under the step nearest to the question. Only actions are repeated. */
-export function treeOf(causes: readonly Cause[], most: number): Branch[] {
+/** In reading order. A cause that several steps share is given once, nearest to the question. Only actions are repeated. */
+export function treeOf(causes: readonly Cause[], most: number): Placed[] {
   const seen = new Set<string>();
-  const queue: Branch[] = [];
-  const grow = (more: readonly Cause[], parent: number): Branch[] =>
-    more.flatMap((cause) => {
+  const queue: (Placed & { readonly parent: number })[] = [];
+  const grow = (more: readonly Cause[], path: readonly Cause[], parent: number): void => {
+    for (const cause of more) {
       const { kind, record, details } = cause;
       const key = JSON.stringify([kind, record.n, kind === 'action' ? parent : details]);
-      if (seen.has(key) || seen.size === most) return [];
+      if (!seen.has(key) && seen.size < most) queue.push({ cause, path, parent });
       seen.add(key);
-      queue.push({ cause, branches: [] });
-      return queue.slice(-1);
-    });
-  const top = grow(causes, -1);
+    }
+  };
+  grow(causes, [], -1);
   // The loop also visits what `grow` adds to the queue.
-  for (const [i, { cause, branches }] of queue.entries())
-    branches.push(...grow(cause.because(), i));
-  return top;
+  for (const [i, { cause, path }] of queue.entries()) grow(cause.because(), [...path, cause], i);
+  const below = (parent: number): Placed[] =>
+    queue.flatMap((each, i) => (each.parent === parent ? [each, ...below(i)] : []));
+  return below(-1);
 }
-
-const stepsOf = (branches: readonly Branch[], depth: number): Step[] =>
-  branches.flatMap(({ cause: { kind, sentence, record, act }, branches: inner }) => [
-    {
-      depth,
-      sentence,
-      origin: ORIGINS[kind] ?? null,
-      record: record.id,
-      n: record.n,
-      at: record.at,
-      ...(act && { act }),
-    },
-    ...stepsOf(inner, depth + 1),
-  ]);

@@ -1,14 +1,45 @@
-// A command as the first half of a sentence, and as what a replay leaves out.
+// What a person commanded or PD planned, in words. The worker writes them in your own voice, and the page again in a lesson's.
 
 import { t } from '../../language/translate.ts';
-import type { Command } from '../../sim/command.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
-import { commandLine } from '../commands/all.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { commandLine, commandMark, commandText } from '../commands/all.ts';
+import { planWords, reasonWords } from '../pd/operator-words.ts';
 import { brokenName } from '../rules/mutation-words.ts';
-import type { GivenCommand } from '../state/acts.ts';
-import { commas, counted, duration, nameIn, namesIn } from '../state/format.ts';
-import { actorSubject, type Voice } from '../wording/voice.ts';
-import { actWords } from './acts.ts';
+import type { Act, GivenCommand } from '../state/acts.ts';
+import { commas, counted, duration, nameIn, namesIn, nodeName } from '../state/format.ts';
+import { asSentence } from '../wording/line.ts';
+import { actorSubject, OWN_VOICE, type Voice } from '../wording/voice.ts';
+
+/** The event list's line, without a final period. */
+export function actWords(act: Act, voice: Voice = OWN_VOICE): string {
+  if (act.type === 'operator') {
+    const { regionId, steps, reason } = act.plan;
+    return t('PD planned to {operation}, because {reason}', {
+      operation: planWords(regionId, steps),
+      reason: reasonWords(reason, voice.actor),
+    });
+  }
+  const { command } = act.given;
+  if (command.type === 'outside') return t('A program sent {rpc}', { rpc: command.rpc });
+  const actor = actorSubject(voice.actor);
+  if (command.type === 'request')
+    return t('{actor} asked {client} to {operation}', {
+      actor,
+      client: nodeName(command.client),
+      operation: requestWords(command.request),
+    });
+  return (
+    commandText(act.given, voice) ??
+    t('{actor} gave the command {command}', { actor, command: commandMark(command).text })
+  );
+}
+
+/** A step's sentence as it reads in that voice. */
+export const stepInVoice = (
+  { act, sentence }: { readonly act?: Act; readonly sentence: string },
+  voice: Voice,
+): string => (act === undefined ? sentence : asSentence(actWords(act, voice)));
 
 export const ruleOffWords = (): string => t('One rule is switched off');
 
@@ -23,14 +54,7 @@ export function settingValue(name: SettingName, value: number | boolean): string
 }
 
 /** The event list's lines for these commands go on to explain them, and a clause has only the part in bold. */
-const EXPLAINED: readonly Command['type'][] = [
-  'destroy',
-  'kill-at',
-  'crash',
-  'load',
-  'latency',
-  'drop',
-];
+const EXPLAINED = ['destroy', 'kill-at', 'crash', 'load', 'latency', 'drop'];
 
 /** One clause, without a period: `You killed S1`. It has the event list's wording wherever more can follow that. */
 export function deedWords(given: GivenCommand, voice: Voice): string {
@@ -49,8 +73,6 @@ export function deedWords(given: GivenCommand, voice: Voice): string {
       });
     case 'power-cut':
       return t('Closing this cluster cut its power');
-    case 'outside':
-      return t('A program sent {rpc}', { rpc: command.rpc });
     case 'config-set':
       return t('{actor} set {name} to {value}', {
         actor,
@@ -100,33 +122,7 @@ export function withStanding(deed: string, { standing }: GivenCommand): string {
 /** What “What if you had not?” will do. It never names a rule, which may be a story's secret. */
 export function replayWords(given: GivenCommand): string {
   const { command } = given;
-  const node = 'node' in command && command.node !== null ? nameIn(given, command.node) : '';
-  switch (command.type) {
-    case 'kill':
-    case 'kill-at':
-      return t('Replay this without killing {node}', { node });
-    case 'pause':
-      return t('Replay this without pausing {node}', { node });
-    case 'destroy':
-      return t('Replay this without destroying {node}', { node });
-    case 'isolate':
-      return t('Replay this without cutting off {node}', { node });
-    case 'disk':
-      return t('Replay this without that disk fault');
-    default:
-      return REPLAYS[command.type]?.() ?? t('Replay this without that command');
-  }
+  if (command.type === 'mutate') return t('Replay this with the rule in force');
+  if (command.type === 'write-rule') return t('Replay this with TiKV’s own rule');
+  return t('Replay this without “{command}”', { command: commandMark(command, given).text });
 }
-
-const REPLAYS: Readonly<Partial<Record<Command['type'], () => string>>> = {
-  partition: () => t('Replay this without the partition'),
-  cut: () => t('Replay this without the cut'),
-  lag: () => t('Replay this without the slow links'),
-  latency: () => t('Replay this without the slow link'),
-  loss: () => t('Replay this without the lossy link'),
-  request: () => t('Replay this without that request'),
-  mutate: () => t('Replay this with the rule in force'),
-  'write-rule': () => t('Replay this with TiKV’s own rule'),
-  'config-set': () => t('Replay this with the old setting'),
-  'power-cut': () => t('Replay this without the power cut'),
-};

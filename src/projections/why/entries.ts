@@ -2,20 +2,27 @@
 
 import { t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { hasManyRegions } from '../cluster/questions.ts';
 import { storeOfPeer } from '../cluster/region.ts';
 import {
   during,
+  having,
+  instantAt,
   isOf,
   last,
-  newest,
-  withId,
   type Asked,
   type RecordOf,
 } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
-import type { Replica } from '../state/raft.ts';
-import { cause, type Cause } from './cause.ts';
-import { election, lastElection, leaderLost, leadership, officeEnd } from './elections.ts';
+import { cause, outcome, type Cause } from './cause.ts';
+import {
+  election,
+  lastElection,
+  leaderLost,
+  leadership,
+  officeEnd,
+  raftTrigger,
+} from './elections.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { whyRecovering } from './recovery.ts';
 import { requestOfCall } from './requests.ts';
@@ -28,65 +35,44 @@ export interface Entry {
   readonly term?: number;
 }
 
-/** The leader's own append of the entry that this index held at that time. */
-function lastAppend(
-  asked: Asked,
-  { region, index, term }: Entry,
-  at: Micros,
-): RecordOf<'raft/appended'> | null {
-  return last(asked, 'raft/appended', at, (record) => {
-    const entry = record.event.entries.find((each) => each.index === index);
-    if (record.event.region !== region || entry === undefined) return false;
-    if (term !== undefined && entry.term !== term) return false;
-    const won = last(
-      asked,
-      'raft/became-leader',
-      record.at,
-      ({ event }) => event.region === region && event.term === entry.term,
-    );
-    if (won !== null) return won.id.node === record.id.node;
-    // The election is no longer on record, but only a follower appends because of a MsgAppend.
-    const trigger = withId(asked, 'network/sent', record, record.cause)?.event.message;
-    return trigger?.type !== 'raft' || trigger.message.msgType !== 'MsgAppend';
-  });
-}
-
-/** A leader decided this commit. A follower only hears of one. */
-const isDecision = ({ by }: RecordOf<'raft/committed'>['event']): boolean =>
-  by === 'quorum' || by === 'force';
+/** An index names an entry only within its Region. */
+export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
+  hasManyRegions(world)
+    ? t('entry {index} of Region {region}', { index, region })
+    : t('entry {index}', { index });
 
 type Appended = RecordOf<'raft/appended'>;
 type Committed = RecordOf<'raft/committed'>;
 
+/** The leader's own append of the entry that this index held at that time. */
+function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): Appended | null {
+  return last(asked, 'raft/appended', at, (record) => {
+    const entry = record.event.entries.find((each) => each.index === index);
+    if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
+      return false;
+    const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
+    // If the election is no longer on record, it is enough that only a follower appends because of a MsgAppend.
+    return won ? won.id.node === record.id.node : raftTrigger(asked, record) !== 'MsgAppend';
+  });
+}
+
+/** A leader decided this commit. A follower only hears of one. */
+const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
+
 /** A leader's append of the entry, and the first commit after it that a leader decided and that covers its index. */
-export function historyOf(
-  asked: Asked,
-  entry: Entry,
-  at: Micros,
-): { appended: Appended | null; committed: Committed | null } {
+export function historyOf(asked: Asked, entry: Entry, at: Micros) {
   const appended = lastAppend(asked, entry, at);
-  if (appended === null) return { appended, committed: null };
-  const [committed = null] = during(
-    asked,
-    'raft/committed',
-    { from: appended.at, to: at },
-    ({ event }) => event.region === entry.region && isDecision(event) && event.index >= entry.index,
-  );
-  return { appended, committed };
+  const covers = ({ event }: Committed): boolean =>
+    event.region === entry.region && isDecision(event) && event.index >= entry.index;
+  const commits =
+    appended && during(asked, 'raft/committed', { from: appended.at, to: at }, covers);
+  return { appended, committed: commits?.[0] ?? null };
 }
 
 /** The term of the appended entries, if a majority committed them only in a later one. */
 export function olderTerm(appended: Appended | null, { event }: Committed): number | null {
   const term = appended?.event.entries.at(-1)?.term ?? event.term;
   return term < event.term && event.by === 'quorum' ? term : null;
-}
-
-/** The commit that a leader is holding back, because the entry is from an earlier term. */
-export function heldCommit(asked: Asked, replica: Replica): RecordOf<'raft/commit-held'> | null {
-  const held = replica.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(replica)) : null;
-  return held !== null && held.at >= replica.since && held.event.index > replica.commit
-    ? held
-    : null;
 }
 
 /** How an entry was committed, or what has kept it from being committed up to `at`. */
@@ -108,127 +94,99 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
       ? []
       : noMajority(asked, { store: heir.id.node, region }, { ...span, from: heir.at })),
   ];
+  const name = entryName(asked, entry);
   if (isReplaced) {
-    const sentence = t(
-      '{store} appended it as entry {index} but could not commit it, and {successor} replaced it.',
-      { store: nodeName(appended.id.node), index, successor: nodeName(successor.id.node) },
-    );
-    return [cause(['replaced', index], appended, sentence, delays)];
+    const [store, rival] = [nodeName(appended.id.node), nodeName(successor.id.node)];
+    const effect = t('{store} could not commit {entry} before {rival} replaced it', {
+      store,
+      entry: name,
+      rival,
+    });
+    return [outcome(['replaced', index], appended, effect, delays)];
   }
   if (committed === null) {
     const found = delays();
     return found.length > 0 || won !== null ? found : leadership(asked, region, at);
   }
-  const store = nodeName(committed.id.node);
-  const counted = olderTerm(appended, committed) === null ? index : committed.event.index;
-  const sentence =
-    committed.event.by === 'force'
-      ? t(
-          '{store} committed entry {index}, because an unsafe recovery let it do so without a majority.',
-          { store, index },
-        )
-      : counted !== index
-        ? t(
-            '{store} committed entry {index}, because a majority had entry {own} from its own term on disk.',
-            { store, index, own: counted },
-          )
-        : t('{store} committed entry {index}, because a majority had it on disk.', {
-            store,
-            index,
-          });
-  return [
-    cause(['committed', index], committed, sentence, () => [
-      ...acknowledgments(asked, counted, appended, committed),
-      ...delays(),
-      ...(committed.event.by === 'force' ? whyRecovering(asked, committed) : []),
-    ]),
+  const isOlder = olderTerm(appended, committed) !== null;
+  const own = isOlder ? committed.event.index : index;
+  const by = isOlder ? 'term' : committed.event.by;
+  const sentence = t(
+    '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
+    { store: nodeName(committed.id.node), entry: name, by, own },
+  );
+  const because = (): Cause[] => [
+    ...acknowledgments(asked, own, appended, committed),
+    ...delays(),
+    ...(by === 'force' ? whyRecovering(asked, committed) : []),
   ];
+  return [cause(['committed', index], committed, sentence, because)];
 }
 
+/** The first word from each store that it had the entry, oldest first. */
 function acknowledgments(
   asked: Asked,
   index: number,
-  appended: RecordOf<'raft/appended'>,
-  committed: RecordOf<'raft/committed'>,
+  appended: Appended,
+  { id, at, event }: Committed,
 ): Cause[] {
-  const leader = { store: committed.id.node, region: committed.event.region };
-  const region = regionAt(asked, leader, committed.at);
-  const span = { from: appended.at, to: committed.at };
-  const found = new Map<string, Cause>();
-  const [own] = during(asked, 'raft/persisted', span, isOf(leader)).filter(
-    ({ event }) => event.index >= index,
-  );
-  if (own !== undefined)
-    found.set(
-      leader.store,
-      cause(
-        'acknowledged',
-        own,
-        t('{store} wrote it to its own disk.', { store: nodeName(leader.store) }),
-      ),
-    );
-  for (const record of during(asked, 'raft/progress-changed', span, isOf(leader))) {
-    const store = storeOfPeer(region, record.event.peer);
-    if (
-      store === null ||
-      store === leader.store ||
-      record.event.matched < index ||
-      found.has(store)
-    )
-      continue;
-    found.set(
-      store,
-      cause('acknowledged', record, t('{store} acknowledged it.', { store: nodeName(store) })),
-    );
-  }
-  return [...found.values()].toSorted((a, b) => a.record.n - b.record.n);
+  const leader = { store: id.node, region: event.region };
+  const region = regionAt(asked, leader, at);
+  const span = { from: appended.at, to: at };
+  const own = during(asked, 'raft/persisted', span, isOf(leader))
+    .filter((record) => record.event.index >= index)
+    .map((record) => ({ record, store: leader.store }));
+  const others = during(asked, 'raft/progress-changed', span, isOf(leader))
+    .filter((record) => record.event.matched >= index)
+    .map((record) => ({ record, store: storeOfPeer(region, record.event.peer) ?? leader.store }))
+    .filter(({ store }) => store !== leader.store);
+  return [...own, ...others]
+    .filter(({ store }, i, all) => all.findIndex((each) => each.store === store) === i)
+    .toSorted((a, b) => a.record.n - b.record.n)
+    .map(({ record, store }) => {
+      const sentence =
+        store === leader.store
+          ? t('{store} wrote it to its own disk.', { store: nodeName(store) })
+          : t('{store} acknowledged it.', { store: nodeName(store) });
+      return cause('fact', record, sentence);
+    });
 }
 
 /** Why the log has this entry. */
-export function sourceOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
-  const appended = lastAppend(asked, entry, at);
+export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
+  const appended = lastAppend(asked, wanted, at);
   if (appended === null) return [];
-  const leader = { store: appended.id.node, region: entry.region };
-  const store = nodeName(leader.store);
-  const { index } = entry;
-  const instant = { from: appended.at, to: appended.at };
-  const isThis = ({ event }: { event: Entry }): boolean => event.index === entry.index;
-  const proposed = during(asked, 'raftstore/proposed', instant, isOf(leader)).find(isThis);
-  if (proposed !== undefined)
+  const { region, index } = wanted;
+  const isOurs = isOf({ store: appended.id.node, region });
+  const [store, entry] = [nodeName(appended.id.node), entryName(asked, wanted)];
+  const instant = instantAt(appended.at);
+  const proposed = during(asked, 'raftstore/proposed', instant, isOurs).find(having({ index }));
+  if (proposed !== undefined) {
+    const { client, request } = proposed.event;
+    const effect = t('{store} appended {entry} for {client}', {
+      store,
+      entry,
+      client: nodeName(client),
+    });
     return [
-      cause(
-        'appended',
-        proposed,
-        t('{store} appended entry {index} for {client}.', {
-          store,
-          index,
-          client: nodeName(proposed.event.client),
-        }),
-        () => requestOfCall(asked, proposed.event.client, proposed.event.request, proposed),
-      ),
+      outcome('appended', proposed, effect, () => requestOfCall(asked, client, request, proposed)),
     ];
-  const admin = during(asked, 'raftstore/admin-proposed', instant, isOf(leader)).find(isThis);
-  if (admin !== undefined)
-    return [
-      cause(
-        'appended',
-        admin,
-        t('{store} appended entry {index}, a {command} command.', {
-          store,
-          index,
-          command: admin.event.command,
-        }),
-        () => (/compact/i.test(admin.event.command) ? [] : whyOrdered(asked, entry.region, admin)),
-      ),
-    ];
-  const [won] = during(asked, 'raft/became-leader', instant, isOf(leader));
+  }
+  const admin = during(asked, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
+  if (admin !== undefined) {
+    const { command } = admin.event;
+    const effect = t('{store} appended {entry}, a {command} command', { store, entry, command });
+    const ordered = /compact/i.test(command) ? null : admin;
+    return [outcome('appended', admin, effect, () => whyOrdered(asked, region, ordered))];
+  }
+  const [won] = during(asked, 'raft/became-leader', instant, isOurs);
+  const topic = ['appended', index] as const;
   if (won === undefined)
-    return [
-      cause(['appended', index], appended, t('{store} appended entry {index}.', { store, index })),
-    ];
+    return [cause(topic, appended, t('{store} appended {entry}.', { store, entry }))];
   const sentence = t(
-    '{store} appended the empty entry {index}, because a new leader must commit an entry of its own term before it knows what is committed.',
-    { store, index },
+    '{store} appended the empty {entry}, because a new leader must commit an entry of its own term before it knows what is committed.',
+    { store, entry },
   );
-  return [cause(['appended', index], appended, sentence, () => [election(asked, won)])];
+  const effect = t('{store} began its term with the empty {entry}', { store, entry });
+  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), gist: { effect } }];
 }

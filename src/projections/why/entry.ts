@@ -4,31 +4,22 @@ import { paragraph, t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { leaderOf, membersIn, replicasOf } from '../cluster/questions.ts';
-import { newest, present, type Asked, type RecordOf } from '../journal/search.ts';
+import { isOf, newest, present, type Asked } from '../journal/search.ts';
 import { neededWords } from '../raft/quorum-words.ts';
-import { clock, duration, nodeName, nodeNames, series } from '../state/format.ts';
+import { capital, clock, duration, nodeName, nodeNames, series } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import { majoritiesOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
 import { asSentence } from '../wording/line.ts';
 import { lastIndexAt } from './catching-up.ts';
-import {
-  answer,
-  decided,
-  decisive,
-  explained,
-  unexplained,
-  type Cause,
-  type Root,
-} from './cause.ts';
+import { answer, decided, decisive, explained, unexplained, type Root } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
-import { commitOf, heldCommit, historyOf, olderTerm, sourceOf, type Entry } from './entries.ts';
-import type { Explanation } from './explanation.ts';
+import { commitOf, entryName, historyOf, olderTerm, sourceOf, type Entry } from './entries.ts';
+import { explain, type Explanation, type Topic } from './explanation.ts';
 import { shortfallWords } from './majority.ts';
 import { whyEntryLost } from './recovery.ts';
 import { mentions } from './rule-causes.ts';
-import { explain } from './topic-brief.ts';
-import type { Topic } from './topic.ts';
 import { silenceWords } from './why-down.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
@@ -53,92 +44,75 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
   ];
   const { appended, committed } = historyOf(asked, entry, world.at);
   const root = explained(entryProgress(asked, entry), () => [...lost, ...fate, ...source]);
+  const name = entryName(asked, entry);
   if (lost.length > 0)
-    return { question: t('Why was entry {index} lost?', { index }), answer: root, causes: lost };
-  const replicas = replicasOf(world, region);
-  if (index <= RAFT_INIT_LOG_INDEX || replicas.every(({ log }) => log.lastIndex < index))
+    return { question: t('Why was {entry} lost?', { entry: name }), answer: root, causes: lost };
+  if (
+    index <= RAFT_INIT_LOG_INDEX ||
+    replicasOf(world, region).every(({ log }) => log.lastIndex < index)
+  )
     return {
-      question: t('Why is there no entry {index}?', { index }),
+      question: t('Why is there no {entry}?', { entry: name }),
       answer: root,
       isDecided: true,
     };
-  if (!isCommitted(asked, entry))
+  if (!isCommitted(asked, entry)) {
+    const [first] = fate;
+    const stuck =
+      first?.kind === 'action' ? t('{entry} cannot be committed', { entry: name }) : undefined;
     return {
-      ...waitTopic(asked, entry, root, fate),
+      question: t('Why is {entry} not committed?', { entry: name }),
+      ...(first || root.record ? { answer: root } : unhindered(asked, entry, root)),
+      causes: fate,
+      effect: (first && shortfallWords(first)) ?? stuck,
       since: appended?.at,
       claims: [{ type: 'committed', region, index, store: null, at: null }],
     };
-  const inLog = t('Why is entry {index} in the log?', { index });
-  if (committed === null) return { question: inLog, answer: root, causes: source };
-  const { id, event, at } = committed;
-  const store = nodeName(id.node);
-  const older = olderTerm(appended, committed);
-  const topic = {
+  }
+  const inLog = {
+    question: t('Why is {entry} in the log?', { entry: name }),
     answer: root,
-    roots: older === null ? [root] : [root, termRule(committed, index, older)],
     causes: source,
-    ends: fate.filter(({ kind }) => kind === 'committed'),
-    claims: [{ type: 'committed', region, index, store: id.node, at }] as const,
-    until: at,
   };
-  if (source[0]?.record.event.type !== 'raftstore/proposed') return { ...topic, question: inLog };
-  return {
-    ...topic,
-    question: t('Why is entry {index} committed?', { index }),
-    effect:
-      older !== null
-        ? t('{store} committed it only along with entry {own}, which is from its own term', {
-            store,
-            own: event.index,
-          })
-        : t('{store} committed it once a majority had it on disk', { store }),
-    isDecided: event.by === 'force',
-  };
-}
-
-function termRule(committed: RecordOf<'raft/committed'>, index: number, older: number): Root {
-  const sentence = t(
+  if (committed === null) return inLog;
+  const { id, event, at } = committed;
+  const older = olderTerm(appended, committed);
+  const uncounted = t(
     'Entry {index} is from term {older}, so its own copies did not count in term {term}.',
-    {
-      index,
-      older,
-      term: committed.event.term,
-    },
+    { index, older: older ?? 0, term: event.term },
   );
-  return { ...answer(committed, sentence), rule: 'raft/commit-current-term' };
+  const termRule = { ...answer(committed, uncounted), rule: 'raft/commit-current-term' };
+  const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
+  const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
+  if (source[0]?.record.event.type !== 'raftstore/proposed') return topic;
+  const [store, own] = [nodeName(id.node), event.index];
+  const effect =
+    older === null
+      ? t('{store} committed it once a majority had it on disk', { store })
+      : t('{store} committed it only along with entry {own}, which is from its own term', {
+          store,
+          own,
+        });
+  const question = t('Why is {entry} committed?', { entry: name });
+  return { ...topic, question, effect, isDecided: event.by === 'force' };
 }
 
 /** An entry that nothing is known to hold up is called ordinary only while it is young, and has a leader that runs. */
-function waitTopic(asked: Asked, entry: Entry, root: Root, causes: readonly Cause[]): Topic {
-  const { index, region } = entry;
+function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer' | 'plain'> {
   const { world } = asked;
-  const { settings } = world;
-  const question = t('Why is entry {index} not committed?', { index });
-  const [first] = causes;
-  if (first !== undefined || root.record !== null)
-    return {
-      question,
-      answer: root,
-      causes,
-      effect: first && shortfallWords(first),
-      orElse: t('entry {index} cannot be committed', { index }),
-    };
   const { appended } = historyOf(asked, entry, world.at);
-  const leader = leaderOf(world, region)?.store;
-  const trip = settings['network.latency'] + settings['network.jitter'];
-  const sync = settings['disk.fsync'] + settings['disk.fsync-jitter'];
+  const leader = leaderOf(world, entry.region)?.store;
+  const trip = world.settings['network.latency'] + world.settings['network.jitter'];
+  const sync = world.settings['disk.fsync'] + world.settings['disk.fsync-jitter'];
+  const age = world.at - (appended?.at ?? 0);
   // A follower's write may have to wait for the one before it.
-  if (
-    appended === null ||
-    leader !== appended.id.node ||
-    world.at - appended.at > microsOf(2 * (trip + sync))
-  )
-    return { question, answer: explained(unexplained(asked, root.sentence), root.because), causes };
+  if (appended === null || leader !== appended.id.node || age > microsOf(2 * (trip + sync)))
+    return { answer: explained(unexplained(asked, root.sentence), root.because) };
   const plain = t(
-    'Nothing has gone wrong so far: {store} appended entry {index} only {time} ago, and is waiting for a majority',
-    { store: nodeName(leader), index, time: duration(world.at - appended.at) },
+    'Nothing has gone wrong so far: {store} appended {entry} only {time} ago, and is waiting for a majority',
+    { store: nodeName(leader), entry: entryName(asked, entry), time: duration(age) },
   );
-  return { question, answer: root, causes, plain };
+  return { answer: root, plain };
 }
 
 /** A store that restarts may have forgotten how far its log was committed, so the records count too. */
@@ -154,19 +128,16 @@ export function entryProgress(asked: Asked, entry: Entry): Root {
   const [best] = leader === null ? replicas : [leader];
   if (best === undefined)
     return answer(null, t('No store has a replica of Region {region}.', { region }));
-  if (index <= RAFT_INIT_LOG_INDEX)
-    return answer(
-      null,
-      t('A Region’s log begins with entry {first}.', { first: RAFT_INIT_LOG_INDEX + 1 }),
-    );
+  const first = RAFT_INIT_LOG_INDEX + 1;
+  if (index < first) return answer(null, t('A Region’s log begins with entry {first}.', { first }));
   const holder = [best, ...replicas].find(({ log }) => log.lastIndex >= index);
-  if (holder === undefined) return absent(asked, best, index);
-  return isCommitted(asked, entry)
-    ? commitState(asked, holder, entry)
-    : uncommitted(asked, holder, index);
+  if (holder === undefined) return absent(asked, best, entry);
+  return isCommitted(asked, entry) ? commitState(asked, entry) : uncommitted(asked, holder, entry);
 }
 
-function absent(asked: Asked, { store, region, log }: Replica, index: number): Root {
+function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: Entry): Root {
+  const { region, index } = wanted;
+  const entry = entryName(asked, wanted);
   const cut = newest(
     asked,
     'raft/truncated',
@@ -175,90 +146,73 @@ function absent(asked: Asked, { store, region, log }: Replica, index: number): R
       event.from <= index &&
       lastIndexAt(asked, { store: id.node, region }, at - 1) >= index,
   );
+  const name = nodeName(cut?.id.node ?? store);
   const sentence =
     cut === null
-      ? t('There is no entry {index}: {store}’s log ends at {lastIndex}.', {
-          index,
-          store: nodeName(store),
-          lastIndex: log.lastIndex,
+      ? t('There is no {entry}: {store}’s log ends at {lastIndex}.', {
+          entry,
+          store: name,
+          lastIndex,
         })
       : t(
-          '{store} deleted entry {index}: it was not committed, and it conflicted with the leader’s log.',
-          { store: nodeName(cut.id.node), index },
+          '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
+          { store: name, entry },
         );
   return answer(cut, sentence);
 }
 
-function commitState(asked: Asked, { store: holder, log }: Replica, entry: Entry): Root {
-  const { index } = entry;
-  const { committed: decision } = historyOf(asked, entry, asked.world.at);
-  if (decision === null) {
-    const known =
-      index < log.firstIndex
-        ? t(
-            'Entry {index} is committed and applied. {store} has compacted its log up to entry {compacted}.',
-            { index, store: nodeName(holder), compacted: log.firstIndex - 1 },
-          )
-        : t('Entry {index} is committed.', { index });
-    return unexplained(asked, known);
-  }
-  const { term, by, verdicts, index: highest } = decision.event;
-  const store = nodeName(decision.id.node);
-  const time = clock(decision.at);
-  const commit =
-    by === 'force'
-      ? t(
-          '{store} committed entry {index} at {time} in term {term} by force, for an unsafe recovery',
-          { store, index, time, term },
-        )
-      : t('{store} committed entry {index} at {time} in term {term}', { store, index, time, term });
-  return decided(
-    decision,
-    highest === index
-      ? commit
-      : t('{commit}, along with everything up to entry {highest}', { commit, highest }),
-    verdicts.find(({ rule }) => rule === 'raft/commit-quorum') ?? decisive(verdicts, true),
+function commitState(asked: Asked, wanted: Entry): Root {
+  const entry = entryName(asked, wanted);
+  const { committed } = historyOf(asked, wanted, asked.world.at);
+  if (committed === null)
+    return unexplained(asked, t('{entry} is committed.', { entry: capital(entry) }));
+  const { term, by, verdicts, index: highest } = committed.event;
+  const [store, time] = [nodeName(committed.id.node), clock(committed.at)];
+  const statement = t(
+    '{store} committed {entry} at {time} in term {term}{by, select, force { by force, for an unsafe recovery} other {}}{isLast, select, true {} other {, along with everything up to entry {highest}}}',
+    { store, entry, time, term, by, isLast: highest === wanted.index, highest },
   );
+  const quorum = verdicts.find(({ rule }) => rule === 'raft/commit-quorum');
+  return decided(committed, statement, quorum ?? decisive(verdicts, true));
 }
 
-function uncommitted(asked: Asked, best: Replica, index: number): Root {
+function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   const { world } = asked;
-  const { region } = best;
-  const held = heldCommit(asked, best);
-  if (held !== null && held.event.index >= index)
+  const { region, index } = wanted;
+  const entry = capital(entryName(asked, wanted));
+  // A leader holds a commit back if the entry is from an earlier term.
+  const held = best.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(best)) : null;
+  if (held !== null && held.at >= best.since && held.event.index >= index)
     return decided(
       held,
-      t('Entry {index} is not committed, although a majority has it', { index }),
+      t('{entry} is not committed, although a majority has it', { entry }),
       held.event.verdict,
     );
   const term = entryAt(best.log, index)?.term ?? 0;
-  const stores = replicasOf(world, region);
-  const holders = stores.filter(
-    (replica) => replica.persistedIndex >= index && entryAt(replica.log, index)?.term === term,
-  );
+  const holders = replicasOf(world, region)
+    .filter(
+      ({ persistedIndex, log }) => persistedIndex >= index && entryAt(log, index)?.term === term,
+    )
+    .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
-  const silences = best.progress
-    .filter(({ matched }) => matched < index)
-    .map(({ store }) => silenceWords(world, best, store));
-  const leader = leaderOf(world, region);
-  const sentence = paragraph([
-    holders.length === 0
-      ? t('Entry {index} of term {term} is not committed: it is on no disk, and needs {needed}.', {
-          index,
-          term,
-          needed,
-        })
-      : t(
-          'Entry {index} of term {term} is not committed: it is on the disk of {stores}, and needs {needed}.',
-          { index, term, stores: nodeNames(holders.map(({ store }) => store)), needed },
-        ),
-    leader === null
-      ? t('Region {region} has no leader now, and only a leader can commit.', { region })
-      : leader === best
-        ? silences.length > 0
-          ? asSentence(series(silences))
-          : null
-        : t('{store}, the leader, does not have it.', { store: nodeName(leader.store) }),
-  ]);
+  const copies = t(
+    '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk} other {the disk of {stores}}}, and needs {needed}.',
+    { entry, term, count: holders.length, stores: nodeNames(holders), needed },
+  );
+  const sentence = paragraph([copies, missingWords(world, best, index)]);
   return { ...answer(null, sentence), rule: 'raft/commit-quorum' };
+}
+
+/** What the replica that has an entry still lacks to commit it. */
+function missingWords(world: World, holder: Replica, index: number): string | null {
+  const { region, progress } = holder;
+  const leader = leaderOf(world, region);
+  if (leader === null)
+    return t('Region {region} has no leader now, and only a leader can commit.', { region });
+  if (leader !== holder)
+    return t('{store}, the leader, does not have it.', { store: nodeName(leader.store) });
+  const silences = progress
+    .filter(({ matched }) => matched < index)
+    .map(({ store }) => silenceWords(world, holder, store));
+  return silences.length > 0 ? asSentence(series(silences)) : null;
 }

@@ -2,206 +2,405 @@
 
 import { t } from '../../language/translate.ts';
 import { sameId, WORLD, type RecordId } from '../../sim/record-id.ts';
-import type { JournalRecord } from '../../sim/record.ts';
-import { during, withId, type Asked, type RecordOf } from '../journal/search.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { storeOfPeer } from '../cluster/region.ts';
+import {
+  during,
+  having,
+  instantAt,
+  last,
+  lastCommand,
+  withId,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
 import { rpcName } from '../network/rpc-name.ts';
-import { nameIn } from '../state/format.ts';
+import { duration, nameIn, nodeName } from '../state/format.ts';
+import { inputOf, recordsIn } from '../trace/inputs.ts';
 import { withoutStop } from '../wording/line.ts';
-import { answer, explained, unexplained, type Cause, type Root } from './cause.ts';
-import { event, message, sending, triggered } from './events.ts';
-import type { Explanation } from './explanation.ts';
+import { whyBehind, whyMembership } from './catching-up.ts';
+import { answer, cause, explained, unexplained, type Cause, type Root } from './cause.ts';
+import { whyLocked } from './delays.ts';
+import { diskWaits, operatorWaits } from './disk-waits.ts';
+import {
+  campaign,
+  election,
+  lastCampaign,
+  lastElection,
+  leadership,
+  stepDown,
+  whyTransfer,
+} from './elections.ts';
+import { commitOf, entryName, sourceOf, type Entry } from './entries.ts';
+import { explain, type Explanation, type Topic } from './explanation.ts';
+import { regionAt } from './majority.ts';
+import { splitCause, whyChanged, whyFrozen, whyMerged, whyRolledBack } from './merges.ts';
+import {
+  commandBehind,
+  commandCause,
+  cuts,
+  losses,
+  outages,
+  stallerOf,
+  whyStopped,
+} from './obstacles.ts';
 import { whyOperation } from './operation.ts';
+import { leaseWait, pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
+import { whyEdited, whyRecovering } from './recovery.ts';
+import { refusal } from './refusals.ts';
+import { operationOfMessage, requestOf } from './requests.ts';
+import { writtenAnswer } from './rule-causes.ts';
+import { operator, unheardByPd, whyOrdered, whySlow } from './scheduling.ts';
 import { suspectsIn } from './suspects.ts';
-import { explain } from './topic-brief.ts';
-import type { Topic } from './topic.ts';
-import { writtenAnswer } from './written-rules.ts';
+
+type Sent = RecordOf<'network/sent'>;
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
-  const { world } = asked;
-  const sent = withId(asked, 'network/sent', world.at, id);
-  if (sent === null) {
-    const unknown = t('Message {id} is unknown. It never existed, or it is too old to be kept.', {
-      id: `${id.node}#${id.n}`,
-    });
-    return explain(asked, {
-      question: t('Why was this message sent?'),
-      answer: answer(null, unknown),
-    });
-  }
-  const since = { from: sent.at, to: world.at };
+  const sent = withId(asked, 'network/sent', asked.world.at, id);
+  if (sent === null) return unknown(asked, t('Message {id}', { id: `${id.node}#${id.n}` }));
+  const since = { from: sent.at, to: asked.world.at };
   const [lost] = during(asked, 'network/lost', since, (each) => sameId(each.event.sent, id));
-  if (lost === undefined) return whySent(asked, sent);
-  const causes = event(asked, lost);
-  const sentence = t('{from} sent {message} to {to}, and it was lost.', {
-    from: nameIn(world, sent.event.from),
-    message: rpcName(sent.event.message),
-    to: nameIn(world, sent.event.to),
-  });
-  const root = answer(sent, sentence, () => [...message(asked, sent), ...causes]);
-  return explain(asked, { ...lossTopic(), answer: root, causes, until: lost.at });
+  return whyRecord(asked, lost ?? sent);
 }
-
-function whySent(asked: Asked, sent: RecordOf<'network/sent'>): Explanation {
-  const from = nameIn(asked.world, sent.event.from);
-  const to = nameIn(asked.world, sent.event.to);
-  const name = rpcName(sent.event.message);
-  const root = sending(asked, sent);
-  const causes = root.because();
-  const topic = {
-    question: t('Why did {from} send {message} to {to}?', { from, message: name, to }),
-    answer: root,
-    until: sent.at,
-  };
-  const request = causes.filter(({ kind }) => kind === 'action');
-  if (request.length > 0 && sent.event.from.startsWith('c'))
-    return explain(asked, { ...topic, effect: t('{from} needed this call for that', { from }) });
-  if (request.length > 0 && sent.event.to.startsWith('c'))
-    return explain(asked, {
-      ...topic,
-      causes: request,
-      effect: t('{from} answered one of its calls', { from }),
-    });
-  return explain(asked, {
-    ...topic,
-    ...reaction(asked, sent, causes),
-    ...(causes.length === 0 && { answer: unprompted(asked, sent) }),
-  });
-}
-
-/** A record without a cause was a node's own work only if one of that node's own steps had set it up. */
-function unprompted(asked: Asked, record: JournalRecord): Root {
-  const { id, cause } = record;
-  const isOwn =
-    id.node !== WORLD &&
-    cause?.node === id.node &&
-    withId(asked, 'network/sent', record, cause) === null;
-  if (!isOwn) return { ...unexplained(asked, null), record };
-  const node = nameIn(asked.world, id.node);
-  return answer(
-    record,
-    t('{node} did this on its own schedule, and not for a message or a command.', { node }),
-  );
-}
-
-const lossTopic = (): Pick<Topic, 'question' | 'effect'> => ({
-  question: t('Why was this message lost?'),
-  effect: t('this message never arrived'),
-});
 
 export function whyEvent(asked: Asked, n: number): Explanation {
   const record = asked.records.numbered(n);
-  const question = t('Why did this happen?');
-  if (record === null) {
-    const unknown = t('Event {n} is unknown. It never existed, or it is too old to be kept.', {
-      n,
-    });
-    return explain(asked, { question, answer: answer(null, unknown) });
-  }
-  const { event: what, id } = record;
-  if (what.type === 'network/sent') return whySent(asked, { ...record, event: what });
-  const op = what.type.startsWith('client/') && 'op' in what ? what.op : null;
-  if (op !== null && what.type !== 'client/op-started') return whyOperation(asked, op);
-  const own = event(asked, record);
+  return record === null ? unknown(asked, t('Event {n}', { n })) : whyRecord(asked, record);
+}
+
+function unknown(asked: Asked, name: string): Explanation {
+  const sentence = t('{name} is unknown. It never existed, or it is too old to be kept.', { name });
+  return explain(asked, { question: t('Why did this happen?'), answer: answer(null, sentence) });
+}
+
+function whyRecord(asked: Asked, record: JournalRecord): Explanation {
+  const { event, id, n } = record;
+  const op = event.type.startsWith('client/') && 'op' in event ? event.op : null;
+  if (op !== null && event.type !== 'client/op-started') return whyOperation(asked, op);
+  const own = causesOf(asked, record);
   const causes = own.length > 0 ? own : triggered(asked, record);
-  // The question has already named the event, so its root needs no sentence.
-  const root =
-    what.type === 'node/rule-asked'
-      ? writtenAnswer({ ...record, event: what })
-      : causes.length > 0
-        ? answer(record, '')
-        : unprompted(asked, record);
   return explain(asked, {
-    question,
-    answer: explained(root, () => causes),
-    region: 'region' in what && typeof what.region === 'number' ? what.region : null,
+    question: t('Why did this happen?'),
+    answer: explained(rootOf(asked, record, causes), () => causes),
+    region: 'region' in event && typeof event.region === 'number' ? event.region : null,
     concerns: (violation) =>
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
     until: record.at,
-    ends: causes.filter(({ kind }) => kind === 'committed'),
-    ...reaction(asked, record, causes),
-    ...knownEvent(asked, record),
+    ...(servedRequest(asked, record, causes) ?? reaction(asked, record, causes)),
+    ...ownQuestion(asked, record),
   });
 }
 
-/** Routine work has its reason in itself, and a reaction in its trigger. What led to either is only history. */
-function reaction(
+function rootOf(asked: Asked, record: JournalRecord, causes: readonly Cause[]): Root {
+  const { id, event, cause: trigger } = record;
+  if (event.type === 'node/rule-asked') return writtenAnswer({ ...record, event });
+  if (event.type === 'network/sent' && causes.length > 0)
+    return { ...sending(asked, { ...record, event }), because: () => [] };
+  // The question has already named the event, so its root needs no sentence.
+  if (causes.length > 0) return answer(record, '');
+  // A record without a cause was a node's own work only if one of that node's own steps had set it up.
+  const isOwn =
+    id.node !== WORLD &&
+    trigger?.node === id.node &&
+    !withId(asked, 'network/sent', record, trigger);
+  const node = nameIn(asked.world, id.node);
+  const sentence = t('{node} did this on its own schedule, and not for a message or a command.', {
+    node,
+  });
+  return isOwn ? answer(record, sentence) : { ...unexplained(asked, null), record };
+}
+
+/** Null unless the record is a client's call or its answer, whose reason is the request. */
+function servedRequest(
   { world }: Asked,
-  record: JournalRecord,
-  causes: readonly Cause[],
-): Partial<Topic> {
+  { event }: JournalRecord,
+  all: readonly Cause[],
+): Partial<Topic> | null {
+  const causes = all.filter(({ kind }) => kind === 'action');
+  if (event.type !== 'network/sent' || causes.length === 0) return null;
+  const from = nameIn(world, event.from);
+  if (event.from in world.clients)
+    return { effect: t('{from} needed this call for that', { from }) };
+  return event.to in world.clients
+    ? { causes, effect: t('{from} answered one of its calls', { from }) }
+    : null;
+}
+
+/** Routine work has its reason in itself, and a reaction in its trigger. What led to either is only history. */
+function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[]): Partial<Topic> {
   const routine = suspectsIn(causes).find(
-    ({ cause, path }) => cause.kind === 'routine' && path.every(({ kind }) => kind === 'sent'),
+    (each) => each.cause.kind === 'routine' && each.path.every(({ kind }) => kind === 'sent'),
   );
   if (routine !== undefined) return { causes: [], plain: withoutStop(routine.cause.sentence) };
   const [first] = causes;
   const direct = first?.kind === 'synced' ? first.because()[0] : first;
   const trigger = direct?.kind === 'sent' ? direct.record.event : null;
   if (trigger?.type !== 'network/sent') return {};
-  const from = nameIn(world, trigger.from);
-  const node = nameIn(world, trigger.to);
-  const name = rpcName(trigger.message);
-  const plain =
-    record.event.type === 'network/delivered'
-      ? t('{from} had sent {message}', { from, message: name })
-      : direct === first
-        ? t('{node} was acting on {message} from {from}', { node, message: name, from })
-        : t('{node} had finished the disk write for {message} from {from}', {
-            node,
-            message: name,
-            from,
-          });
+  const [from, node] = [nameIn(asked.world, trigger.from), nameIn(asked.world, trigger.to)];
+  const step = record.event.type === 'network/delivered' ? 'arrival' : (first?.kind ?? 'sent');
+  const plain = t(
+    '{step, select, arrival {{from} had sent {message}} synced {{node} had finished the disk write for {message} from {from}} other {{node} was acting on {message} from {from}}}',
+    { step, node, from, message: rpcName(trigger.message) },
+  );
   return { plain, isDecided: true };
 }
 
 /** The events that have a question of their own. */
-function knownEvent(asked: Asked, record: JournalRecord): Partial<Topic> {
-  const { event: what } = record;
-  const node = nameIn(asked.world, record.id.node);
-  switch (what.type) {
+function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic> {
+  const node = nameIn(asked.world, id.node);
+  switch (event.type) {
+    case 'network/sent': {
+      const [message, to] = [rpcName(event.message), nameIn(asked.world, event.to)];
+      return { question: t('Why did {from} send {message} to {to}?', { from: node, message, to }) };
+    }
     case 'network/lost':
-      return lossTopic();
+      return { question: t('Why was this message lost?'), effect: t('this message never arrived') };
     case 'raft/became-leader':
     case 'pd/became-leader':
       return { question: t('Why did {node} become the leader?', { node }) };
     case 'raft/became-candidate':
     case 'raft/became-pre-candidate':
       return { question: t('Why did {node} start an election?', { node }) };
-    case 'raft/became-follower':
-      return { question: t('Why did {node} become a follower?', { node }) };
     case 'raft/committed':
-      return {
-        question: t('Why did {node} commit entry {index}?', { node, index: what.index }),
-        effect: t('{node} committed entry {index}', { node, index: what.index }),
-      };
+      return { effect: t('{node} committed {entry}', { node, entry: entryName(asked, event) }) };
     case 'raft/truncated':
-      return {
-        question: t('Why did {node} delete entries?', { node }),
-        effect: t('{node} had entries that the new leader’s log does not', { node }),
-      };
-    case 'raftstore/request-refused':
-      return { question: t('Why did {node} reject this request?', { node }) };
-    case 'raftstore/region-split':
-      return {
-        question: t('Why did Region {region} split?', { region: what.region }),
-        orElse: t('{node} carried that out', { node }),
-      };
-    case 'raftstore/region-merged':
-      return {
-        question: t('Why was Region {region} merged?', { region: what.source.id }),
-        orElse: t('{node} carried that out', { node }),
-      };
-    case 'raftstore/merge-rolled-back':
-      return {
-        question: t('Why was this merge rolled back?'),
-        effect: t('the merge’s target was no longer the Region that it had expected'),
-      };
-    case 'pd/operator-created':
-      return { question: t('Why did PD plan this?') };
+      return { effect: t('{node} had entries that the new leader’s log does not', { node }) };
     case 'pd/store-changed':
-      return ['Disconnected', 'Down'].includes(what.store.state)
-        ? { orElse: t('PD stopped hearing from the store') }
-        : {};
+      return isSilent(event.store.state) ? { effect: t('PD stopped hearing from the store') } : {};
     default:
       return {};
+  }
+}
+
+const isSilent = (state: string): boolean => state === 'Disconnected' || state === 'Down';
+
+// ---- the causes of a record ----------------------------------------------------------------------------------
+
+type Find<Type extends LoomEvent['type']> = (asked: Asked, record: RecordOf<Type>) => Cause[];
+type OfRegion = JournalRecord & { readonly event: { readonly region: number } };
+
+export function causesOf(asked: Asked, record: JournalRecord): Cause[] {
+  const { event, at } = record;
+  // An entry fits its own record, which the compiler cannot see in a look-up.
+  const find = CAUSES[event.type] as Find<LoomEvent['type']> | undefined;
+  if (find !== undefined) return find(asked, record);
+  const startTs = 'startTs' in event ? event.startTs : null;
+  return startTs === null ? triggered(asked, record) : whyLocked(asked, startTs, instantAt(at));
+}
+
+const ordered = (asked: Asked, record: OfRegion): Cause[] =>
+  whyOrdered(asked, record.event.region, record);
+
+function committed(asked: Asked, { at, event }: OfRegion & { event: Entry }): Cause[] {
+  const entry = { region: event.region, index: event.index };
+  return [...commitOf(asked, entry, at), ...sourceOf(asked, entry, at)];
+}
+
+/** Why a replica lacked entries. By default it is the one that made the record. */
+function behind(asked: Asked, { id, at, event: { region } }: OfRegion, store = id.node): Cause[] {
+  return whyBehind(asked, { store, region }, lastElection(asked, region, at)?.id.node ?? null, at);
+}
+
+const diverged = (asked: Asked, record: OfRegion): Cause[] => [
+  ...leadership(asked, record.event.region, record.at),
+  ...behind(asked, record),
+];
+
+function snapshotFor(asked: Asked, record: OfRegion & { event: { to: number } }): Cause[] {
+  const { id, at, event } = record;
+  const store = storeOfPeer(
+    regionAt(asked, { store: id.node, region: event.region }, at),
+    event.to,
+  );
+  return store === null ? [] : behind(asked, record, store);
+}
+
+function snapshotAt(asked: Asked, record: OfRegion): Cause[] {
+  const { id, at, event } = record;
+  const waits = diskWaits(
+    asked,
+    { store: id.node, region: event.region },
+    { from: at - 1, to: at },
+  );
+  return [...behind(asked, record), ...waits];
+}
+
+const membership = (asked: Asked, { id, at, event: { region } }: OfRegion): Cause[] =>
+  whyMembership(asked, { store: id.node, region }, at);
+
+const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
+  'command/given': (_, record) => commandCause(record),
+  'node/killed': (asked, record) => whyStopped(asked, record, record.event.node),
+  'client/op-started': (asked, { event }) => requestOf(asked, event.op),
+  'network/sent': whySent,
+  'network/delivered': fate,
+  'network/lost': fate,
+  'network/held': (asked, record) => commandCause(stallerOf(asked, record)),
+
+  'raft/became-leader': (asked, record) => [election(asked, record)],
+  'raft/became-candidate': (asked, record) => [campaign(asked, record)],
+  'raft/became-pre-candidate': (asked, record) => [campaign(asked, record)],
+  'raft/became-follower': (asked, record) => [stepDown(asked, record)],
+  'raft/transfer-started': whyTransfer,
+  'raftstore/slow-leader-resigning': (asked, record) => whySlow(asked, record.event.store, record),
+
+  'raft/appended': (asked, { at, event: { region, from } }) =>
+    sourceOf(asked, { region, index: from }, at),
+  'raftstore/proposed': (asked, { at, event }) => sourceOf(asked, event, at),
+  'raftstore/admin-proposed': (asked, { at, event }) => sourceOf(asked, event, at),
+  'raft/committed': committed,
+  'raftstore/applied': committed,
+  'raft/truncated': diverged,
+  'raft/append-rejected': diverged,
+  'raftstore/request-refused': (asked, record) => [refusal(asked, [record])],
+
+  'raft/snapshot-sent': snapshotFor,
+  'raftstore/snapshot-generating': snapshotFor,
+  'raftstore/snapshot-generated': snapshotFor,
+  'raftstore/snapshot-sending': snapshotFor,
+  'raft/snapshot-restored': snapshotAt,
+  'raftstore/snapshot-receiving': snapshotAt,
+  'raftstore/snapshot-installing': snapshotAt,
+  'raftstore/snapshot-installed': snapshotAt,
+
+  'raftstore/order-received': ordered,
+  'raftstore/region-changed': ordered,
+  'raftstore/region-split': (asked, record) => [splitCause(asked, record)],
+  'raftstore/peer-created': membership,
+  'raftstore/peer-destroyed': (asked, record) => {
+    const { region, reason } = record.event;
+    if (reason === 'merged') return whyMerged(asked, region, record);
+    return reason === 'outdated' ? whyRecovering(asked, record) : membership(asked, record);
+  },
+  'raftstore/merge-prepared': (asked, record) => whyFrozen(asked, record.event.region, record),
+  'raftstore/merge-catching-up': (asked, record) => whyMerged(asked, record.event.region, record),
+  'raftstore/region-merged': (asked, record) => whyMerged(asked, record.event.source.id, record),
+  'raftstore/merge-doubted': (asked, record) => whyChanged(asked, record.event.target, record),
+  'raftstore/merge-rolled-back': (asked, record) =>
+    whyRolledBack(asked, record.event.region, record),
+
+  'pd/recovery-stage': whyRecovering,
+  'pd/regions-forgotten': whyRecovering,
+  'raftstore/leader-forced': whyRecovering,
+  'raftstore/force-ended': whyRecovering,
+  'raftstore/region-recreated': whyRecovering,
+  'raftstore/region-salvaged': whyRecovering,
+  'raftstore/members-edited': whyRecovering,
+  'raftstore/hash-verified': (asked, record) => {
+    const { region, hash, leaderHash } = record.event;
+    return hash === leaderHash ? [] : whyEdited(asked, region, record);
+  },
+
+  'pd/became-leader': (asked, record) => [pdElection(asked, record)],
+  'pd/stepped-down': (asked, record) => [pdStepDown(asked, record)],
+  'pd/lease-awaited': (asked, record) => [leaseWait(asked, record)],
+  'pd/member-changed': (asked, { at }) => pdOutages(asked, instantAt(at)),
+  'pd/campaign-yielded': (asked, { at }) => pdOutages(asked, instantAt(at)),
+  'pd/region-learned': (asked, { at, event }) => leadership(asked, event.region.id, at),
+  'pd/store-changed': (asked, { at, event: { store } }) =>
+    isSilent(store.state) ? unheardByPd(asked, store.id, { at }) : [],
+  'pd/operator-created': (asked, record) => [operator(asked, record)],
+  'pd/operator-started': (asked, record) => whyOrdered(asked, record.event.regionId, record),
+  'pd/operator-step-finished': (asked, record) => whyOrdered(asked, record.event.regionId, record),
+  'pd/operator-ended': (asked, record) => {
+    const ended = asked.world.pd.ended.find(({ plan }) => plan.id === record.event.operator);
+    const waits = ended === undefined ? [] : operatorWaits(asked, ended);
+    return [...waits, ...whyOrdered(asked, record.event.regionId, record)];
+  },
+};
+
+/** For the rest, the trigger is the reason: a command, a message that has just arrived, or a write that has just been synced. */
+function triggered(asked: Asked, record: JournalRecord): Cause[] {
+  const { id, at } = record;
+  const [first] = inputOf(asked, record);
+  if (first.event.type === 'disk/durable') return synced(asked, { ...first, event: first.event });
+  const sent = withId(asked, 'network/sent', record, record.cause);
+  if (sent === null) return commandBehind(asked, record).filter((each) => each.record.at === at);
+  const arrivals = during(asked, 'network/delivered', instantAt(at));
+  const resumptions = during(asked, 'node/resumed', instantAt(at), having({ node: id.node }));
+  // A timer inherits the cause of the step that set it, which says nothing about why it fires.
+  const isInput =
+    arrivals.some(({ event }) => sameId(event.sent, sent.id)) ||
+    (resumptions.length > 0 && sent.event.to === id.node);
+  return isInput ? [sending(asked, sent)] : [];
+}
+
+function synced(asked: Asked, durable: RecordOf<'disk/durable'>): Cause[] {
+  const { id, at, event } = durable;
+  const isWrite = having({ queue: event.queue, write: event.write });
+  const started = last(
+    asked,
+    'disk/write-started',
+    durable,
+    (each) => each.id.node === id.node && isWrite(each),
+  );
+  if (started === null) return [];
+  const [node, time] = [nameIn(asked.world, id.node), duration(at - started.at)];
+  const sentence = t('{node} had to finish a disk write first, which took {time}.', { node, time });
+  return [cause('synced', durable, sentence, () => triggered(asked, started))];
+}
+
+function sending(asked: Asked, sent: Sent): Cause {
+  const [from, to] = [nameIn(asked.world, sent.event.from), nameIn(asked.world, sent.event.to)];
+  const message = rpcName(sent.event.message);
+  const sentence = t('{from} sent {message} to {to}.', { from, message, to });
+  return cause('sent', sent, sentence, () => whySent(asked, sent));
+}
+
+function whySent(asked: Asked, sent: Sent): Cause[] {
+  const { from, to, message: content } = sent.event;
+  if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
+  if (content.type === 'snapshot-chunk')
+    return whyBehind(asked, { store: to, region: content.regionId }, from, sent.at);
+  const op = content.type === 'raft' ? null : operationOfMessage(asked, sent);
+  const trigger = triggered(asked, sent);
+  if (op !== null) return [...(from.startsWith('c') ? [] : trigger), ...requestOf(asked, op)];
+  const store = nodeName(from);
+  const isReport = content.type === 'pd-request' && content.call.type.endsWith('heartbeat');
+  if (isReport && trigger.length === 0) {
+    const sentence = t(
+      '{store} reports to PD on a timer, so that PD knows where each Region is and which stores are alive.',
+      { store },
+    );
+    return [cause('routine', sent, sentence)];
+  }
+  if (content.type !== 'raft' || content.extra !== undefined) return trigger;
+  const { regionId: region, message: raft } = content;
+  const [first] = raft.entries;
+  if (raft.msgType === 'MsgAppend' && first !== undefined)
+    return sourceOf(asked, { region, index: first.index, term: first.term }, sent.at);
+  if (raft.msgType === 'MsgAppend' && recordsIn(inputOf(asked, sent), 'raft/committed').length > 0)
+    return commitOf(asked, { region, index: raft.commit }, sent.at);
+  if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
+    return lastCampaign(asked, { store: from, region }, sent);
+  // A leader also sends heartbeats to confirm a read.
+  if (raft.msgType !== 'MsgHeartbeat' || trigger.length > 0) return trigger;
+  const sentence = t(
+    '{store} sends heartbeats as the leader, so that the others do not start an election.',
+    { store },
+  );
+  const won = lastElection(asked, region, sent);
+  return [
+    cause('routine', sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : [])),
+  ];
+}
+
+function fate(asked: Asked, record: RecordOf<'network/delivered' | 'network/lost'>): Cause[] {
+  const { event, at } = record;
+  const sent = withId(asked, 'network/sent', record, event.sent);
+  if (sent === null) return [];
+  if (event.type === 'network/delivered') return [sending(asked, sent)];
+  switch (event.reason) {
+    case 'cut':
+      // The link was cut either when the message was sent, or while it was under way.
+      return [sent.at, at].flatMap((each) => cuts(asked, sent.event, instantAt(each))).slice(0, 1);
+    case 'chance':
+      return losses(asked, sent.event, instantAt(at));
+    case 'dropped':
+      return commandCause(lastCommand(asked, record, ({ type }) => type.startsWith('drop')));
+    case 'power-cut':
+      return commandCause(lastCommand(asked, record, ({ type }) => type === 'power-cut'));
+    default:
+      return outages(asked, event.to, instantAt(at)).slice(-1);
   }
 }

@@ -5,16 +5,18 @@ import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { outsideCall } from '../../tikv/client/outside.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { DescribedEntry, EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
-import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import type { LostEntry } from '../state/clients.ts';
 import type { LockRow } from '../state/mvcc.ts';
 import { writesIn } from '../state/recovery.ts';
+import { callId, type Sent } from '../trace/calls.ts';
 import { isWhole } from './cause.ts';
 import { operationOfCall } from './requests.ts';
 
@@ -37,17 +39,14 @@ export interface LockChange {
 }
 
 /** The records of a type up to the moment in question, oldest first. */
-export const soFar = <T extends LoomEvent['type']>(
+export function soFar<T extends LoomEvent['type']>(
   asked: Asked,
   type: T,
-  test: (record: RecordOf<T>) => boolean,
-): RecordOf<T>[] =>
-  during(
-    asked,
-    type,
-    { from: 0, to: asked.world.at },
-    (record) => record.n < asked.world.records && test(record),
-  );
+  test?: (record: RecordOf<T>) => boolean,
+): RecordOf<T>[] {
+  const { at, records } = asked.world;
+  return during(asked, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
+}
 
 /** Oldest first. A write of the same value counts, but a deleted range only if the key had a value. */
 export function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
@@ -63,7 +62,7 @@ export function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] 
 
 function rawWrites(asked: Asked, key: Bytes): KeyWrite[] {
   const byDigest = new Map<number, DescribedEntry>();
-  for (const { event } of soFar(asked, 'raftstore/entries-taken', () => true))
+  for (const { event } of soFar(asked, 'raftstore/entries-taken'))
     for (const entry of event.entries)
       if (rawValueIn(entry.content, key) !== undefined) byDigest.set(entry.digest, entry);
   return soFar(asked, 'raftstore/applied', ({ event }) => event.refused !== true).flatMap(
@@ -85,18 +84,10 @@ function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined
 
 function txnWrites(asked: Asked, key: Bytes): KeyWrite[] {
   // Only a rollback sets a fence, when it writes an old version again because their timestamps collide.
-  const versions = soFar(
-    asked,
-    'mvcc/write-written',
-    ({ event }) =>
-      event.key === key && ['Put', 'Delete'].includes(event.writeType) && event.gcFence === null,
-  );
-  const long = new Map(
-    soFar(asked, 'mvcc/value-written', ({ event }) => event.key === key).map(({ event }) => [
-      event.startTs,
-      event.value,
-    ]),
-  );
+  const rows = soFar(asked, 'mvcc/write-written', having({ key, gcFence: null }));
+  const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
+  const values = soFar(asked, 'mvcc/value-written', having({ key }));
+  const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
   return withEntries(asked, [...versions, ...rangeDeletes(asked, key)], ({ event }) => {
     if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
     const { writeType, shortValue, startTs } = event;
@@ -108,15 +99,14 @@ function txnWrites(asked: Asked, key: Bytes): KeyWrite[] {
 /** Oldest first. A heartbeat or a reader's push writes a lock again, so not every one of these takes it. */
 export function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
   const records = [
-    ...soFar(asked, 'mvcc/lock-written', ({ event }) => event.key === key),
-    ...soFar(asked, 'mvcc/lock-removed', ({ event }) => event.key === key),
+    ...soFar(asked, 'mvcc/lock-written', having({ key })),
+    ...soFar(asked, 'mvcc/lock-removed', having({ key })),
     ...rangeDeletes(asked, key),
   ];
-  return eachOnce(
-    withEntries(asked, records, ({ event }) => ({
-      lock: event.type === 'mvcc/lock-written' ? event : null,
-    })),
-  );
+  const changes = withEntries(asked, records, ({ event }) => ({
+    lock: event.type === 'mvcc/lock-written' ? event : null,
+  }));
+  return eachOnce(changes);
 }
 
 const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
@@ -169,33 +159,22 @@ export function lossOf(
   return loss === undefined ? null : { region, index, at: loss.at };
 }
 
-const proposalOf = (
-  asked: Asked,
-  { at, event: entry }: Applied,
-): RecordOf<'raftstore/proposed'> | null =>
-  last(
-    asked,
-    'raftstore/proposed',
-    at,
-    ({ event: { region, index, term } }) =>
-      region === entry.region && index === entry.index && term === entry.term,
-  );
+const proposalOf = (asked: Asked, { at, event: { region, index, term } }: Applied) =>
+  last(asked, 'raftstore/proposed', at, having({ region, index, term }));
+
+interface Call {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly does: string;
+}
 
 /** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
-export function callBehind(
-  asked: Asked,
-  applied: Applied,
-): { client: NodeId; op: number; does: string } | null {
+export function callBehind(asked: Asked, applied: Applied): Call | null {
   const proposed = proposalOf(asked, applied);
   if (proposed === null) return null;
   const { client, request } = proposed.event;
-  const message = last(
-    asked,
-    'network/sent',
-    proposed,
-    ({ id, event: { message: sent } }) =>
-      id.node === client && 'request' in sent && 'id' in sent && sent.id === request,
-  )?.event.message;
+  const isCall = (sent: Sent): boolean => sent.id.node === client && callId(sent) === request;
+  const message = last(asked, 'network/sent', proposed, isCall)?.event.message;
   if (message === undefined || !('request' in message)) return null;
   const outside = request - outsideCall(0);
   const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);
@@ -208,36 +187,38 @@ export function onlyOperation(records: readonly { event: { op: number } }[]): nu
   return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
 }
 
-/** The requests that could be behind a write. */
-export function askersOf(
+/** What a request wants the key to hold. Undefined if it leaves the key alone. */
+export function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
+  if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
+  if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
+  if (request.type === 'delete-range') return isInRange(key, request) ? null : undefined;
+  if (!('key' in request) || request.key !== key) return undefined;
+  return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
+}
+
+/** The operation behind a write whose messages are no longer kept, if that is certain. */
+export function onlyAsker(
   asked: Asked,
   key: Bytes,
   { applied, value, startTs }: KeyWrite,
-): RecordOf<'client/txn-prewriting' | 'client/op-started'>[] {
+): number | null {
   if (startTs !== null)
-    return soFar(asked, 'client/txn-prewriting', ({ event }) => event.startTs === startTs);
+    return onlyOperation(soFar(asked, 'client/txn-prewriting', having({ startTs })));
   const client = proposalOf(asked, applied)?.event.client;
-  return soFar(asked, 'client/op-started', ({ n, id, event: { request } }) => {
-    if (id.node !== client || n > applied.n) return false;
-    if (request.type === 'put' || request.type === 'cas')
-      return request.key === key && request.value === value;
-    if (request.type === 'batch-put')
-      return request.pairs.some(([each, to]) => each === key && to === value);
-    if (value !== null) return false;
-    if (request.type === 'delete') return request.key === key;
-    if (request.type === 'batch-delete') return request.keys.includes(key);
-    return request.type === 'delete-range' && isInRange(key, request);
-  });
+  const started = soFar(
+    asked,
+    'client/op-started',
+    ({ n, id }) => id.node === client && n < applied.n,
+  );
+  return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
 }
 
 /** Whether the records show what became of every entry that names the key, back to the cluster's empty disks. */
 export function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
-  const all = <T extends LoomEvent['type']>(type: T): RecordOf<T>[] =>
-    soFar(asked, type, () => true);
-  if (!isWhole(asked) || all('raftstore/store-bootstrapped').length === 0) return false;
+  if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
   // Each type of record is dropped from its oldest on, and the frequent types first.
-  const taken = all('raftstore/entries-taken');
-  if (taken[0]?.at !== all('raft/became-leader')[0]?.at) return false;
+  const taken = soFar(asked, 'raftstore/entries-taken');
+  if (taken[0]?.at !== soFar(asked, 'raft/became-leader')[0]?.at) return false;
   const named = taken
     .flatMap(({ event }) => event.entries)
     .filter(({ content }) =>
@@ -245,14 +226,14 @@ export function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
         ? writesIn(content).some(([each]) => each === key)
         : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
     );
-  const applied = all('raftstore/applied').filter(({ event }) => event.refused !== true);
+  const applied = soFar(asked, 'raftstore/applied').filter(({ event }) => event.refused !== true);
   const [first] = applied;
   const isFromStart =
     !first ||
     (first.event.region === taken[0]?.event.region &&
       first.event.index === RAFT_INIT_LOG_INDEX + 1);
   // An entry that commits only a Lock record names the key too.
-  const rows = soFar(asked, 'mvcc/write-written', ({ event }) => event.key === key);
+  const rows = soFar(asked, 'mvcc/write-written', having({ key }));
   const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
   const ran = new Set(applied.map(({ event }) => event.digest));
   return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));

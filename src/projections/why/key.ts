@@ -2,28 +2,31 @@
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
+import { isRaw } from '../../tikv/client/request.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { lifeLeft } from '../clients/versions-text.ts';
-import { newest, present, type Asked } from '../journal/search.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { having, newest, present, type Asked, type RecordOf } from '../journal/search.ts';
 import type { AnyVerdict } from '../rules/rule-words.ts';
 import { nodeName, shown } from '../state/format.ts';
-import type { LockRow, Transaction } from '../state/mvcc.ts';
+import type { LockRow } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { storedKey, undoes, type StoredKey } from '../picture/stored-key.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { answer, cause, decided, decisive, type Cause, type Root } from './cause.ts';
 import type { Claim } from './claims.ts';
-import type { Explanation } from './explanation.ts';
+import { explain, type Explanation, type Topic } from './explanation.ts';
 import {
-  askersOf,
   callBehind,
   isOnRecord,
   lockChangesOf,
   lossOf,
+  onlyAsker,
   onlyOperation,
   soFar,
+  wantedBy,
   writesOf,
   type Applied,
   type KeyWrite,
@@ -33,8 +36,6 @@ import { commandBehind } from './obstacles.ts';
 import { whyLost } from './recovery.ts';
 import { requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
-import { explain } from './topic-brief.ts';
-import type { Topic } from './topic.ts';
 import { whyLocked } from './delays.ts';
 
 /** What is known of a key in one key space. */
@@ -52,21 +53,16 @@ interface Findings {
 export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
   const raw = findingsOf(asked, 'raw', key);
   const txn = space === 'raw' ? null : findingsOf(asked, 'txn', key);
-  const main = txn !== null && (exists(asked, txn) || !exists(asked, raw)) ? txn : raw;
+  const main = txn !== null && weightOf(asked, txn) >= weightOf(asked, raw) ? txn : raw;
   const lock = lockIn(asked, main);
   const topic = lock === null ? valueTopic(asked, main) : lockTopic(asked, main, lock);
+  const hasTwin = main !== raw && typeof raw.stored?.value === 'string';
   const roots = [
     topic.answer,
     ...(lock === null ? [] : blockedRead(asked, key, lock)),
-    ...(main !== raw && typeof raw.stored?.value === 'string'
-      ? [valueTopic(asked, raw).answer]
-      : []),
+    ...(hasTwin ? [valueTopic(asked, raw).answer] : []),
   ];
-  return explain(asked, {
-    ...topic,
-    roots,
-    concerns: (violation) => mentions(violation, ['key'], key),
-  });
+  return explain(asked, { ...topic, roots, concerns: (each) => mentions(each, ['key'], key) });
 }
 
 const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
@@ -77,8 +73,20 @@ const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
   locks: space === 'raw' ? [] : lockChangesOf(asked, key),
 });
 
-const exists = (asked: Asked, found: Findings): boolean =>
-  found.writes.length > 0 || (found.stored?.value ?? lockIn(asked, found)) !== null;
+/** A key that exists counts for more than one that somebody has only tried to write. */
+function weightOf(asked: Asked, found: Findings): number {
+  if (found.writes.length > 0 || (found.stored?.value ?? lockIn(asked, found)) !== null) return 2;
+  return attemptOn(asked, found) === null ? 0 : 1;
+}
+
+/** The newest request to give the key a value. */
+const attemptOn = (asked: Asked, { space, key }: Findings): RecordOf<'client/op-started'> | null =>
+  newest(
+    asked,
+    'client/op-started',
+    ({ event: { request } }) =>
+      isRaw(request) === (space === 'raw') && typeof wantedBy(request, key) === 'string',
+  );
 
 const surviving = <Change extends { applied: Applied }>(
   asked: Asked,
@@ -100,45 +108,48 @@ function valueTopic(asked: Asked, found: Findings): Topic {
   const isUndone = write !== undefined && undoes(asked.world, write.applied.event);
   const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
   const isLogged = value !== undefined && value === logged && !isUndone;
-  const origin = isLogged
-    ? loggedOrigin(asked, found, write)
-    : (destroyed ?? unknownOrigin(asked, key, write));
+  const told = write === undefined ? unwritten(asked, found) : loggedOrigin(asked, found, write);
+  const origin = isLogged ? told : (destroyed ?? unknownOrigin(asked, key, write));
   const lost = lostCauses(asked, found);
   // The only write that the key ever had may be the lost one.
   const isTold = lost.length === 0 || write !== undefined;
   const wasLocked = found.locks.length > 0;
+  const name = shown(key);
   const sentence = paragraph([
     value === undefined ? null : valueWords(found, value),
-    wasLocked ? t('{key} is not locked.', { key: shown(key) }) : null,
+    wasLocked ? t('{key} is not locked.', { key: name }) : null,
     isTold ? (origin.remark ?? null) : null,
   ]);
-  const claims: Claim[] = [
-    ...(isTold ? origin.claims : []),
-    ...(wasLocked
-      ? [{ type: 'holds', key, startTs: null, op: null, at: asked.world.at } as const]
-      : []),
-  ];
+  const unlocked: Claim = { type: 'holds', key, startTs: null, op: null, at: asked.world.at };
+  const claims = [...(isTold ? origin.claims : []), ...(wasLocked ? [unlocked] : [])];
   const root = { ...answer(null, sentence, () => [...lost, ...origin.causes]), claims };
-  if (lost.length === 0) {
-    const question =
-      value === null
-        ? t('Why does the key {key} have no value?', { key: shown(key) })
-        : t('Why does the key {key} have this value?', { key: shown(key) });
-    return { question, answer: root, effect: origin.effect };
-  }
-  const question = t('Why did the key {key} lose a write?', { key: shown(key) });
-  return { question, answer: root, causes: lost };
+  if (lost.length > 0)
+    return {
+      question: t('Why did the key {key} lose a write?', { key: name }),
+      answer: root,
+      causes: lost,
+    };
+  const question =
+    value === null
+      ? t('Why does the key {key} have no value?', { key: name })
+      : t('Why does the key {key} have this value?', { key: name });
+  return { question, answer: root, effect: origin.effect };
 }
 
-function valueWords({ space, key }: Findings, value: Bytes | null): string {
-  const name = shown(key);
-  if (space === 'raw')
-    return value === null
-      ? t('The raw key {key} has no value.', { key: name })
-      : t('The raw key {key} holds {value}.', { key: name, value: shown(value) });
-  return value === null
-    ? t('{key} has no committed value.', { key: name })
-    : t('The newest committed value of {key} is {value}.', { key: name, value: shown(value) });
+function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null): string {
+  const key = shown(bytes);
+  if (value !== null)
+    return space === 'raw'
+      ? t('The raw key {key} holds {value}.', { key, value: shown(value) })
+      : t('The newest committed value of {key} is {value}.', { key, value: shown(value) });
+  if (space === 'raw') return t('The raw key {key} has no value.', { key });
+  const version = stored?.writes.find(({ writeType }) => ['Put', 'Delete'].includes(writeType));
+  return version?.writeType === 'Delete'
+    ? t(
+        '{key} has no value. Its newest version is a tombstone, a Delete record that hides any older version.',
+        { key },
+      )
+    : t('{key} has no committed value.', { key });
 }
 
 /** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
@@ -165,91 +176,67 @@ interface Origin {
 
 const NOT_KEPT: Claim = { type: 'cannot-tell', isKept: false };
 
-function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite | undefined): Origin {
-  const { space, key } = found;
-  if (write === undefined)
-    return {
-      causes: [],
-      claims: [{ type: 'unwritten', space, key }],
-      remark: t('Nothing has ever written it.'),
-    };
+function unwritten(asked: Asked, found: Findings): Origin {
+  const attempt = attemptOn(asked, found)?.event;
+  const remark = attempt
+    ? t('Operation {op} asked to {request}, but that has not taken effect.', {
+        op: attempt.op,
+        request: requestWords(attempt.request),
+      })
+    : t('No write to it has taken effect.');
+  return {
+    causes: [],
+    claims: [{ type: 'unwritten', space: found.space, key: found.key }],
+    remark,
+  };
+}
+
+function loggedOrigin(asked: Asked, { space, key, locks }: Findings, write: KeyWrite): Origin {
   const { applied, value = null } = write;
   const { region, index } = applied.event;
   const startTs = write.startTs === null ? null : Number(write.startTs);
   const wrote = { type: 'wrote', space, key, value, region, index, startTs } as const;
-  const sentence = writeWords(asked.world, key, write);
   const call = callBehind(asked, applied);
   // Whoever resolves a lock only finishes the commit, so the value comes from the request that prewrote it.
   const isResolved = call?.does.startsWith('resolve-lock') === true;
-  const prewrite = isResolved ? takers(found.locks, startTs, applied).slice(-1) : [];
+  const prewrite = isResolved ? takers(locks, startTs, applied).slice(-1) : [];
   const isTraced =
     call !== null && (!isResolved || prewrite.some((each) => lockerOf(asked, each) !== null));
-  const op = isTraced ? call.op : onlyOperation(askersOf(asked, key, write));
   const requests = [
     ...(isTraced ? prewrite.map((change) => lockCause(asked, key, change)) : []),
-    ...(op === null ? [] : askerOf(asked, op)),
+    ...askerOf(asked, isTraced ? call.op : onlyAsker(asked, key, write)),
   ];
-  const causes = [cause('applied', applied, sentence, () => requests)];
-  if (requests.length === 0)
-    return {
-      causes,
-      claims: [{ ...wrote, op: null }, NOT_KEPT],
-      remark: t(
-        'Entry {index} of Region {region} changed it last. Loom no longer keeps the request behind that entry.',
-        { index, region },
-      ),
-    };
-  const client = nodeName(call?.client ?? '');
-  return {
-    causes,
-    claims: [{ ...wrote, op: call?.op ?? null }],
-    effect: isResolved
-      ? t('{client} finished that commit by resolving the lock on {key}', {
-          client,
-          key: shown(key),
-        })
-      : t('that made the last change to {key}', { key: shown(key) }),
-  };
+  const causes = [cause('fact', applied, writeWords(asked.world, key, write), () => requests)];
+  if (requests.length === 0) {
+    const remark = t(
+      'Entry {index} of Region {region} changed it last. Loom no longer keeps the request behind that entry.',
+      { index, region },
+    );
+    return { causes, claims: [{ ...wrote, op: null }, NOT_KEPT], remark };
+  }
+  const [client, name] = [nodeName(call?.client ?? ''), shown(key)];
+  const effect = isResolved
+    ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
+    : t('that made the last change to {key}', { key: name });
+  return { causes, claims: [{ ...wrote, op: call?.op ?? null }], effect };
 }
 
 function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWrite): string {
   const { region, index } = applied.event;
-
-  if (startTs === null)
-    return value === null
-      ? t('Entry {index} of Region {region} deleted {key}.', { index, region, key: shown(key) })
-      : t('Entry {index} of Region {region} wrote {key} = {value}.', {
-          index,
-          region,
-          key: shown(key),
-          value: shown(value ?? ''),
-        });
-  const txn = txnLabel(world, startTs);
-  return value === null
-    ? t('Entry {index} of Region {region} deleted {key} for transaction {txn}.', {
-        index,
-        region,
-        key: shown(key),
-        txn,
-      })
-    : t('Entry {index} of Region {region} committed {key} = {value} for transaction {txn}.', {
-        index,
-        region,
-        key: shown(key),
-        value: shown(value ?? ''),
-        txn,
-      });
+  const does = value === null ? 'delete' : startTs === null ? 'write' : 'commit';
+  const txn = startTs === null ? '' : txnLabel(world, startTs);
+  return t(
+    'Entry {index} of Region {region} {does, select, delete {deleted {key}} write {wrote {key} = {value}} other {committed {key} = {value}}}{isOfTxn, select, true { for transaction {txn}} other {}}.',
+    { index, region, does, key: shown(key), value: shown(value ?? ''), isOfTxn: txn !== '', txn },
+  );
 }
 
 /** Null unless a store has destroyed the key since its last write, and no replica that counts is known to have it. */
 function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origin | null {
   const { space, key, stored } = found;
   if (space === 'raw' || typeof stored?.value === 'string') return null;
-  const all = soFar(
-    asked,
-    'raftstore/range-destroyed',
-    ({ n, event }) => n > (write?.applied.n ?? -1) && isInRange(key, event),
-  );
+  const since = soFar(asked, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
+  const all = since.filter(({ event }) => isInRange(key, event));
   // A snapshot carries one store's destroyed range to another.
   const record = all.find(({ id }) => id.node === stored?.store) ?? all[0];
   if (record === undefined) return null;
@@ -257,32 +244,29 @@ function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origi
     store: nodeName(record.id.node),
     key: shown(key),
   });
-  return { causes: [cause('applied', record, sentence)], claims: [], remark: sentence };
+  return { causes: [cause('fact', record, sentence)], claims: [], remark: sentence };
 }
 
 /** The entries on record do not explain what the store has. */
 function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): Origin {
-  if (write?.value === undefined)
-    return {
-      causes: [],
-      claims: [NOT_KEPT],
-      remark: t('Loom cannot tell what changed {key} last: the events that it keeps do not say.', {
-        key: shown(key),
-      }),
-    };
-  return {
-    causes: [cause('applied', write.applied, writeWords(asked.world, key, write))],
-    claims: [{ type: 'cannot-tell', isKept: true }],
-    remark: t(
-      'Entry {index} of Region {region} is the last on record to change it, but the Region no longer has that change. Loom cannot tell more.',
-      { index: write.applied.event.index, region: write.applied.event.region },
-    ),
-  };
+  const untold = t(
+    'Loom cannot tell what changed {key} last: the events that it keeps do not say.',
+    { key: shown(key) },
+  );
+  if (write?.value === undefined) return { causes: [], claims: [NOT_KEPT], remark: untold };
+  const { index, region } = write.applied.event;
+  const remark = t(
+    'Entry {index} of Region {region} is the last on record to change it, but the Region no longer has that change. Loom cannot tell more.',
+    { index, region },
+  );
+  const causes = [cause('fact', write.applied, writeWords(asked.world, key, write))];
+  return { causes, claims: [{ type: 'cannot-tell', isKept: true }], remark };
 }
 
 /** A request of an outside program has a number too, but it is only passed on, and never starts as an operation. */
-function askerOf(asked: Asked, op: number): Cause[] {
-  const passed = newest(asked, 'client/outside-sent', ({ event }) => event.op === op);
+function askerOf(asked: Asked, op: number | null): Cause[] {
+  if (op === null) return [];
+  const passed = newest(asked, 'client/outside-sent', having({ op }));
   return passed === null ? requestOf(asked, op) : commandBehind(asked, passed);
 }
 
@@ -307,69 +291,45 @@ function lockerOf(asked: Asked, { applied }: LockChange): number | null {
 function lockCause(asked: Asked, key: Bytes, change: LockChange): Cause {
   const { applied, lock } = change;
   const { region, index } = applied.event;
-  const op = lockerOf(asked, change);
   const txn = txnLabel(asked.world, lock?.startTs ?? 0);
-  const sentence =
-    lock?.lockType === 'Pessimistic'
-      ? t('Entry {index} of Region {region} locked {key} for transaction {txn}.', {
-          index,
-          region,
-          key: shown(key),
-          txn,
-        })
-      : t('Entry {index} of Region {region} prewrote {key} for transaction {txn}.', {
-          index,
-          region,
-          key: shown(key),
-          txn,
-        });
-  return cause('applied', applied, sentence, () => (op === null ? [] : askerOf(asked, op)));
+  const sentence = t(
+    'Entry {index} of Region {region} {type, select, Pessimistic {locked} other {prewrote}} {key} for transaction {txn}.',
+    { index, region, type: lock?.lockType ?? 'Put', key: shown(key), txn },
+  );
+  return cause('fact', applied, sentence, () => askerOf(asked, lockerOf(asked, change)));
 }
 
 function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   const { world } = asked;
   const { key } = found;
-  const taken = takers(surviving(asked, found, found.locks), lock.startTs).filter(
-    (change) => lockerOf(asked, change) !== null,
-  );
+  const { startTs } = lock;
+  const changes = takers(surviving(asked, found, found.locks), startTs);
+  const taken = changes.filter((change) => lockerOf(asked, change) !== null);
   const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
-  const askers = soFar(
-    asked,
-    type,
-    ({ event }) => event.startTs === lock.startTs && event.keys.includes(key),
+  const askers = soFar(asked, type, having({ startTs })).filter(({ event }) =>
+    event.keys.includes(key),
   );
   const op = taken[0] === undefined ? onlyOperation(askers) : lockerOf(asked, taken[0]);
+  const [name, txn] = [shown(key), txnLabel(world, startTs)];
   const sentence = paragraph([
-    lockWords(world, key, lock),
+    t(
+      '{key} is locked by {phase, select, unknown {transaction {txn}} open {{txn}, which is open} prewriting {{txn}, which is locking its keys} committing {{txn}, which is committing} committed {{txn}, which is committed} failed {{txn}, which has failed} undetermined {{txn}, which has an unknown outcome} abandoned {{txn}, which lost its client} other {{txn}, which is rolled back}}.',
+      { key: name, txn, phase: txnOf(world, startTs)?.phase ?? 'unknown' },
+    ),
+    primaryWords(world, key, lock),
     op === null ? t('Loom no longer keeps the request that took the lock.') : null,
   ]);
+  // The lock's own request comes first, before any that its holder waits for.
   const root = answer(taken[0]?.applied ?? null, sentence, () => [
-    ...whyLocked(asked, lock.startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
-    ...taken.map((change) => lockCause(asked, key, change)),
-    ...(taken.length === 0 && op !== null ? requestOf(asked, op) : []),
+    ...(taken.length > 0 ? taken.map((each) => lockCause(asked, key, each)) : askerOf(asked, op)),
+    ...whyLocked(asked, startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
   ]);
-  const holds: Claim = { type: 'holds', key, startTs: Number(lock.startTs), op, at: world.at };
+  const holds: Claim = { type: 'holds', key, startTs: Number(startTs), op, at: world.at };
   return {
-    question: t('Why is the key {key} locked?', { key: shown(key) }),
+    question: t('Why is the key {key} locked?', { key: name }),
     answer: { ...root, claims: op === null ? [holds, NOT_KEPT] : [holds] },
-    effect: t('transaction {txn} still holds its lock on {key}', {
-      txn: txnLabel(world, lock.startTs),
-      key: shown(key),
-    }),
+    effect: t('transaction {txn} still holds its lock on {key}', { txn, key: name }),
   };
-}
-
-function lockWords(world: World, key: Bytes, lock: LockRow): string {
-  const owner = txnOf(world, lock.startTs);
-  return paragraph([
-    owner === null
-      ? t('{key} is locked by transaction {startTs}.', {
-          key: shown(key),
-          startTs: tsWord(world, lock.startTs),
-        })
-      : ownerWords(shown(key), owner),
-    primaryWords(world, key, lock),
-  ]);
 }
 
 /** Heartbeats renew only the primary's lock, and whoever meets another one asks there. */
@@ -393,35 +353,10 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
     : t('Its primary, {primary}, is committed, so any client may resolve the lock.', { primary });
 }
 
-function ownerWords(key: string, { name: txn, phase }: Transaction): string {
-  switch (phase) {
-    case 'open':
-      return t('{key} is locked by {txn}, which is open.', { key: shown(key), txn });
-    case 'prewriting':
-      return t('{key} is locked by {txn}, which is locking its keys.', { key: shown(key), txn });
-    case 'committing':
-      return t('{key} is locked by {txn}, which is committing.', { key: shown(key), txn });
-    case 'committed':
-      return t('{key} is locked by {txn}, which is committed.', { key: shown(key), txn });
-    case 'rolled-back':
-      return t('{key} is locked by {txn}, which is rolled back.', { key: shown(key), txn });
-    case 'failed':
-      return t('{key} is locked by {txn}, which has failed.', { key: shown(key), txn });
-    case 'undetermined':
-      return t('{key} is locked by {txn}, which has an unknown outcome.', { key: shown(key), txn });
-    case 'abandoned':
-      return t('{key} is locked by {txn}, which lost its client.', { key: shown(key), txn });
-  }
-}
-
 /** The newest read that this very lock has blocked. */
 function blockedRead(asked: Asked, key: Bytes, lock: LockRow): Root[] {
   const { world } = asked;
-  const blocked = soFar(
-    asked,
-    'mvcc/read-blocked',
-    ({ event }) => event.key === key && event.lockTs === lock.startTs,
-  ).at(-1);
+  const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs: lock.startTs })).at(-1);
   if (blocked === undefined) return [];
   const { readTs, lockTs, verdicts } = blocked.event;
   const statement = t('A read at {readTs} met lock {lockTs} and could not pass it', {

@@ -4,16 +4,8 @@ import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import {
-  during,
-  isOf,
-  last,
-  newest,
-  type Asked,
-  type RecordOf,
-  type Span,
-} from '../journal/search.ts';
-import { cause, isWhole, type Cause } from './cause.ts';
+import { during, having, isOf, last, newest, type Asked, type Span } from '../journal/search.ts';
+import { isWhole, outcome, type Cause } from './cause.ts';
 import {
   election,
   electionTimeout,
@@ -22,14 +14,13 @@ import {
   leadership,
   officeEnd,
   splitOff,
+  type Won,
 } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { mergeCause } from './merges.ts';
 import { outages } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';
-
-type Won = RecordOf<'raft/became-leader'>;
 
 export interface LeaderGap extends Span {
   readonly region: RegionId;
@@ -44,12 +35,8 @@ export interface LeaderGap extends Span {
 
 /** The gaps that overlap this time, oldest first. */
 export function leaderGaps(asked: Asked, region: RegionId, span: Span): LeaderGap[] {
-  const later = during(
-    asked,
-    'raft/became-leader',
-    { from: span.from + 1, to: asked.world.at },
-    ({ event }) => event.region === region,
-  );
+  const since = { from: span.from + 1, to: asked.world.at };
+  const later = during(asked, 'raft/became-leader', since, having({ region }));
   const end = regionEnd(asked, region)?.record.at ?? Infinity;
   return [lastElection(asked, region, span.from), ...later]
     .flatMap((won, i) => {
@@ -64,17 +51,11 @@ export function leaderGaps(asked: Asked, region: RegionId, span: Span): LeaderGa
 /** The merge or the recovery that ended a Region. Null if it exists, or if its end is not on record. */
 export function regionEnd(asked: Asked, region: RegionId): Cause | null {
   if (asked.world.regions[region] !== undefined) return null;
-  const birth = splitOff(asked, region, asked.world.at);
-  const since = {
-    from: lastElection(asked, region, asked.world.at)?.at ?? birth?.at ?? 0,
-    to: asked.world.at,
-  };
-  const [merged] = during(
-    asked,
-    'raftstore/region-merged',
-    { ...since, from: 0 },
-    ({ event }) => event.source.id === region,
-  );
+  const to = asked.world.at;
+  const birth = splitOff(asked, region, to);
+  const since = { from: lastElection(asked, region, to)?.at ?? birth?.at ?? 0, to };
+  const merges = during(asked, 'raftstore/region-merged', { from: 0, to });
+  const merged = merges.find(({ event }) => event.source.id === region);
   if (merged !== undefined) return mergeCause(asked, merged);
   const keys =
     birth?.event.regions.find(({ id }) => id === region) ??
@@ -87,14 +68,12 @@ export function regionEnd(asked: Asked, region: RegionId): Cause | null {
     .filter(({ event }) => keys !== undefined && regionsOverlap(event.described, keys))
     .toSorted((a, b) => a.n - b.n);
   if (taken === undefined) return null;
-  const sentence = t(
-    'An unsafe recovery gave up Region {region}, and gave its keys to Region {heir}.',
-    {
-      region,
-      heir: taken.event.region,
-    },
+  const heir = taken.event.region;
+  const effect = t(
+    'the unsafe recovery gave up Region {region}, and gave its keys to Region {heir}',
+    { region, heir },
   );
-  return cause(['region-given-up', region], taken, sentence, () => whyRecovering(asked, taken));
+  return outcome(['fact', region], taken, effect, () => whyRecovering(asked, taken));
 }
 
 function firstGap(asked: Asked, region: RegionId, next: Won | null): LeaderGap | null {
@@ -102,14 +81,8 @@ function firstGap(asked: Asked, region: RegionId, next: Won | null): LeaderGap |
   if (next === null && leaderOf(world, region) !== null) return null;
   const to = next?.at ?? world.at;
   const split = splitOff(asked, region, to);
-  const made =
-    split ??
-    during(
-      asked,
-      'raftstore/peer-started',
-      { from: 0, to },
-      ({ event }) => event.region.id === region,
-    )[0];
+  const starts = during(asked, 'raftstore/peer-started', { from: 0, to });
+  const made = split ?? starts.find(({ event }) => event.region.id === region);
   // Without the start of the history, an earlier leader may simply no longer be on record.
   if (made === undefined || (split === null && !isWhole(asked))) return null;
   const causes = next === null ? leadership(asked, region, to) : [election(asked, next)];
@@ -140,12 +113,12 @@ function gapAfter(asked: Asked, won: Won, next: Won | null): LeaderGap | null {
 function disablers(asked: Asked, won: Won, end: Micros, causes: readonly Cause[]): Cause[] {
   const member = { store: won.id.node, region: won.event.region };
   const before = { from: Math.max(won.at, end - electionTimeout(asked)), to: end - 1 };
-  const inForce = disturbances(
-    suspectsIn([
-      ...outages(asked, member.store, { ...before, from: before.to }),
-      ...noMajority(asked, member, before, 'answers'),
-    ]),
-  );
+  const inForce = [
+    ...outages(asked, member.store, { ...before, from: before.to }),
+    ...noMajority(asked, member, before, 'answers'),
+  ];
   const blamed = new Set(suspectsIn(causes).map(({ cause }) => cause.record));
-  return inForce.map(({ cause }) => cause).filter(({ record }) => blamed.has(record));
+  return disturbances(suspectsIn(inForce)).flatMap(({ cause }) =>
+    blamed.has(cause.record) ? cause : [],
+  );
 }

@@ -14,6 +14,7 @@ import { LONE_PD, nodeName, type WithPds } from '../state/format.ts';
 import { acted, cause, type Cause } from './cause.ts';
 import {
   during,
+  having,
   last,
   lastCommand,
   latest,
@@ -49,13 +50,9 @@ export const outages = (asked: Asked, node: NodeId, span: Span): Cause[] =>
     .filter((record) => isInTime(record, span))
     .flatMap((record) => whyStopped(asked, record, node));
 
-/** The same, with a stop at the very end, for a time that ends because the node stopped. */
-export const outagesThrough = (asked: Asked, node: NodeId, span: Span): Cause[] =>
-  stopsOf(asked, node, span).flatMap((record) => whyStopped(asked, record, node));
-
 /** What stopped a node during this time, or had stopped it before, oldest first. */
 export function stopsOf(asked: Asked, node: NodeId, span: Span): Stop[] {
-  const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
+  const isOurs = having({ node });
   const back = latest([
     last(asked, 'node/booted', span.from, isOurs),
     last(asked, 'node/resumed', span.from, isOurs),
@@ -68,23 +65,17 @@ export function stopsOf(asked: Asked, node: NodeId, span: Span): Stop[] {
 }
 
 export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): Cause[] {
-  if (record.event.type === 'node/panicked')
+  const name = nodeName(node);
+  if (record.event.type === 'node/panicked') {
+    const culprit = culpritOf(asked.world);
     return [
-      cause(
-        'stopped',
-        record,
-        t('{node} stopped because of {culprit}.', {
-          node: nodeName(node),
-          culprit: culpritOf(asked.world),
-        }),
-      ),
+      cause('stopped', record, t('{node} stopped because of {culprit}.', { node: name, culprit })),
     ];
+  }
   const given = withId(asked, 'command/given', record, record.cause);
   if (given !== null && given.at === record.at) return namedCause(asked.world, given);
   const plan = lastCommand(asked, record, (each) => each.type === 'kill-at' && each.node === node);
-  return [
-    cause('stopped', record, t('{node} died.', { node: nodeName(node) }), () => commandCause(plan)),
-  ];
+  return [cause('stopped', record, t('{node} died.', { node: name }), () => commandCause(plan))];
 }
 
 export interface Way {
@@ -92,10 +83,7 @@ export interface Way {
   readonly to: NodeId;
 }
 
-const isOn =
-  (way: Way) =>
-  ({ event }: { event: Way }): boolean =>
-    event.from === way.from && event.to === way.to;
+const isOn = ({ from, to }: Way) => having({ from, to });
 
 type Sent = RecordOf<'network/sent'>;
 
@@ -137,9 +125,7 @@ export function cuts(asked: Asked, way: Way, span: Span): Cause[] {
       const since = { from: Math.max(cut.at, span.from), to: span.to };
       const healed = during(asked, 'network/healed', since, isOn(way)).find(({ n }) => n > cut.n);
       if (cut.at <= span.from && healed === undefined) return true;
-      return during(asked, 'network/lost', since, carried(way)).some(
-        ({ event }) => event.reason === 'cut',
-      );
+      return during(asked, 'network/lost', since, carried(way)).some(having({ reason: 'cut' }));
     })
     .flatMap((cut) => commandBehind(asked, cut));
 }
@@ -234,16 +220,16 @@ export function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
   const lost = lostBy(asked, way, span, 'chance');
   const [first] = lost;
   if (first === undefined) return [];
+  const count = lost.length;
   const sentence = t(
-    'By chance, the link from {from} to {to} lost {count, plural, one {# message} other {# messages}}.',
-    { from: nodeName(way.from), to: nodeName(way.to), count: lost.length },
+    'By chance, the link from {from} to {to} lost {count, plural, one {a message} other {# messages}}{isWait, select, true { that this wait depended on} other {}}.',
+    { from: nodeName(way.from), to: nodeName(way.to), count, isWait: span.awaited !== undefined },
   );
   const set = settingOf(asked, way, first.at, 'lossPerMillion');
-  return [
-    cause(['messages-lost', lost.length], first, sentence, () =>
-      set === null ? [] : commandBehind(asked, set),
-    ),
-  ];
+  const loss = cause(['messages-lost', count], first, sentence, () =>
+    set ? commandBehind(asked, set) : [],
+  );
+  return [{ ...loss, gist: { effect: t('messages were lost') } }];
 }
 
 /** The commands that make a link lose or hold messages now, even if they have met none at this instant. */
@@ -266,19 +252,12 @@ const SLOW = 2;
 
 function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
   const usual = microsOf(asked.world.settings['network.latency']);
-  const moments = [
-    span.from,
-    ...during(asked, 'network/link-set', span, isOn(way)).map(({ at }) => at),
-  ];
-  const sets = new Set(moments.map((at) => settingOf(asked, way, at, 'latency')));
-  return [...sets].flatMap((set) =>
-    set !== null &&
-    isInTime(set, span) &&
-    set.event.latency >= SLOW * usual &&
-    matters(set.event.latency, span)
-      ? commandBehind(asked, set)
-      : [],
-  );
+  const changes = during(asked, 'network/link-set', span, isOn(way)).map(({ at }) => at);
+  return [
+    ...new Set([span.from, ...changes].flatMap((at) => settingOf(asked, way, at, 'latency') ?? [])),
+  ]
+    .filter(({ event: { latency } }) => latency >= SLOW * usual && matters(latency, span))
+    .flatMap((set) => (isInTime(set, span) ? commandBehind(asked, set) : []));
 }
 
 /** The change that gave a link the value that it had at that time. Every change repeats the values that it leaves alone. */
@@ -303,7 +282,7 @@ export function diskTroubles(
   span: Waiting,
   kinds: readonly DiskFault['type'][],
 ): Cause[] {
-  const isOurs = ({ event }: RecordOf<'disk/fault-set'>): boolean => event.node === node;
+  const isOurs = having({ node });
   return [
     last(asked, 'disk/fault-set', span.from, isOurs),
     ...during(asked, 'disk/fault-set', { ...span, from: span.from + 1 }, isOurs),
@@ -319,7 +298,7 @@ export function diskTroubles(
 
 /** A change to a node's clock during this time, or a drift that lasts into it. */
 export function clockTroubles(asked: Asked, node: NodeId, span: Span): Cause[] {
-  const set = last(asked, 'node/clock-set', span.to, ({ event }) => event.node === node);
+  const set = last(asked, 'node/clock-set', span.to, having({ node }));
   return set !== null && (set.at >= span.from || set.event.ppm !== 0)
     ? commandBehind(asked, set)
     : [];

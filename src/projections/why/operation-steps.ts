@@ -39,7 +39,7 @@ export function symptomOf(
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
   const sent = asked.records.numbered(call?.n ?? -1);
   const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
-  if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(asked, delay.cause);
+  if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(delay.cause);
   const [refusal] = handled(asked, [call], 'raftstore/request-refused');
   const [, to = id] = call.nodes;
   const node = nameIn(asked.world, to);
@@ -99,7 +99,7 @@ export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): Br
   const turns = [own, others].flatMap((causes) =>
     TURNS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
   );
-  return [...turns.map((cause) => stepOf(asked, cause)), ...lockEnd(asked, journey, delay)];
+  return [...turns.map(stepOf), ...lockEnd(asked, journey, delay)];
 }
 
 function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {

@@ -21,7 +21,7 @@ import { errorClaims } from './conflicts.ts';
 import { dearestDelay } from './costs.ts';
 import { delayEffect, gapEffect } from './delay-words.ts';
 import { journeyOf, type Delay, type Journey } from './delays.ts';
-import type { Explanation } from './explanation.ts';
+import { explain, type Explanation } from './explanation.ts';
 import { whyFailed } from './failures.ts';
 import { lostMajority } from './lost-majority.ts';
 import { whyDown } from './why-down.ts';
@@ -35,7 +35,6 @@ import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
 import { commandOf, isWork, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
-import { explain } from './topic-brief.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -152,7 +151,7 @@ function requestStep(asked: Asked, { op, started, client }: Journey): BriefStep 
   const [request] = isLoadOp(op) ? [] : requestOf(asked, op);
   return request === undefined
     ? stepAt(started, t('{client} began it.', { client: nodeName(client) }))
-    : stepOf(asked, request);
+    : stepOf(request);
 }
 
 /** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
@@ -204,7 +203,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   if (blame === null) return ended && { reason: ownFailure(asked, ended), root: request };
   const { suspect, others, step } = blame;
   const path = suspect.path.filter(({ kind }) => kind !== 'held-up' && kind !== 'waited');
-  const turns = [...path, ...others].map((each) => stepOf(asked, each));
+  const turns = [...path, ...others].map(stepOf);
   const effect =
     outcome === undefined
       ? t('the operation died with it')
@@ -266,9 +265,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
     ...(stray === null ? [] : [...stray.steps, own]),
-    ...[...others.slice(0, 1).map(({ cause }) => cause), ...repairs].map((each) =>
-      stepOf(asked, each),
-    ),
+    ...[...others.slice(0, 1).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
     ...turnsOf(asked, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
   const claims = suspect ? [causedBy(suspect, span)] : [];

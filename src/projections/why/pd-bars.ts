@@ -1,4 +1,4 @@
-// The verdicts of PD's filters in words, each with the commands and faults behind it.
+// What stands in PD's way, in words, with the commands and faults behind it: the verdicts of its filters, its limits and its schedulers.
 
 import { t } from '../../language/translate.ts';
 import type { SettingName } from '../../tikv/config.ts';
@@ -13,23 +13,19 @@ import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { nodeNames } from '../state/format.ts';
 import type { Cause } from './cause.ts';
 import { diskTroubles, silence, SLOW_DISK } from './obstacles.ts';
-import {
-  whyDeleted,
-  whyIsolated,
-  whyLabeled,
-  whyPinned,
-  whyRuled,
-  whyScheduler,
-  whySet,
-} from './pd-commands.ts';
 import type { Probe } from './pd-view.ts';
-import { unheardByPd, whySlow } from './scheduling.ts';
+import { unheardByPd, whyConfigured, whyLabeled, whySet, whySlow } from './scheduling.ts';
 
 /** Something in PD's way, as a complete clause. */
 export interface Hindrance {
   readonly clause: string;
   readonly causes: readonly Cause[];
 }
+
+export const hindrance = (clause: string, causes: readonly Cause[] = []): Hindrance => ({
+  clause,
+  causes,
+});
 
 /** A filter's verdict about a store. */
 export interface Filtered {
@@ -52,11 +48,11 @@ export function hindrances(
   }
   return [...byKind].map(([kind, set]) => {
     const stores = [...set].toSorted((a, b) => a - b);
-    const values = { stores: storeNames(stores), count: stores.length };
     const own = stores.flatMap((store) => causesOf(probe, kind, store));
-    const isOfRules = kind === 'labels' || kind === 'nearer';
-    const ruled = isOfRules ? rules.flatMap((rule) => groupOf(probe, rule)?.causes ?? []) : [];
-    return { clause: CLAUSES[kind](values), causes: [...ruled, ...own] };
+    const ruled =
+      kind === 'labels' || kind === 'nearer' ? rules.filter((rule) => groupOf(probe, rule)) : [];
+    const causes = [...ruled.flatMap((rule) => namedRule(probe, rule).causes), ...own];
+    return hindrance(CLAUSES[kind](storeNames(stores), stores.length), causes);
   });
 }
 
@@ -69,36 +65,36 @@ function kindOf({ view }: Probe, bar: Bar, id: StoreId): Kind {
   return bar === 'evicted' && view.isSlow(id) ? 'slow' : bar;
 }
 
-const CLAUSES: Readonly<Record<Kind, (values: { stores: string; count: number }) => string>> = {
-  absent: ({ stores }) => t('PD gets no heartbeats from {stores}', { stores }),
-  deleted: ({ stores, count }) =>
+const CLAUSES: Readonly<Record<Kind, (stores: string, count: number) => string>> = {
+  absent: (stores) => t('PD gets no heartbeats from {stores}', { stores }),
+  deleted: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} deleted', { stores, count }),
-  unmeasured: ({ stores }) => t('PD has no figures from {stores} yet', { stores }),
-  full: ({ stores, count }) =>
+  unmeasured: (stores) => t('PD has no figures from {stores} yet', { stores }),
+  full: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} short of disk space', { stores, count }),
-  limit: ({ stores }) => t('the store limit of {stores} is used up', { stores }),
-  copying: ({ stores }) => t('too many snapshots are under way on {stores}', { stores }),
-  backlog: ({ stores }) => t('too many replicas on {stores} lag behind', { stores }),
-  evicted: ({ stores }) => t('evict-leader-scheduler keeps leaders off {stores}', { stores }),
-  slow: ({ stores }) => t('PD has evicted {stores} as slow', { stores }),
-  granted: ({ stores }) => t('grant-leader-scheduler keeps leaders on {stores}', { stores }),
-  holds: ({ stores, count }) =>
+  limit: (stores) => t('the store limit of {stores} is used up', { stores }),
+  copying: (stores) => t('too many snapshots are under way on {stores}', { stores }),
+  backlog: (stores) => t('too many replicas on {stores} lag behind', { stores }),
+  evicted: (stores) => t('evict-leader-scheduler keeps leaders off {stores}', { stores }),
+  slow: (stores) => t('PD has evicted {stores} as slow', { stores }),
+  granted: (stores) => t('grant-leader-scheduler keeps leaders on {stores}', { stores }),
+  holds: (stores, count) =>
     t('{stores} already {count, plural, one {has} other {have}} a replica', { stores, count }),
-  learner: ({ stores, count }) =>
+  learner: (stores, count) =>
     t('{stores} {count, plural, one {has} other {have}} only a learner', { stores, count }),
-  unwell: ({ count, stores }) =>
+  unwell: (stores, count) =>
     t(
       '{count, plural, one {the replica on {stores} lags or does not answer} other {the replicas on {stores} lag or do not answer}}',
       { count, stores },
     ),
-  labels: ({ stores }) => t('the labels of {stores} do not meet the placement rule', { stores }),
-  isolation: ({ stores }) => t('the isolation level rules out {stores}', { stores }),
-  nearer: ({ stores, count }) =>
+  labels: (stores) => t('the labels of {stores} do not meet the placement rule', { stores }),
+  isolation: (stores) => t('the isolation level rules out {stores}', { stores }),
+  nearer: (stores, count) =>
     t(
       'the placement rules bar {stores}, which {count, plural, one {is} other {are}} nearer to the other replicas',
       { stores, count },
     ),
-  'second-best': ({ stores }) =>
+  'second-best': (stores) =>
     t('PD waits for a store that is farther from the other replicas than {stores}', { stores }),
   misplaced: () => t('the Region’s replicas do not match its placement rules'),
   hot: () => t('the Region is hot, so only balance-hot-region-scheduler balances it'),
@@ -109,18 +105,20 @@ function causesOf({ asked, view, known }: Probe, kind: Kind, store: StoreId): Ca
   const { at, pd } = asked.world;
   const node = storeNode(store);
   const now = present(asked);
+  const labeled = view.stores.get(store)?.labels.length ? whyLabeled(asked, at, store) : [];
+  const added = (name: SchedulerName): Cause[] =>
+    whyConfigured(asked, at, { type: 'add-scheduler', name, store });
   switch (kind) {
     case 'absent':
       return unheardByPd(asked, store, { at });
     case 'deleted':
-      return whyDeleted(asked, at, store);
+      return whyConfigured(asked, at, { type: 'delete-store', store });
     case 'full':
       return whySet(asked, at, 'raftstore.capacity');
     case 'evicted':
-    case 'granted': {
-      const name = kind === 'evicted' ? 'evict-leader-scheduler' : 'grant-leader-scheduler';
-      return whyScheduler(asked, at, { type: 'add-scheduler', name, store });
-    }
+      return added('evict-leader-scheduler');
+    case 'granted':
+      return added('grant-leader-scheduler');
     case 'slow':
       return whySlow(asked, store, at);
     case 'unwell':
@@ -129,42 +127,42 @@ function causesOf({ asked, view, known }: Probe, kind: Kind, store: StoreId): Ca
         ...diskTroubles(asked, node, now, SLOW_DISK),
       ];
     case 'isolation':
-      return [...whyIsolated(asked, at), ...whyLabeled(asked, at, store)];
+      return [...whyConfigured(asked, at, { type: 'isolation-level' }), ...labeled];
     case 'labels':
     case 'nearer':
     case 'second-best':
-      return view.stores.get(store)?.labels.length ? whyLabeled(asked, at, store) : [];
+      return labeled;
     case 'pinned':
       return pd.pinned
         .filter((range) => overlap(range, known.region))
-        .flatMap(({ id }) => whyPinned(asked, at, id));
+        .flatMap(({ id }) => whyConfigured(asked, at, { type: 'pin-regions', id }));
     default:
       return [];
   }
 }
 
-/** A placement rule as a noun phrase, and the command that set it. Null for the default rule. */
-function groupOf({ asked }: Probe, rule: PlacementRule): { name: string; causes: Cause[] } | null {
-  const { pd, at } = asked.world;
-  const group = pd.rules.find(({ rules }) => rules.includes(rule))?.id;
-  if (group === undefined) return null;
+/** The default rule has no group. */
+const groupOf = ({ asked }: Probe, rule: PlacementRule): string | undefined =>
+  asked.world.pd.rules.find(({ rules }) => rules.includes(rule))?.id;
+
+/** A placement rule as a noun phrase, and the command that set it. */
+export function namedRule(probe: Probe, rule: PlacementRule): { name: string; causes: Cause[] } {
+  const { asked, view } = probe;
+  const group = groupOf(probe, rule);
+  if (group === undefined) {
+    const name = t('the default rule ({rule})', { rule: `max-replicas=${rule.count}` });
+    return { name, causes: whySet(asked, view.now, 'replication.max-replicas') };
+  }
   const name = t('the placement rule {group} ({rule})', {
     group,
     rule: ruleGroupWords({ rules: [rule] }),
   });
-  return { name, causes: whyRuled(asked, at, group) };
+  return { name, causes: whyConfigured(asked, view.now, { type: 'set-rules', group }) };
 }
 
-/** The same for any rule. */
-export const namedRule = (probe: Probe, rule: PlacementRule): { name: string; causes: Cause[] } =>
-  groupOf(probe, rule) ?? {
-    name: t('the default rule ({rule})', { rule: `max-replicas=${rule.count}` }),
-    causes: whySet(probe.asked, probe.asked.world.at, 'replication.max-replicas'),
-  };
-
-export const settingBar = ({ asked }: Probe, setting: SettingName): Hindrance => ({
-  clause: t('{name} is {value}', { name: setting, value: String(asked.world.settings[setting]) }),
-  causes: whySet(asked, asked.world.at, setting),
+export const settingBar = ({ asked, view }: Probe, name: SettingName): Hindrance => ({
+  clause: t('{name} is {value}', { name, value: String(view.settings[name]) }),
+  causes: whySet(asked, view.now, name),
 });
 
 /** Empty if the limit of this kind allows one more operator. */
@@ -172,13 +170,8 @@ export function slotBar(probe: Probe, kind: LimitedKind): Hindrance[] {
   const setting = `schedule.${kind}-schedule-limit` as const;
   const limit = probe.view.settings[setting];
   if (probe.view.hasSlot(kind)) return [];
-  if (limit === 0) return [settingBar(probe, setting)];
-  return [
-    {
-      clause: t('other operators take up all of {setting}, which is {limit}', { setting, limit }),
-      causes: [],
-    },
-  ];
+  const taken = t('other operators take up all of {setting}, which is {limit}', { setting, limit });
+  return [limit === 0 ? settingBar(probe, setting) : hindrance(taken)];
 }
 
 /** Empty if the scheduler runs. PD ends a pause by its own clock, and says so. */
@@ -186,10 +179,8 @@ export function schedulerBar({ asked }: Probe, name: SchedulerName): Hindrance[]
   const { pd, at } = asked.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);
   if (scheduler?.pausedUntil === null) return [];
-  const type = scheduler === undefined ? 'remove-scheduler' : 'pause-scheduler';
-  const clause =
-    scheduler === undefined
-      ? t('{scheduler} is removed', { scheduler: name })
-      : t('{scheduler} is paused', { scheduler: name });
-  return [{ clause, causes: whyScheduler(asked, at, { type, name }) }];
+  const [type, clause] = scheduler
+    ? (['pause-scheduler', t('{scheduler} is paused', { scheduler: name })] as const)
+    : (['remove-scheduler', t('{scheduler} is removed', { scheduler: name })] as const);
+  return [hindrance(clause, whyConfigured(asked, at, { type, name }))];
 }

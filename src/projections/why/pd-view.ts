@@ -21,7 +21,7 @@ import { ClusterView, type ViewParts } from '../../tikv/pd/view.ts';
 import { peerOn } from '../../tikv/raftstore/region.ts';
 import { isPdGroup, pdNode } from '../cluster/pd-group.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import { newest, type Asked } from '../journal/search.ts';
+import { having, newest, type Asked } from '../journal/search.ts';
 import type { PdState } from '../state/pd.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { lastElection } from './elections.ts';
@@ -29,6 +29,7 @@ import { lastElection } from './elections.ts';
 /** PD's view for a question about one Region. */
 export interface Probe {
   readonly asked: Asked;
+  readonly region: RegionId;
   readonly parts: ViewParts;
   readonly view: ClusterView;
   readonly known: KnownRegion;
@@ -38,9 +39,9 @@ export interface Probe {
 export class OneRegionView extends ClusterView {
   readonly #region: RegionId;
 
-  constructor({ parts, known }: Probe) {
+  constructor({ parts, region }: Probe) {
     super(parts);
-    this.#region = known.region.id;
+    this.#region = region;
   }
 
   override isFree(known: KnownRegion): boolean {
@@ -52,7 +53,7 @@ export class OneRegionView extends ClusterView {
 export function probeOf(asked: Asked, region: RegionId): Probe | null {
   const parts = partsOf(asked);
   const known = parts.regions.byId(region);
-  return known?.leader ? { asked, parts, view: new ClusterView(parts), known } : null;
+  return known?.leader ? { asked, region, parts, view: new ClusterView(parts), known } : null;
 }
 
 /** The `World` lacks the tokens of the store limits and PD's memory of stuck operators, so the view has all tokens and no memory. */
@@ -110,9 +111,7 @@ export function silentSince(asked: Asked, from: NodeId): Micros | null {
   const node = world.nodes[from];
   if (node !== undefined && node.status !== 'up') return node.since;
   if (world.links[linkKey(from, to)]?.cut !== true) return null;
-  return (
-    newest(asked, 'network/cut', ({ event }) => event.from === from && event.to === to)?.at ?? 0
-  );
+  return newest(asked, 'network/cut', having({ from, to }))?.at ?? 0;
 }
 
 /** PD does not report the liveness of a deleted store, so that comes from how long the store has been silent. */

@@ -6,9 +6,9 @@ import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
 import { storesOf } from '../cluster/questions.ts';
 import { nodeName } from '../state/format.ts';
-import { cause, type Cause } from './cause.ts';
+import { cause, outcome, type Cause } from './cause.ts';
 import { noMajority, regionAt } from './majority.ts';
-import { forceOrder, stageCause, type Stage } from './recovery.ts';
+import { firstStage, forceOrder, stageCause, type Stage } from './recovery.ts';
 import { unheardByPd } from './scheduling.ts';
 import { during, last, type Asked, type Span } from '../journal/search.ts';
 
@@ -16,13 +16,8 @@ const isEnd = ({ event }: Stage): boolean => event.stage === 'Finished' || event
 
 /** Empty unless the Region needed the newest recovery of this time. */
 export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] {
-  const first = last(
-    asked,
-    'pd/recovery-stage',
-    span.to,
-    ({ event }) => event.stage === 'CollectReport',
-  );
-  const stage = last(asked, 'pd/recovery-stage', span.to, () => true);
+  const first = firstStage(asked, span.to);
+  const stage = last(asked, 'pd/recovery-stage', span.to);
   if (first === null || stage === null) return [];
   const lacksMajority = (at: number): boolean =>
     storesOf(asked.world)
@@ -31,48 +26,34 @@ export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] 
         const known = regionAt(asked, { store, region }, at);
         return known === undefined || !canElect(known, first.event.failed);
       });
-  const isForced =
-    during(asked, 'pd/recovery-stage', { from: first.at, to: span.to }, ({ event }) =>
-      event.plans.some(({ force }) => force?.includes(region)),
-    ).length > 0;
+  const isForced = during(asked, 'pd/recovery-stage', { from: first.at, to: span.to })
+    .flatMap(({ event }) => event.plans)
+    .some(({ force }) => force?.includes(region));
   if (isEnd(stage) && stage.at < span.from)
     return stage.event.stage === 'Failed' && lacksMajority(span.from)
       ? [withHoldUps(asked, region, stage)]
       : [];
   if (!isForced && !lacksMajority(first.at)) return [];
-  const sentence = t(
-    'Region {region} had lost its majority, and had to wait for an unsafe recovery.',
-    { region },
-  );
-  return [
-    cause(['recovery-wait', region], first, sentence, () => [
-      withHoldUps(asked, region, stage, span),
-    ]),
-  ];
+  const effect = t('Region {region} had to wait for an unsafe recovery', { region });
+  const because = (): Cause[] => [withHoldUps(asked, region, stage, span)];
+  return [outcome(['recovery-wait', region], first, effect, because)];
 }
 
 /** A stage, with what kept it from ending, or made it fail. */
 function withHoldUps(asked: Asked, region: RegionId, stage: Stage, span?: Span): Cause {
   const own = stageCause(asked, stage);
   if (stage.event.stage === 'Finished') return own;
-  const hasFailed = stage.event.error !== null;
-  const working = last(
+  const stages = during(
     asked,
     'pd/recovery-stage',
-    stage.at,
-    ({ n, event }) => n <= stage.n && event.error === null,
+    { from: 0, to: stage.at },
+    ({ n }) => n <= stage.n,
   );
-  const [next] = during(
-    asked,
-    'pd/recovery-stage',
-    { from: working?.at ?? 0, to: stage.at },
-    ({ n }) => n > (working?.n ?? -1),
-  );
-  const at = hasFailed ? (next?.at ?? stage.at) : (span?.to ?? stage.at);
-  return {
-    ...own,
-    because: () => [...holdUps(asked, region, working ?? stage, at), ...own.because()],
-  };
+  const sound = stages.findLastIndex(({ event }) => event.error === null);
+  // A stage that failed did so when the next one began.
+  const at = stages[sound + 1]?.at ?? span?.to ?? stage.at;
+  const because = (): Cause[] => holdUps(asked, region, stages[sound] ?? stage, at);
+  return { ...own, because: () => [...because(), ...own.because()] };
 }
 
 /** A stage ends when every surviving store has reported, and a forced leader reports when its voters have answered. */
@@ -83,15 +64,8 @@ function holdUps(asked: Asked, region: RegionId, stage: Stage, at: number): Caus
   );
   return survivors.flatMap(({ id, node: store }) => {
     const unheard = unheardByPd(asked, id, { at });
-    if (unheard.length > 0)
-      return [
-        cause(
-          ['unreported', store],
-          stage,
-          t('PD had to wait for the report of {store}.', { store: nodeName(store) }),
-          () => unheard,
-        ),
-      ];
+    const sentence = t('PD had to wait for the report of {store}.', { store: nodeName(store) });
+    if (unheard.length > 0) return cause(['unreported', store], stage, sentence, () => unheard);
     // A forced leader may have given up before the recovery did.
     const forced = stage.event.plans.find((plan) => plan.store === id)?.force ?? [];
     return [...new Set([region, ...forced])].flatMap((each) => {

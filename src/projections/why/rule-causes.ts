@@ -1,27 +1,31 @@
 // A rule that was switched off or rewritten, as the root of a harm. It is blamed only on evidence: a verdict that it
 // overturned, an answer that differed from TiKV's, a judge's finding, or a confirmed write that is gone.
 
+import { t } from '../../language/translate.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import { brokenClause } from '../rules/broken-words.ts';
-import type { AnyVerdict } from '../rules/rule-words.ts';
-import { capital } from '../state/format.ts';
-import { asSentence } from '../wording/line.ts';
-import { stepAt, stepOf } from './brief-steps.ts';
-import type { BriefRoot, BriefStep } from './brief.ts';
-import type { Cause } from './cause.ts';
-import { commandBehind, commandCause } from './obstacles.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
 import {
   during,
   last,
   lastCommand,
+  newest,
   type Asked,
   type RecordOf,
   type Span,
 } from '../journal/search.ts';
+import { brokenClause } from '../rules/broken-words.ts';
+import type { AnyVerdict } from '../rules/rule-words.ts';
+import { answerWords, yesOrNo } from '../rules/written-words.ts';
+import { capital, nodeName } from '../state/format.ts';
+import { asSentence } from '../wording/line.ts';
+import { stepAt, stepOf } from './brief-steps.ts';
+import type { BriefRoot, BriefStep } from './brief.ts';
+import { answer, type Cause, type Root } from './cause.ts';
+import { commandBehind, commandCause } from './obstacles.ts';
 import { commandRoot } from './suspects.ts';
-import { writtenAnswer } from './written-rules.ts';
+
+type RuleAsked = RecordOf<'node/rule-asked'>;
 
 /** Something that must not happen, and did. */
 export interface Harm {
@@ -58,42 +62,41 @@ export function isOverturned({ event }: JournalRecord): boolean {
   return [...verdicts, ...own].some((verdict) => verdict?.facts['broken'] === true);
 }
 
-/** The rules that were switched off at that moment, the newest first. */
-export function rulesOff(asked: Asked, at: Micros): { rule: string; causes: Cause[] }[] {
-  const off = new Map((asked.world.cluster.broken ?? []).map((rule) => [rule, [] as Cause[]]));
-  for (const given of during(asked, 'command/given', { from: 0, to: at }, () => true)) {
+const commanded = (asked: Asked, command: Cause, more = 0): Culprit => ({
+  root: commandRoot(asked, command, null),
+  steps: [stepOf(command)],
+  more,
+});
+
+/** The newest of the rules that were switched off at that moment. `only` narrows the search to one rule. */
+export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | null {
+  const off = new Map<string, Cause[]>(
+    (asked.world.cluster.broken ?? []).map((rule) => [rule, []]),
+  );
+  for (const given of during(asked, 'command/given', { from: 0, to: at })) {
     const { command } = given.event;
     if (command.type !== 'mutate') continue;
     off.delete(command.rule);
     if (command.on) off.set(command.rule, commandCause(given));
   }
-  return [...off].map(([rule, causes]) => ({ rule, causes })).toReversed();
+  const rules = [...off].filter(([rule]) => (only ?? rule) === rule);
+  const [rule, [command] = []] = rules.at(-1) ?? [];
+  if (rule === undefined) return null;
+  const more = rules.length - 1;
+  return command
+    ? commanded(asked, command, more)
+    : { root: { kind: 'rule', rule }, steps: [], more };
 }
 
-/** `only` narrows the search to one rule. */
-export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | null {
-  const rules = rulesOff(asked, at).filter(({ rule }) => (only ?? rule) === rule);
-  const [newest] = rules;
-  if (newest === undefined) return null;
-  const [command] = newest.causes;
-  const more = rules.length - 1;
-  return command === undefined
-    ? { root: { kind: 'rule', rule: newest.rule }, steps: [], more }
-    : { root: commandRoot(asked, command, null), steps: [stepOf(asked, command)], more };
-}
+const isStray = ({ event }: RuleAsked): boolean => event.said !== event.tikvSays;
 
 /** The first answer of a written rule in this time that differed from TiKV's. */
 export function strayIn(
   asked: Asked,
   span: Span,
-  test: (record: RecordOf<'node/rule-asked'>) => boolean = () => true,
+  test: (record: RuleAsked) => boolean = () => true,
 ): Culprit | null {
-  const [stray] = during(
-    asked,
-    'node/rule-asked',
-    span,
-    (record) => record.event.said !== record.event.tikvSays && test(record),
-  );
+  const stray = during(asked, 'node/rule-asked', span, isStray).find(test);
   if (stray === undefined) return null;
   const { rule, said } = stray.event;
   const [written] = commandCause(
@@ -103,7 +106,7 @@ export function strayIn(
   const { at, n } = written.record;
   return {
     root: { kind: 'written', rule, said, given: written.act.given, at, n },
-    steps: [stepOf(asked, written), stepAt(stray, writtenAnswer(stray).sentence)],
+    steps: [stepOf(written), stepAt(stray, writtenAnswer(stray).sentence)],
     more: 0,
   };
 }
@@ -116,9 +119,7 @@ export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | nu
     last(asked, 'disk/fault-set', at, ({ event }) => event.fault.type === 'lying') ??
     last(asked, 'node/clock-set', at, ({ event }) => event.ppm !== 0);
   const [cause] = fault === null ? [] : commandBehind(asked, fault);
-  return cause === undefined
-    ? null
-    : { root: commandRoot(asked, cause, null), steps: [stepOf(asked, cause)], more: 0 };
+  return cause === undefined ? null : commanded(asked, cause);
 }
 
 /** The append with which a later leader took the place of an entry. */
@@ -136,4 +137,31 @@ export function overwriteOf(
       event.entries.some((entry) => entry.index <= index && entry.term > term),
   );
   return append ?? null;
+}
+
+/** The newest answer of a written rule that differed from TiKV's, or else the newest of all. With a store, only its own count. */
+export function writtenAnswers(asked: Asked, store: NodeId | null): Root[] {
+  const { world } = asked;
+  if (!world.hasStrayed && Object.keys(world.written).length === 0) return [];
+  const isOurs = ({ id }: RuleAsked): boolean => store === null || id.node === store;
+  const record =
+    newest(asked, 'node/rule-asked', (each) => isOurs(each) && isStray(each)) ??
+    newest(asked, 'node/rule-asked', isOurs);
+  return record === null ? [] : [writtenAnswer(record)];
+}
+
+export function writtenAnswer(record: RuleAsked): Root {
+  const { id, event } = record;
+  const store = nodeName(id.node);
+  const [said, tikvSays] = [yesOrNo(event.said), yesOrNo(event.tikvSays)];
+  const reason = answerWords(event);
+  const sentence = isStray(record)
+    ? t('On {store}, your rule said {said}, where TiKV says {tikvSays}: {reason}.', {
+        store,
+        said,
+        tikvSays,
+        reason,
+      })
+    : t('On {store}, your rule said {said}: {reason}.', { store, said, reason });
+  return answer(record, sentence);
 }

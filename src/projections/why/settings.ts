@@ -11,7 +11,6 @@ import {
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../state/format.ts';
 import type { BriefRoot } from './brief.ts';
-import type { Cause } from './cause.ts';
 import { settingValue } from './deed-words.ts';
 import { commandCause } from './obstacles.ts';
 import { lastCommand, type Asked, type RecordOf } from '../journal/search.ts';
@@ -45,12 +44,8 @@ export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
 export const settingClause = (asked: Asked, name: SettingName, at: Micros): string =>
   t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
 
-/** The command that set it, if one did. */
-const settingCauses = (asked: Asked, name: SettingName, at: Micros): Cause[] =>
-  commandCause(changeOf(asked, name, at));
-
 export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {
-  const [change] = settingCauses(asked, name, at);
+  const [change] = commandCause(changeOf(asked, name, at));
   if (change !== undefined) return commandRoot(asked, change, null);
   const value = settingValue(name, settingAt(asked, name, at));
   return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };

@@ -1,16 +1,9 @@
-// Answers why a store is a leader, a follower or a candidate, and what holds it up.
+// Answers why a store is a leader, a follower or a candidate, why a Region has its leader or none, and what holds either up.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import {
-  isOf,
-  newest,
-  present,
-  type Asked,
-  type Member,
-  type RecordOf,
-} from '../journal/search.ts';
+import { having, isOf, newest, present, type Asked, type Member } from '../journal/search.ts';
 import { neededWords } from '../raft/quorum-words.ts';
 import { votersFor } from '../raft/vote.ts';
 import { clock, duration, nodeName, series } from '../state/format.ts';
@@ -18,8 +11,8 @@ import { majoritiesOf, membersOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey } from '../state/world.ts';
 import { asSentence } from '../wording/line.ts';
-import { catchingUp, lastGrowth } from './catching-up.ts';
-import { answer, decided, decisive, explained, unexplained, type Root } from './cause.ts';
+import { catchingUp, whyMembership } from './catching-up.ts';
+import { answer, decided, decisive, explained, isWhole, unexplained, type Root } from './cause.ts';
 import { gapEffect } from './delay-words.ts';
 import { diskWaits, regionWaits } from './disk-waits.ts';
 import {
@@ -28,21 +21,18 @@ import {
   lastCampaign,
   lastElection,
   leadership,
-  votesFor,
+  votersOf,
+  type Won,
 } from './elections.ts';
-import { heldCommit } from './entries.ts';
-import { event } from './events.ts';
-import type { Explanation } from './explanation.ts';
-import { leaderGaps } from './leader-gaps.ts';
+import { causesOf } from './event.ts';
+import { explain, type Explanation, type Topic } from './explanation.ts';
+import { leaderGaps, regionEnd } from './leader-gaps.ts';
 import { messagesFor, noMajority, regionAt, shortfallWords } from './majority.ts';
 import { freezeOf } from './merges.ts';
 import { linkTroubles, outages } from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forceOrder } from './recovery.ts';
 import { mentions } from './rule-causes.ts';
-import { explain } from './topic-brief.ts';
-import type { Topic } from './topic.ts';
-import { voteAnswer } from './vote.ts';
 import { silenceWords, whyDown } from './why-down.ts';
 
 export function whyStore(asked: Asked, member: Member): Explanation {
@@ -50,13 +40,40 @@ export function whyStore(asked: Asked, member: Member): Explanation {
   if (down !== null) return down;
   const { region } = member;
   const replica = asked.world.replicas[member.store]?.[region];
-  const topic = replica === undefined ? absenceTopic(asked, member) : roleTopic(asked, replica);
   return explain(asked, {
-    ...topic,
-    roots: [topic.answer, ...(replica === undefined ? [] : refusals(asked, replica))],
+    ...(replica === undefined ? absenceTopic(asked, member) : roleTopic(asked, replica)),
     region,
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
   });
+}
+
+export function whyRegion(asked: Asked, region: RegionId): Explanation {
+  return explain(asked, {
+    ...regionTopic(asked, region),
+    region,
+    concerns: (violation) => mentions(violation, ['region', 'regions'], region),
+  });
+}
+
+function regionTopic(asked: Asked, region: RegionId): Topic {
+  if (asked.world.regions[region] === undefined) {
+    const missing = t('There is no Region {region}.', { region });
+    const end = regionEnd(asked, region);
+    const known = answer(null, missing, () => (end === null ? [] : [end]));
+    const question = t('Why is there no Region {region}?', { region });
+    return {
+      question,
+      answer: end || isWhole(asked) ? known : unexplained(asked, missing),
+      until: end?.record.at,
+    };
+  }
+  const leader = leaderOf(asked.world, region);
+  if (leader === null) return vacancyTopic(asked, region);
+  const leads = t('Why does {store} lead Region {region}?', {
+    store: nodeName(leader.store),
+    region,
+  });
+  return leaderTopic(asked, leader, leads, t('Why is Region {region} held up?', { region }));
 }
 
 function absenceTopic(asked: Asked, member: Member): Topic {
@@ -66,31 +83,21 @@ function absenceTopic(asked: Asked, member: Member): Topic {
   const sentence = t('{store} has no replica of Region {region}.', { store, region });
   return {
     question: t('Why does {store} have no replica of Region {region}?', { store, region }),
-    answer: answer(null, sentence, () => (destroyed === null ? [] : event(asked, destroyed))),
-    orElse: t('{store} lost its replica', { store }),
+    answer: answer(null, sentence, () => (destroyed === null ? [] : causesOf(asked, destroyed))),
   };
 }
 
 function roleTopic(asked: Asked, replica: Replica): Topic {
   const store = nodeName(replica.store);
-  if (replica.role === 'leader')
-    return leaderTopic(asked, replica, {
-      leads: t('Why is {store} the leader?', { store }),
-      isHeldUp: t('Why is {store} held up?', { store }),
-    });
-  return replica.role === 'follower'
-    ? followerTopic(asked, replica)
-    : candidateTopic(asked, replica);
+  if (replica.role === 'follower') return followerTopic(asked, replica);
+  if (replica.role !== 'leader') return candidateTopic(asked, replica);
+  const leads = t('Why is {store} the leader?', { store });
+  return leaderTopic(asked, replica, leads, t('Why is {store} held up?', { store }));
 }
 
-/** Why a store leads, or what holds it up. `questions` words the question for each case. */
-export function leaderTopic(
-  asked: Asked,
-  replica: Replica,
-  questions: { readonly leads: string; readonly isHeldUp: string },
-): Topic {
-  const { region, term } = replica;
-  const store = nodeName(replica.store);
+/** Why a store leads, or what holds it up. There is a question for each case. */
+function leaderTopic(asked: Asked, replica: Replica, leads: string, isHeldUp: string): Topic {
+  const { region, term, commit } = replica;
   const now = present(asked);
   const won = newest(
     asked,
@@ -101,39 +108,29 @@ export function leaderTopic(
   const lately = { ...now, whole: { ...now, from: now.to - electionTimeout(asked) } };
   const unanswered = noMajority(asked, replica, lately, 'answers');
   const short =
-    unanswered.length > 0
-      ? unanswered
-      : noMajority(asked, replica, lately, { index: replica.commit + 1 });
+    unanswered.length > 0 ? unanswered : noMajority(asked, replica, lately, { index: commit + 1 });
+  const paused = outages(asked, replica.store, now);
   const holdUps = [
-    ...outages(asked, replica.store, now),
+    ...paused,
     ...regionWaits(asked, region, now),
     ...recoveryOf(asked, region, now),
     ...short,
     ...(replica.mergingInto === undefined ? [] : freezeOf(asked, region)),
   ];
-  const elected = won === null ? [] : [election(asked, won)];
-  const leads =
-    won === null
-      ? t('{store} is the leader of term {term}.', { store, term })
-      : victoryWords(asked, replica, won);
-  const topic = {
-    answer: answer(won, paragraph([leads, outdatedWords(asked, replica)]), () => [
-      ...elected,
-      ...holdUps,
-    ]),
-    claims: [
-      { type: 'leads', region, store: replica.store, term, since: won?.at ?? null },
-    ] as const,
-  };
+  const sentence = paragraph([victoryWords(asked, replica, won), outdatedWords(asked, replica)]);
+  const root = answer(won, sentence, () => [...(won ? [election(asked, won)] : []), ...holdUps]);
+  const claims = [
+    { type: 'leads', region, store: replica.store, term, since: won?.at ?? null },
+  ] as const;
   const [first] = holdUps;
-  if (first === undefined) return { ...topic, question: questions.leads, until: won?.at };
-  return {
-    ...topic,
-    question: questions.isHeldUp,
-    causes: holdUps,
-    effect: first === short[0] ? shortfallWords(first) : undefined,
-    orElse: t('no other store has taken over yet'),
-  };
+  if (first === undefined) return { question: leads, answer: root, claims, until: won?.at };
+  const topic = { question: isHeldUp, answer: root, claims, causes: holdUps };
+  if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
+  if (first !== short[0]) return topic;
+  const idle = t('{store} has nothing to commit, but the next write would wait for a majority', {
+    store: nodeName(replica.store),
+  });
+  return { ...topic, effect: replica.log.lastIndex > commit ? shortfallWords(first) : idle };
 }
 
 function outdatedWords({ world }: Asked, { store, region }: Member): string | null {
@@ -147,20 +144,18 @@ function outdatedWords({ world }: Asked, { store, region }: Member): string | nu
 }
 
 /** Why no store leads a Region that exists. */
-export function vacancyTopic(asked: Asked, region: RegionId): Topic {
+function vacancyTopic(asked: Asked, region: RegionId): Topic {
   const { at } = asked.world;
-  const question = t('Why does Region {region} have no leader?', { region });
   const known = t('Region {region} has no leader.', { region });
   const [gap] = leaderGaps(asked, region, { from: at, to: at + 1 });
   const causes = leadership(asked, region, at);
   const { from = at, kind = 'vacant' } = gap ?? {};
   const isFirst = gap?.leader === null;
-  const hindered = causes.filter((cause) => cause.kind !== 'campaign');
   return {
-    question,
+    question: t('Why does Region {region} have no leader?', { region }),
     answer:
       causes.length > 0 || isFirst ? answer(null, known, () => causes) : unexplained(asked, known),
-    causes: isFirst ? hindered : causes,
+    causes: causes.filter((cause) => !isFirst || cause.kind !== 'campaign'),
     plain: isFirst ? t('No store has won the Region’s first election yet') : undefined,
     since: from,
     effect: gap && gapEffect(asked, gap),
@@ -181,14 +176,9 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
     return { ...vacancy, question: unled, answer: explained(state, vacancy.answer.because) };
   }
   const lately = { from: now.to - electionTimeout(asked), to: now.to };
-  const unheard = [
-    ...outages(asked, leader.store, now),
-    ...linkTroubles(
-      asked,
-      { from: leader.store, to: replica.store },
-      { ...now, whole: lately, awaited: messagesFor(region, 'answers') },
-    ),
-  ];
+  const way = { from: leader.store, to: replica.store };
+  const wait = { ...now, whole: lately, awaited: messagesFor(region, 'answers') };
+  const unheard = [...outages(asked, leader.store, now), ...linkTroubles(asked, way, wait)];
   const holdUps = [
     ...diskWaits(asked, replica, now),
     ...catchingUp(asked, leader, replica, now),
@@ -196,7 +186,12 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   ];
   const won = lastElection(asked, region, world.at);
   const elected = won?.id.node === leader.store ? [election(asked, won)] : [];
-  const root = explained(state, () => [...holdUps, ...unheard, ...elected]);
+  // A replica that came after the election had no part in it.
+  const added = whyMembership(asked, replica, world.at).filter(
+    ({ record }) => record.n > (won?.n ?? -1),
+  );
+  const causes = added.length > 0 ? added : elected;
+  const root = explained(state, () => [...holdUps, ...unheard, ...causes]);
   if (holdUps.length > 0)
     return { question: t('Why is {store} held up?', { store }), answer: root, causes: holdUps };
   // A heartbeat may still get through a link that is slow or holds back only some messages.
@@ -204,7 +199,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (unheard.length > 0 && (replica.heardAt ?? 0) < (lately.from + lately.to) / 2);
   if (!isCutOff)
-    return { question: t('Why is {store} a follower?', { store }), answer: root, causes: elected };
+    return { question: t('Why is {store} a follower?', { store }), answer: root, causes };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
   return { question: unled, answer: root, causes: unheard, effect };
 }
@@ -215,22 +210,25 @@ function followerState(asked: Asked, replica: Replica): Root {
   const store = nodeName(replica.store);
   const leader = nodeName(replica.leader ?? replica.store);
   const time = duration(world.at - (heardAt ?? 0));
-  if (replica.leader === leaderOf(world, replica.region)?.store)
-    return answer(
-      null,
-      paragraph([
-        t('{store} is a follower of {leader}, the leader of term {term}.', { store, leader, term }),
-        heardAt === null ? null : t('It last heard from it {time} ago.', { time }),
-        sleep.asleep ? t('The Region is idle, so it hibernates.') : null,
-      ]),
-    );
+  if (replica.leader === leaderOf(world, replica.region)?.store) {
+    const sentences = [
+      t('{store} is a follower of {leader}, the leader of term {term}.', { store, leader, term }),
+      heardAt === null ? null : t('It last heard from it {time} ago.', { time }),
+      sleep.asleep ? t('The Region is idle, so it hibernates.') : null,
+    ];
+    return answer(null, paragraph(sentences));
+  }
+  const known =
+    replica.leader === null || heardAt === null
+      ? t('{store} knows of no leader in term {term}.', { store, term })
+      : t('{store} last heard from {leader}, which led term {term}, {time} ago.', {
+          store,
+          leader,
+          term,
+          time,
+        });
   if (replica.described?.peers.some(({ id, role }) => id === replica.peer && role === 'Learner'))
-    return answer(
-      null,
-      t('{store} is a learner that hears from no leader, and a learner cannot start an election.', {
-        store,
-      }),
-    );
+    return answer(null, paragraph([known, t('It is a learner, so it cannot start an election.')]));
   const refused = newest(asked, 'raft/campaign-refused', isOf(replica));
   if (refused?.event.term === term && refused.at >= (heardAt ?? 0))
     return decided(
@@ -240,38 +238,26 @@ function followerState(asked: Asked, replica: Replica): Root {
     );
   const left =
     timer === null || sleep.asleep || !replica.initialized ? -1 : timer.endsAt - world.at;
-  return answer(
-    null,
-    paragraph([
-      replica.leader === null || heardAt === null
-        ? t('{store} knows of no leader in term {term}.', { store, term })
-        : t('{store} last heard from {leader}, which led term {term}, {time} ago.', {
-            store,
-            leader,
-            term,
-            time,
-          }),
-      left < 0 ? null : t('It will ask for votes in {time}.', { time: duration(left) }),
-    ]),
-  );
+  const next = left < 0 ? null : t('It will ask for votes in {time}.', { time: duration(left) });
+  return answer(null, paragraph([known, next]));
 }
 
-function victoryWords(asked: Asked, replica: Replica, won: RecordOf<'raft/became-leader'>): string {
+function victoryWords(asked: Asked, replica: Replica, won: Won | null): string {
   const { term } = replica;
   const store = nodeName(replica.store);
+  if (won === null) return t('{store} is the leader of term {term}.', { store, term });
   const time = clock(won.at);
   if (replica.forcedTerm === term)
     return t(
       '{store} has been the leader of term {term} since {time}: an unsafe recovery made it lead without a majority, and it serves no requests until that is over.',
       { store, term, time },
     );
-  const votes = 1 + votesFor(asked, won).filter((peer) => peer !== replica.peer).length;
   // The members may have changed since the election.
   const then = regionAt(asked, replica, won.at);
   const needed = neededWords(majoritiesOf(then === undefined ? replica.members : membersOf(then)));
   return t(
     '{store} has been the leader of term {term} since {time}: it got {votes, plural, one {# vote, its own} other {# votes, its own included}}, and needed {needed}.',
-    { store, term, time, votes, needed },
+    { store, term, time, votes: 1 + votersOf(asked, won).length, needed },
   );
 }
 
@@ -301,18 +287,28 @@ function candidateState(asked: Asked, replica: Replica): Root {
   if (campaign === null)
     return answer(null, t('{store} is asking for votes in term {term}.', { store, term }));
   const order = campaign.kind === 'vote' ? forceOrder(asked, replica, at) : null;
-  const tally = tallyWords(store, campaign, order !== null);
+  const needed =
+    order === null
+      ? neededWords(campaign.majorities)
+      : t('that of every surviving voter, for an unsafe recovery');
+  const tally = t(
+    '{store} is asking for {isPre, select, true {pre-votes} other {votes}} for term {term}. It has {votes} and needs {needed}',
+    {
+      store,
+      isPre: campaign.kind === 'pre-vote',
+      term: campaign.term,
+      votes: votersFor(campaign).length,
+      needed,
+    },
+  );
   const votersWho = (state: string) =>
     campaign.votes.filter((vote) => vote.answer === state).map((vote) => vote.store);
+  const isRefusal = having({ region, term: campaign.term, granted: false });
   const refusers = votersWho('refused');
   const refusal = newest(
     asked,
     'raft/voted',
-    ({ id, event: vote }) =>
-      vote.region === region &&
-      vote.term === campaign.term &&
-      !vote.granted &&
-      refusers.includes(id.node),
+    (vote) => isRefusal(vote) && refusers.includes(vote.id.node),
   );
   if (refusal !== null) {
     const statement = t('{tally}; {voter} refused', { tally, voter: nodeName(refusal.id.node) });
@@ -322,81 +318,6 @@ function candidateState(asked: Asked, replica: Replica): Root {
   const silent = votersWho('coming')
     .filter((voter) => !failed.includes(voter))
     .map((voter) => silenceWords(asked.world, replica, voter));
-  const sentence =
-    silent.length === 0
-      ? asSentence(tally)
-      : t('{tally}; {silences}.', { tally, silences: series(silent) });
-  return answer(null, sentence);
-}
-
-/** Without a final period. */
-function tallyWords(
-  store: string,
-  campaign: NonNullable<Replica['campaign']>,
-  isForced: boolean,
-): string {
-  const { term } = campaign;
-  const votes = votersFor(campaign).length;
-  if (isForced)
-    return t(
-      '{store} is asking for votes for term {term}. It has {votes, plural, one {# vote} other {# votes}} and needs that of every surviving voter, because an unsafe recovery told it to lead',
-      { store, term, votes },
-    );
-  const needed = neededWords(campaign.majorities);
-  return campaign.kind === 'pre-vote'
-    ? t(
-        '{store} is asking for pre-votes for term {term}. It has {votes, plural, one {# pre-vote} other {# pre-votes}} and needs {needed}',
-        { store, term, votes, needed },
-      )
-    : t(
-        '{store} is asking for votes for term {term}. It has {votes, plural, one {# vote} other {# votes}} and needs {needed}',
-        { store, term, votes, needed },
-      );
-}
-
-/** The two newest refusals of this replica that still stand. One of each kind is considered. */
-function refusals(asked: Asked, replica: Replica): Root[] {
-  const { term } = replica;
-  const store = nodeName(replica.store);
-  const lately = asked.world.at - electionTimeout(asked);
-  const append = newest(asked, 'raft/append-rejected', isOf(replica));
-  const vote = newest(asked, 'raft/voted', isOf(replica));
-  const change = newest(asked, 'raft/conf-change-refused', isOf(replica));
-  const stale = newest(asked, 'raft/stale-ignored', isOf(replica));
-  const held = heldCommit(asked, replica);
-  return [
-    held &&
-      decided(
-        held,
-        t('{store} could not commit entry {index}', { store, index: held.event.index }),
-        held.event.verdict,
-      ),
-    append &&
-    append.at >= replica.since &&
-    append.n > (lastGrowth(asked, replica, asked.world.at)?.n ?? -1)
-      ? decided(
-          append,
-          t('{store} rejected entries after {index}', { store, index: append.event.index }),
-          append.event.verdict,
-        )
-      : null,
-    vote?.event.granted === false && vote.at >= lately ? voteAnswer(asked, vote) : null,
-    change && change.event.index >= 0 && change.at >= lately
-      ? decided(change, t('{store} rejected a membership change', { store }), change.event.verdict)
-      : null,
-    stale?.event.term === term && stale.at >= lately
-      ? answer(
-          stale,
-          t('{store} ignored a {message} from term {oldTerm}, because the term is now {term}.', {
-            store,
-            message: stale.event.message,
-            oldTerm: stale.event.messageTerm,
-            term,
-          }),
-        )
-      : null,
-  ]
-    .filter((each) => each !== null)
-    .toSorted((a, b) => (b.record?.n ?? 0) - (a.record?.n ?? 0))
-    .slice(0, 2);
+  if (silent.length === 0) return answer(null, asSentence(tally));
+  return answer(null, t('{tally}; {silences}.', { tally, silences: series(silent) }));
 }

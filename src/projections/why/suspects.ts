@@ -6,28 +6,17 @@ import { commandMark } from '../commands/all.ts';
 import type { Standing } from '../state/acts.ts';
 import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
-import { treeOf, type Branch } from './chain.ts';
+import { treeOf, type Placed } from './chain.ts';
 import { lastElection, leaderLost } from './elections.ts';
-import { last, type Asked } from '../journal/search.ts';
+import { instantAt, last, type Asked } from '../journal/search.ts';
 
-export interface Suspect {
-  readonly cause: Cause;
-  /** The causes above it, from the question down. */
-  readonly path: readonly Cause[];
-}
+export type Suspect = Placed;
 
 /** The search looks further than a chain shows, because a root that a chain cuts off is still the root. */
 const CAUSES_MAX = 120;
 
-const flattened = (branches: readonly Branch[], path: readonly Cause[]): Suspect[] =>
-  branches.flatMap(({ cause, branches: inner }) => [
-    { cause, path },
-    ...flattened(inner, [...path, cause]),
-  ]);
-
 /** Every cause of the tree, in reading order. */
-export const suspectsIn = (causes: readonly Cause[]): Suspect[] =>
-  flattened(treeOf(causes, CAUSES_MAX), []);
+export const suspectsIn = (causes: readonly Cause[]): Suspect[] => treeOf(causes, CAUSES_MAX);
 
 export const commandOf = ({ act }: Cause): Command | null =>
   act?.type === 'command' ? act.given.command : null;
@@ -86,13 +75,11 @@ function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standi
     return null;
   const { record } = cause;
   if (isPdNode(node)) {
-    const elected = last(asked, 'pd/became-leader', record, () => true);
+    const elected = last(asked, 'pd/became-leader', record);
     return elected?.id.node === node ? { type: 'pd-leader' } : null;
   }
   const won = region === null ? null : lastElection(asked, region, record);
   if (won?.id.node !== node) return null;
-  const before = { from: record.at - 1, to: record.at - 1 };
-  return leaderLost(asked, won, before).length > 0
-    ? null
-    : { type: 'leader', term: won.event.term };
+  const hasLost = leaderLost(asked, won, instantAt(record.at - 1)).length > 0;
+  return hasLost ? null : { type: 'leader', term: won.event.term };
 }

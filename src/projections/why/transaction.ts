@@ -9,12 +9,11 @@ import { lockedKeys } from '../transactions/transaction.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 import { answer, decided, type Root } from './cause.ts';
 import { deathOf, transactionJourney, type Journey } from './delays.ts';
-import type { Explanation } from './explanation.ts';
+import { explain, type Explanation } from './explanation.ts';
 import { journeyCauses } from './failures.ts';
 import { withPositions } from './key.ts';
 import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from './rule-causes.ts';
-import { explain } from './topic-brief.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
   world.transactions.list.findLast((each) => each.name === name);

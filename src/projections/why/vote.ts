@@ -2,28 +2,18 @@
 
 import { t } from '../../language/translate.ts';
 import { peerName } from '../cluster/region.ts';
-import {
-  isOf,
-  latest,
-  newest,
-  withId,
-  type Asked,
-  type Member,
-  type RecordOf,
-} from '../journal/search.ts';
+import { isOf, newest, withId, type Asked, type Member } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
-import { answer, decided, decisive, explained, isWhole, unexplained, type Root } from './cause.ts';
-import { message } from './events.ts';
-import type { Explanation } from './explanation.ts';
-import { explain } from './topic-brief.ts';
+import { answer, decided, decisive, explained, isWhole, unexplained } from './cause.ts';
+import { causesOf } from './event.ts';
+import { explain, type Explanation } from './explanation.ts';
 
 export function whyVote(asked: Asked, member: Member): Explanation {
   const { region } = member;
   const store = nodeName(member.store);
-  const record = latest<RecordOf<'raft/voted' | 'raft/vote-ignored'>>([
-    newest(asked, 'raft/voted', isOf(member)),
-    newest(asked, 'raft/vote-ignored', isOf(member)),
-  ]);
+  const voted = newest(asked, 'raft/voted', isOf(member));
+  const ignored = newest(asked, 'raft/vote-ignored', isOf(member));
+  const record = (ignored?.n ?? -1) > (voted?.n ?? -1) ? ignored : voted;
   if (record === null) {
     const never = t('{store} has not answered any request for its vote in Region {region}.', {
       store,
@@ -38,15 +28,14 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   const { term } = event;
   const candidate = peerName(asked.world, region, event.candidate);
   const isGranted = event.type === 'raft/voted' && event.granted;
-  const ignored = t('{store} ignored {candidate}’s vote request for term {term}', {
-    store,
-    candidate,
-    term,
-  });
-  const verdict =
-    event.type === 'raft/voted'
-      ? voteAnswer(asked, { ...record, event })
-      : decided(record, ignored, event.verdict);
+  const result = isGranted ? 'granted' : 'refused';
+  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
+  const statement = t(
+    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
+    { store, deed, candidate, term },
+  );
+  const verdict = event.type === 'raft/voted' ? decisive(event.verdicts, isGranted) : event.verdict;
+  const claim = { region, store: member.store, candidate: event.candidate, term, isGranted, at };
   // A vote answers a request, so its causes are the candidate's.
   const request = withId(asked, 'network/sent', record, record.cause);
   return explain(asked, {
@@ -56,35 +45,11 @@ export function whyVote(asked: Asked, member: Member): Explanation {
     effect: isGranted
       ? t('{store} voted for {candidate}', { store, candidate })
       : t('{store} did not vote for {candidate}', { store, candidate }),
-    answer: explained(verdict, () => (request === null ? [] : message(asked, request))),
+    answer: explained(decided(record, statement, verdict), () =>
+      request ? causesOf(asked, request) : [],
+    ),
     isDecided: true,
     region,
-    claims: [
-      {
-        type: 'voted',
-        region,
-        store: member.store,
-        candidate: event.candidate,
-        term,
-        isGranted,
-        at,
-      },
-    ],
+    claims: [{ type: 'voted', ...claim }],
   });
-}
-
-export function voteAnswer({ world }: Asked, voted: RecordOf<'raft/voted'>): Root {
-  const { region, term, pre: isPre, granted, verdicts } = voted.event;
-  const store = nodeName(voted.id.node);
-  const candidate = peerName(world, region, voted.event.candidate);
-  const statement = granted
-    ? t(
-        '{isPre, select, true {{store} granted a pre-vote to {candidate} in term {term}} other {{store} voted for {candidate} in term {term}}}',
-        { isPre, store, candidate, term },
-      )
-    : t(
-        '{isPre, select, true {{store} refused {candidate} a pre-vote in term {term}} other {{store} refused to vote for {candidate} in term {term}}}',
-        { isPre, store, candidate, term },
-      );
-  return decided(voted, statement, decisive(verdicts, granted));
 }

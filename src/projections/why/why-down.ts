@@ -7,10 +7,9 @@ import { clock, duration, nameIn, nodeName } from '../state/format.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
-import { answer, unexplained, type Root } from './cause.ts';
-import type { Explanation } from './explanation.ts';
+import { answer, unexplained } from './cause.ts';
+import { explain, type Explanation } from './explanation.ts';
 import { stopsOf, whyStopped, type Stop } from './obstacles.ts';
-import { explain } from './topic-brief.ts';
 import { newest, present, type Asked } from '../journal/search.ts';
 
 /** Null while the node runs, or if there is none. It may be a store, a client or a member of PD. */
@@ -27,29 +26,18 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
       : status === 'destroyed'
         ? t('its disk is gone for good')
         : t('it has been down for {time}', { time });
+  // Only the newest stop gave the node its present status.
+  const stop = stopsOf(asked, id, present(asked)).at(-1);
+  const isPaused = status === 'paused';
+  const known = isPaused ? t('{node} is paused.', { node }) : t('{node} is down.', { node });
   return explain(asked, {
-    question:
-      status === 'paused'
-        ? t('Why is {node} paused?', { node })
-        : t('Why is {node} down?', { node }),
-    answer: whyNotUp(asked, id),
+    question: isPaused ? t('Why is {node} paused?', { node }) : t('Why is {node} down?', { node }),
+    answer: stop
+      ? answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id))
+      : unexplained(asked, known),
     effect,
     claims: [{ type: 'down', node: id, status, since }],
   });
-}
-
-/** Only the newest stop gave the node its present status. */
-function whyNotUp(asked: Asked, id: NodeId): Root {
-  const stop = stopsOf(asked, id, present(asked)).at(-1);
-  if (stop !== undefined)
-    return answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id));
-  const node = nameIn(asked.world, id);
-  return unexplained(
-    asked,
-    asked.world.nodes[id]?.status === 'paused'
-      ? t('{node} is paused.', { node })
-      : t('{node} is down.', { node }),
-  );
 }
 
 function stopWords(asked: Asked, { event, at, cause }: Stop): string {
@@ -67,16 +55,13 @@ function stopWords(asked: Asked, { event, at, cause }: Stop): string {
   if (event.why === 'power-cut')
     return t('{node} lost its power when this cluster was closed at {time}.', { node, time });
   const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
-  return trap === null || cause?.n !== trap.id.n
-    ? t('{node} was killed at {time}.', { node, time })
-    : t('{node} was killed {moment}, at {time}.', {
-        node,
-        moment: commitMoment(trap.event.step),
-        time,
-      });
+  if (trap === null || cause?.n !== trap.id.n)
+    return t('{node} was killed at {time}.', { node, time });
+  const moment = commitMoment(trap.event.step);
+  return t('{node} was killed {moment}, at {time}.', { node, moment, time });
 }
 
-/** Why a store has not answered `asker`, as a clause. */
+/** Why a replica has no answer from another store, as a clause. */
 export function silenceWords(world: World, replica: Replica, silent: NodeId): string {
   const asker = replica.store;
   const progress =
@@ -91,5 +76,5 @@ export function silenceWords(world: World, replica: Replica, silent: NodeId): st
   if (progress?.state === 'snapshot') return t('{store} is waiting for a snapshot', { store });
   return world.nodes[silent]?.diskFault.type === 'stuck'
     ? t('{store} has a hung disk', { store })
-    : t('{store} has not answered yet', { store });
+    : t('{asker} has no answer from {store} yet', { asker: nodeName(asker), store });
 }

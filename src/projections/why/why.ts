@@ -18,12 +18,11 @@ import { whyKey } from './key.ts';
 import { whyLink } from './link.ts';
 import { whyClient, whyOperation } from './operation.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
-import { whyRegion } from './region.ts';
-import { whyStore } from './store.ts';
+import { writtenAnswers } from './rule-causes.ts';
+import { whyRegion, whyStore } from './store.ts';
 import type { WhySubject } from './subject.ts';
 import { whyTransaction } from './transaction.ts';
 import { whyVote } from './vote.ts';
-import { writtenAnswers } from './written-rules.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;

@@ -3,7 +3,7 @@
 import type { CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { stepInVoice } from '../../../projections/why/acts.ts';
+import { stepInVoice } from '../../../projections/why/deed-words.ts';
 import { reasonSentence } from '../../../projections/why/brief.ts';
 import type { Step } from '../../../projections/why/chain.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';

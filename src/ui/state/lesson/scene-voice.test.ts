@@ -10,7 +10,7 @@ import { listRecord, newEventList } from '../../../projections/events/event-list
 import { activityLines } from '../../../projections/events/activity-words.ts';
 import { narrate } from '../../../projections/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { stepInVoice } from '../../../projections/why/acts.ts';
+import { stepInVoice } from '../../../projections/why/deed-words.ts';
 import { lineText, withoutStop } from '../../../projections/wording/line.ts';
 import { brokenWords } from '../../../projections/rules/mutation-words.ts';
 import { secretRuleWords } from '../../../projections/wording/voice.ts';
