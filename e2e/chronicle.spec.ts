@@ -19,7 +19,7 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');
   const line = page.getByRole('slider', { name: 'Read at timestamp' });
-  const plate = (key: string) => page.locator(`[data-row='${key}'] .chronicle-plate`);
+  const plate = (key: string) => page.locator(`[data-versions='${key}'] .keys-plate`);
 
   // The line has the focus at once: arrows move the read, not time.
   await expect(line).toBeFocused();
@@ -39,7 +39,7 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   const y = (box?.y ?? 0) + 10;
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await page.mouse.move(x - 118, y, { steps: 4 });
+  await page.mouse.move(x - 104, y, { steps: 4 });
   await expect(line).toHaveAttribute('aria-valuenow', '21');
   await page.mouse.move(x - 700, y, { steps: 4 });
   await page.mouse.up();
@@ -49,15 +49,17 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   ).toBeVisible();
 
   // A bar leads to the commit that wrote it, a name to its actions, a finding to its place.
-  await page.locator(`[data-row='joe'] .chronicle-bar`, { hasText: '60' }).first().click();
+  await page.locator(`[data-versions='joe'] .keys-bar`, { hasText: '60' }).first().click();
   await expect(thingBar(page)).toHaveAccessibleName(/transaction F/i);
   await fromMore(page.getByRole('button', { name: /^joe: / }), /^Select .*, which wrote/);
-  await expect(page.locator(`[data-row='joe'] [data-picked][data-selected]`)).toHaveCount(1);
+  await expect(
+    page.locator(`[data-versions='joe'] [data-state=committed][aria-pressed=true]`),
+  ).toHaveCount(1);
   await fromMore(page.getByRole('button', { name: 'duty/amy: on' }), 'Hide this row');
   await expect(plate('duty/amy')).toHaveCount(0);
   await page.getByRole('button', { name: 'Show 1 hidden' }).click();
   await page.getByRole('button', { name: /^pam is still locked by L/ }).click();
-  await expect(page.locator(`[data-row='pam'] .chronicle-lock`)).toBeInViewport();
+  await expect(page.locator(`[data-versions='pam'] [data-state=locked]`)).toBeInViewport();
 });
 
 test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {

@@ -8,7 +8,7 @@ import { sidePanel, statusLine, thingBar, fromBar } from './support/bench.ts';
 test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
-  const found = page.locator('.keys-row[data-state="found"] code');
+  const found = page.locator('.keys-row[data-state="committed"] code');
   const seek = page.getByRole('textbox', { name: 'Seek' });
   const read = page.getByRole('slider', { name: 'Read at timestamp' });
   const run = (...lines: string[]) =>
@@ -23,7 +23,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await seek.fill('k475');
   await expect(found).toHaveText(['k48']);
   await expect(found).toBeInViewport();
-  expect(await page.locator('li.keys-row').count()).toBeLessThan(40);
+  expect(await page.locator('.keys-row').count()).toBeLessThan(40);
   await seek.press('Enter');
   await expect(button('No more keys')).toBeVisible();
   await seek.press('ArrowUp');
@@ -46,7 +46,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   );
   await button('A client’s cache').click();
   const stale = page.locator('[data-state="out of date"]');
-  const calls = page.getByRole('list', { name: 'The newest request' });
+  const calls = page.getByRole('group', { name: 'The newest request' });
   await page.getByRole('textbox', { name: 'Key to find' }).fill('k12');
   await button('Split here').click();
   await expect(sidePanel(page)).toContainText(/split.* at k12/);
@@ -55,7 +55,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   );
   await run('wait 3s');
   await expect(stale.first()).toBeVisible();
-  await button('k10').press('Enter');
+  await button(/^k10\b/).press('Enter');
   await button('Read it').click();
   await page.evaluate(() => window.lab.until("client('c1').last.type == 'get' && quiet()"));
   await page.evaluate(() => window.lab.run('stop'));
@@ -67,7 +67,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(read).toHaveAttribute('aria-valuetext', /returns 2\.$/);
   await button(/^Collect garbage up to/).click();
   await page.evaluate(() => window.lab.until("versions('ann').length == 1"));
-  await expect(page.locator('.keys-row[data-state="removed"] b')).toHaveText(['1']);
+  await expect(page.locator('.keys-row[data-state="not-kept"] b')).toHaveText(['1']);
 
   const open = async (scene: string, step: number) => {
     await page.goto(`/?host=one&storage=memory&scene=${scene}&step=${step}`);
@@ -109,17 +109,20 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(verdicts).toHaveText(['1 Region', '1 Region', 'all 4 Regions', 'all 4 Regions']);
   await page.getByRole('textbox', { name: 'Scan from' }).last().fill('gus');
   await expect(verdicts.first()).toHaveText('2 Regions');
-  await expect(page.locator('[data-found]')).toHaveCount(10);
+  await expect(page.locator('.keys-column [data-state="committed"]')).toHaveCount(10);
   await page.locator('[data-key="bob"]').first().hover();
   await expect(page.locator('[data-pointed]')).toHaveCount(2);
   expect(await axeFindings(page)).toEqual([]);
 
   await open('versions-seek', 4);
-  await expect(found).toHaveText(['ann_7']);
-  await expect(page.locator('.keys-row[data-state="removed"] code')).toHaveText(['ann_5', 'ann_3']);
+  await expect(found).toHaveText(['ann @7']);
+  await expect(page.locator('.keys-row[data-state="not-kept"] code')).toHaveText([
+    'ann @5',
+    'ann @3',
+  ]);
   expect(await axeFindings(page)).toEqual([]);
   await read.press('ArrowDown');
-  await expect(found).toHaveText(['bob_9']);
+  await expect(found).toHaveText(['bob @9']);
   await read.dragTo(page.locator('.keys-axis span', { hasText: /^6$/ }));
   await expect(page.getByText('Rejected: older than the safe point.')).toBeVisible();
   expect(await scrolls(page)).toBe(false);

@@ -11,8 +11,7 @@ export interface Fault {
 /** Returns the function that lists the faults of whatever the page shows. */
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
-  const CARDS = `.keys-region,
-    .keys-column, .replica-card, .actor`;
+  const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';

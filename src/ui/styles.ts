@@ -29,6 +29,7 @@ import './views/messages/messages.css';
 import './views/trace/trace.css';
 import './views/keys/regions.css';
 import './views/keys/map.css';
+import './views/keys/time-axis.css';
 import './views/keys/rows-on-disk.css';
 import './views/keys/range-or-hash.css';
 import './views/keys/client-map.css';

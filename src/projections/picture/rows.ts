@@ -114,8 +114,12 @@ export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
   [40, 9, 7, 5].flatMap((letters, i) => {
     const from = borderText(startKey, letters);
     const to = borderText(endKey, letters);
-    if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
-    const whole =
-      to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
-    return [...(i === 0 ? [whole] : []), t('from {from}', { from })];
+    const whole = rangeName({ from, to });
+    return from === null ? whole : [...(i === 0 ? [whole] : []), t('from {from}', { from })];
   });
+
+/** The whole name of a range whose ends are already in words. */
+export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
+  return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
+}

@@ -6,10 +6,7 @@
 const FORMS: readonly (readonly [form: RegExp, place?: (name: string) => string])[] = [
   [/^(?:store:(?=s)|client:(?=c)|(?=pd))([a-z]+\d+)$/, (id) => `.named-thing[data-node='${id}']`],
   [/^pd$/, () => ".named-thing[data-node^='pd']"],
-  [
-    /^key:([\w./-]+)$/,
-    (key) => `:is(.keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`,
-  ],
+  [/^key:([\w./-]+)$/, (key) => `.keys .key-tile[data-key='${key}']`],
   [/^region:r(\d+)$/, (id) => `.keys [data-band='${id}']`],
   [/^(?:timer|log|entry|link|message|lock|txn|mark|term):[\w./-]+$/],
 ];

@@ -4,8 +4,13 @@ import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { orderedMap, rangeWords, type MapKey } from '../../../projections/pd/ordered-map.ts';
-import { endsOf } from '../../../projections/picture/rows.ts';
+import {
+  orderedMap,
+  rangeWords,
+  type MapEntry,
+  type MapKey,
+} from '../../../projections/pd/ordered-map.ts';
+import { endsOf, rangeName } from '../../../projections/picture/rows.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -17,6 +22,8 @@ import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstor
 
 export interface Described {
   readonly id: RegionId;
+  /** Pictures name its range in words, and the text form gives the interval. */
+  readonly name: string;
   readonly range: string;
   /** The part of the epoch that splits raise. Stores check only this part of a client's request. */
   readonly version: number;
@@ -26,7 +33,7 @@ export interface Described {
 export interface TrueRegion extends Described {
   readonly from: string | null;
   /** A few of its keys, with the requested one among them, and how many more there are. */
-  readonly keys: readonly MapKey[];
+  readonly keys: readonly MapEntry[];
   readonly more: number;
 }
 
@@ -43,7 +50,7 @@ export interface Call {
   /** The row of the Region that it went to or came from; null: there is no such Region anymore. */
   readonly row: number | null;
   /** The Regions that a rejection sends back. */
-  readonly regions: readonly { readonly id: RegionId; readonly range: string }[];
+  readonly regions: readonly Pick<Described, 'id' | 'name' | 'range'>[];
 }
 
 export interface ClientMap {
@@ -58,7 +65,8 @@ export interface ClientMap {
   readonly calls: readonly Call[];
 }
 
-const KEYS_SHOWN = 12;
+/** The fewer Regions there are, the more keys each has room for. */
+const keysShown = (regions: number): number => (regions === 1 ? 12 : regions <= 3 ? 6 : 3);
 const REGIONS_SHOWN = 3;
 
 export function clientMapOf(world: World, client: NodeId): ClientMap {
@@ -75,13 +83,16 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
       : null;
   const regions = map.map(({ entries, ...region }, i): TrueRegion => {
     const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
-    const start = Math.max(0, place + 1 - KEYS_SHOWN);
-    const keys = entries.slice(start, start + KEYS_SHOWN).map(({ space, key }) => ({ space, key }));
+    // The count of the other keys takes the place of one.
+    const room = keysShown(map.length) - Number(entries.length > keysShown(map.length));
+    const start = Math.max(0, place + 1 - room);
+    const keys = entries.slice(start, start + room);
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
     return {
       id,
       from,
+      name: rangeName(region),
       range: rangeWords(region),
       version,
       leader,
@@ -97,7 +108,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     if (real?.version === version) {
       // Untranslated: this is a state, which is worded where it is shown.
       const state = leader === real.leader ? 'same' : 'wrong leader';
-      return { id: real.id, range: real.range, version, leader, state, rows: [own, own] };
+      return { ...named(world, region), version, leader, state, rows: [own, own] };
     }
     const overlaps = (each: Region) => regionsOverlap(each, region);
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
@@ -121,6 +132,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
 
 const named = (world: World, region: Region) => ({
   id: region.id,
+  name: rangeName(endsOf(world, region)),
   range: rangeWords(endsOf(world, region)),
 });
 
@@ -237,7 +249,7 @@ function callsOf(
       );
   const answer = answerWords(outcome, operation.setback);
   const isValue = outcome.status === 'ok' && outcome.result.type === 'get';
-  const head = isValue ? `Answer: ${answer}` : capital(answer);
+  const head = isValue ? t('Answer: {answer}', { answer }) : capital(answer);
   return [
     ...calls,
     { kind: 'outcome', head, detail: outcome.status === 'ok' ? how : '', row: null, regions: [] },

@@ -1,27 +1,36 @@
 // A client's cached map beside the true one, with PD above them and the client's newest request between them.
 
-import { useState, type CSSProperties, type FormEvent, type ReactNode } from 'react';
+import {
+  useState,
+  type ComponentProps,
+  type CSSProperties,
+  type FormEvent,
+  type ReactNode,
+} from 'react';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import type { MapKey } from '../../../projections/pd/ordered-map.ts';
-import { nodeName } from '../../../projections/state/format.ts';
+import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import { RegionName } from '../../drawing/region-name.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import {
   clientMapOf,
   keyWord,
   type CacheEntry,
-  type Call,
   type ClientMap,
   type Described,
   type TrueRegion,
 } from './client-map-model.ts';
 import {
+  KeyField,
   RunButton,
   ScrollingList,
   useChoice,
@@ -29,7 +38,7 @@ import {
   useSight,
   type PictureProps,
 } from './picture-parts.tsx';
-import { Leads, RegionTitle } from './region-parts.tsx';
+import { Leads, RegionBox } from './region-parts.tsx';
 import { useSaying, type ViewWords } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -73,114 +82,63 @@ function cacheWords({ client, isUp, cache }: ClientMap): ViewWords {
   };
 }
 
-const GAP = 6;
-
-const heightOf = ({ kind, regions, detail }: Call): number =>
-  kind === 'failure' ? 52 + regions.length * 32 + (detail === '' ? 0 : 40) : 58;
-
-const stacked = (calls: readonly Call[]): number =>
-  calls.reduce((sum, call) => sum + heightOf(call), 0);
-
-/** A request's arrow runs below its two lines. */
-const ARROW_AT = 46;
-
-/** Rows share the height. Where there are too many, those that match shrink to a line, and the list scrolls. */
-function layOut(model: ClientMap, { width, height, tools }: PictureProps) {
+/** Each true Region has a row of the grid. The type is the largest at which all rows fit; beyond the smallest, the list scrolls. */
+function measuresOf({ width, height, tools }: PictureProps, count: number) {
   const wide = width >= 800;
-  const low = height < 700;
-  const callLines = model.calls.reduce(
-    (sum, { regions }) => sum + 44 + (regions.length > 0 ? 26 : 0),
-    0,
-  );
-  const around = wide ? (low ? 150 : 210) : 72 + Math.min(callLines, 160);
-  const room = height - around - (tools ? 48 : 0);
-  const stale = model.cache.filter(({ state }) => state !== 'same');
-  const matters = model.regions.map(
-    (_, i) =>
-      i === model.sought?.row ||
-      model.calls.some(({ row }) => row === i) ||
-      stale.some(({ rows }) => rows[0] <= i && i <= rows[1]),
-  );
-  const count = model.regions.length;
-  const [line, full, most] = wide
-    ? [40, height < 500 ? 82 : 88, Math.max(170, 340 / count)]
-    : [34, 68, Math.max(110, 240 / count)];
-  const many = matters.filter(Boolean).length;
-  const plain = count * full <= room ? (many === 0 ? Math.min(most, room / count) : full) : line;
-  const large = Math.max(
-    many > 8 ? line : full,
-    Math.min(most, (room - (count - many) * plain) / many),
-  );
-  const tops = [0];
-  for (const [i, each] of matters.entries())
-    tops.push(
-      (tops[i] ?? 0) +
-        Math.floor(!each ? plain : i === model.sought?.row ? Math.max(full, large) : large),
-    );
-  const rows = tops.at(-1) ?? 0;
-  const calls = wide ? stacked(model.calls) : 0;
-  // The newest request leaves from the key's row. If it goes to the next Region, it leaves just above that one.
-  const home = model.sought?.row ?? 0;
-  const newest = model.calls.findLastIndex(({ kind }) => kind === 'request');
-  const [from = 0, to = 0] = tops.slice(home);
-  const leaves = model.calls[newest]?.row === home + 1 ? to - 34 : (from + to) / 2;
-  const wanted = leaves - ARROW_AT - stacked(model.calls.slice(0, newest));
-  // Calls that hang below the last row would make a list scroll that has room for all its rows.
-  const callsTop = Math.max(0, Math.min(wanted, Math.max(rows, room) - calls));
-  const column = wide ? Math.min(310, (width - 64) * 0.32) : (width - 24) / 2;
-  const box = (from: number, to = from) => {
-    const top = tops[from] ?? 0;
-    return { top, height: (tops[to + 1] ?? top) - top - GAP };
-  };
-  const between = width - 64 - 2 * column;
-  return {
-    wide,
-    low,
-    box,
-    column,
-    between,
-    calls,
-    callsTop,
-    newest,
-    full,
-    height: Math.max(rows, wide ? callsTop + calls : 0),
-  };
+  const low = height < 680;
+  const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
+  const fits = (size: number): boolean => size * 48 <= width && size * 7.4 * count <= room;
+  const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
+  // A row is at least `pitch` high, and grows with its keys and its calls.
+  const pitch = wide ? type * 7 : 76;
+  return { wide, low, type, pitch, least: wide ? Math.min(room, type * (9 * count + 6)) : 0 };
 }
 
-type Layout = ReturnType<typeof layOut>;
+/** After a merge, several cached Regions overlap one true Region, and so share a cell. */
+function cellsOf({
+  cache,
+  regions,
+}: ClientMap): { from: number; to: number; entries: CacheEntry[] }[] {
+  const cells = [];
+  for (let row = 0, next = 0; row < regions.length; row++) {
+    const cell = { from: row, to: row, entries: [] as CacheEntry[] };
+    for (let entry = cache[next]; entry && entry.rows[0] <= row; entry = cache[++next]) {
+      cell.entries.push(entry);
+      row = cell.to = Math.max(row, entry.rows[1]);
+    }
+    cells.push(cell);
+  }
+  return cells;
+}
 
-export function ClientMapView(props: PictureProps) {
+const rowsOf = (from: number, to = from): CSSProperties => ({ gridRow: `${from + 1} / ${to + 2}` });
+
+export function ClientMapView(props: PictureProps): ReactNode {
   const { clients, client, choose } = useClient(props.step);
   const model = useModel((world) => clientMapOf(world, client), [client]);
   const [picked, pick] = useState<MapKey | null>(null);
-  const at = layOut(model, props);
-  const { sought, regions, cache } = model;
+  const { sought, regions, calls } = model;
+  const { wide, low, type, pitch, least } = measuresOf(props, regions.length);
   useSaying(cacheWords(model));
-  const home = sought && at.box(sought.row);
+  const home = sought?.row ?? 0;
+  // An outcome stands below the call that it answers.
+  const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
   const sight = useSight(
     props.height,
-    home && [
-      Math.min(home.top, at.wide ? at.callsTop : home.top),
-      Math.max(home.top + home.height, at.callsTop + at.calls),
-    ],
-    `${client} ${sought?.op} ${model.calls.length} ${props.height}`,
+    sought && [home * pitch, (Math.max(home, ...callRows) + (wide ? 2.5 : 1.1)) * pitch],
+    `${client} ${sought?.op} ${calls.length} ${props.height}`,
   );
-  const inSight = ({ top, height }: { top: number; height: number }) =>
-    sight.shows(top, top + height);
-  const covered = new Set(
-    cache.flatMap(({ rows: [from, to] }) =>
-      Array.from({ length: to - from + 1 }, (_, i) => from + i),
-    ),
-  );
-  const visible = regions
-    .map((region, row) => ({ region, row }))
-    .filter(({ row }) => inSight(at.box(row)));
+  const shows = (from: number, to = from): boolean => sight.shows(from * pitch, (to + 4) * pitch);
+  const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
+  const numbers = [...calls.keys()];
+  const gridTemplateRows = `repeat(${regions.length}, minmax(${pitch}px, auto))`;
   return (
     <div
       className="routes"
-      data-wide={at.wide || undefined}
-      data-low={at.low || undefined}
-      style={{ '--column': `${at.column}px` } as CSSProperties}
+      data-wide={wide || undefined}
+      data-low={low || undefined}
+      data-calls={calls.length > 0 || undefined}
+      style={{ fontSize: type }}
     >
       <Directory model={model} />
       <PictureVerdict verdict={clientMapVerdict(model)} />
@@ -191,38 +149,69 @@ export function ClientMapView(props: PictureProps) {
         </p>
         <p>{sentence('<strong>The true map</strong> on the stores')}</p>
       </div>
-      <ScrollingList sight={sight} name={t('Both maps')} height={at.height}>
+      <ScrollingList
+        sight={sight}
+        name={t('Both maps')}
+        style={{ minHeight: least, gridTemplateRows }}
+      >
         <ul className="routes-side" aria-label={t('{client}’s map', { client })}>
-          {visible.map(
-            ({ row }) =>
-              !covered.has(row) && (
-                <li key={row} className="routes-region" data-state="unknown" style={at.box(row)}>
-                  {t('not cached')}
+          {cells.map(({ from, to, entries }) => (
+            <li key={from} style={rowsOf(from, to)}>
+              {entries.length === 0 && <p className="routes-unknown">{t('not cached')}</p>}
+              {entries.map((entry) => (
+                <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} />
+              ))}
+            </li>
+          ))}
+        </ul>
+        <ul className="routes-side" aria-label={t('The true map')}>
+          {regions.map(
+            (region, row) =>
+              shows(row) && (
+                <li key={region.id} style={rowsOf(row)}>
+                  <Real
+                    region={region}
+                    row={row}
+                    model={model}
+                    onPick={props.tools ? pick : null}
+                  />
                 </li>
               ),
           )}
-          {cache
-            .filter(({ rows }) => inSight(at.box(...rows)))
-            .map((entry) => (
-              <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} at={at} />
-            ))}
         </ul>
-        <ul className="routes-side" aria-label={t('The true map')}>
-          {visible.map(({ region, row }) => (
-            <Real
-              key={region.id}
-              region={region}
-              row={row}
-              model={model}
-              at={at}
-              onPick={props.tools ? pick : null}
-            />
-          ))}
-        </ul>
-        {at.wide && <Between model={model} at={at} inSight={inSight} />}
+        {wide && (
+          <>
+            {cells
+              .filter(({ from, to }) => !callRows.some((row) => from <= row && row <= to))
+              .map(
+                ({ from, to, entries: [entry] }) =>
+                  entry && (
+                    <p
+                      key={from}
+                      className="routes-match"
+                      data-tone={entry.state === 'same' ? 'commit' : 'lock'}
+                      style={rowsOf(from, to)}
+                      aria-hidden="true"
+                    >
+                      {entry.state === 'same' ? t('✓ same') : t('≠ different')}
+                    </p>
+                  ),
+              )}
+            <div className="routes-between" role="group" aria-label={t('The newest request')}>
+              {[...new Set(callRows)].map((row) => (
+                <Calls
+                  key={row}
+                  model={model}
+                  only={numbers.filter((i) => callRows[i] === row)}
+                  style={rowsOf(row)}
+                />
+              ))}
+            </div>
+          </>
+        )}
       </ScrollingList>
-      {!at.wide && (
-        <Calls calls={model.calls.slice(-3)} first={Math.max(0, model.calls.length - 3)} />
+      {!wide && (
+        <Calls model={model} only={numbers.slice(-3)} aria-label={t('The newest request')} />
       )}
       {props.tools && (
         <Tools
@@ -237,221 +226,140 @@ export function ClientMapView(props: PictureProps) {
   );
 }
 
-function Directory({ model }: { model: ClientMap }) {
+const Directory = ({ model }: { model: ClientMap }): ReactNode => (
+  <div className="routes-top">
+    <p className="routes-lookup">
+      <span>{model.lookup}</span>
+    </p>
+    <StoreCard look="follower" name="PD" words={t('keeps the directory')} data-names="pd">
+      <p>{model.pdKnows}</p>
+    </StoreCard>
+    <p className="routes-report">
+      <span>{t('Leaders report every change')}</span>
+    </p>
+  </div>
+);
+
+/** Beside its range, a map has a Region's leader and its epoch. */
+function Route({ region, isTrue }: { region: Described; isTrue?: boolean }): ReactNode {
+  const { id, leader, version } = region;
+  const hasEpoch = !useIsAhead('mark:epoch');
   return (
-    <div className="routes-top">
-      <p className="routes-lookup">
-        <span>{model.lookup}</span>
-      </p>
-      <p className="routes-pd" data-names="pd">
-        <span>
-          <strong>PD</strong> <small>{t('keeps the directory')}</small>
-        </span>{' '}
-        {model.pdKnows}
-      </p>
-      <p className="routes-report">
-        <span>{t('Leaders report every change')}</span>
-      </p>
+    <div className="routes-route">
+      {leader === null ? (
+        <p>{isTrue ? <Leads id={id} /> : t('no leader')}</p>
+      ) : (
+        <StoreCard look="leader" name={nodeName(leader)} words={t('leader')} />
+      )}
+      {hasEpoch && (
+        <b data-names={isTrue ? 'mark:epoch' : undefined}>{t('epoch {version}', { version })}</b>
+      )}
     </div>
   );
 }
 
-interface DescriptionProps extends Pick<Described, 'range' | 'version'> {
-  readonly name: ReactNode;
-  readonly leads: ReactNode;
-  readonly isTrue?: boolean;
-}
-
-function Description({ name, range, version, leads, isTrue = false }: DescriptionProps) {
-  const hasEpoch = !useIsAhead('mark:epoch');
-  return (
-    <p className="routes-words">
-      {name} <code title={range}>{range}</code>{' '}
-      <span>
-        {hasEpoch && (
-          <>
-            <b data-names={isTrue ? 'mark:epoch' : undefined}>
-              {t('epoch {version}', { version })}
-            </b>{' '}
-            ·{' '}
-          </>
-        )}
-        {leads}
-      </span>
-    </p>
-  );
-}
-
-interface PartProps {
-  readonly model: ClientMap;
-  readonly at: Layout;
-}
-
-const sizeOf = (height: number, at: Layout) => (height + GAP < at.full ? 'line' : 'full');
-
-function Cached({ entry, model: { sought, client }, at }: PartProps & { entry: CacheEntry }) {
-  const { rows, state, id } = entry;
-  const box = at.box(...rows);
+function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): ReactNode {
+  const { sought, client, regions } = model;
+  const { rows, state, id, name } = entry;
   // Untranslated: this is a state.
   const isOutOfDate = state === 'out of date';
   const holds = sought !== null && rows[0] <= sought.row && sought.row <= rows[1];
+  const border = rows[0] < rows[1] ? regions[rows[0] + 1]?.from : null;
   return (
-    <li
+    <RegionBox
       className="routes-region"
+      region={id}
+      keys={name}
+      // A highlight of this Region means the true one.
+      data-band={undefined}
       data-state={state}
-      data-cached={id}
+      data-tone={state === 'same' ? undefined : 'lock'}
       data-names={state === 'same' ? undefined : 'mark:stale'}
-      data-size={sizeOf(box.height, at)}
-      style={box}
     >
-      <Description
-        {...entry}
-        name={<RegionTitle id={id} tools={false} />}
-        leads={
-          entry.leader === null
-            ? t('no leader')
-            : t('{store} leads', { store: nodeName(entry.leader) })
-        }
-      />
-      {state !== 'same' && <em>{isOutOfDate ? t('out of date') : t('wrong leader')}</em>}
-      {holds && isOutOfDate && box.height >= 110 && (
-        <p
-          className="routes-guess"
-          style={{ top: Math.max(72, Math.min(at.callsTop + 36 - box.top, box.height - 30)) }}
-        >
-          {sentence('{client} thinks <code>{key}</code> is in here', {
-            client,
-            key: keyWord(sought.key),
-          })}
+      <Route region={entry} />
+      {state !== 'same' && (
+        <p className="routes-wrong">
+          <strong>{isOutOfDate ? t('out of date') : t('wrong leader')}</strong>
+          {holds && isOutOfDate
+            ? sentence('{client} thinks <code>{key}</code> is in here', {
+                client,
+                key: keyWord(sought.key),
+              })
+            : border && t('{client} has not heard of the split at {border}', { client, border })}
         </p>
       )}
-    </li>
+    </RegionBox>
   );
 }
 
-interface RealProps extends PartProps {
+interface RealProps {
   readonly region: TrueRegion;
   readonly row: number;
+  readonly model: ClientMap;
   readonly onPick: ((key: MapKey) => void) | null;
 }
 
-function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) {
-  const box = at.box(row);
-  const isSought = ({ key }: MapKey) => sought?.row === row && sought.key === key;
-  const fit = Math.max(1, Math.floor((box.height - 8) / 24));
-  const cut = region.keys.length + Number(region.more > 0) > fit ? Math.max(1, fit - 1) : fit;
-  const start = Math.max(0, region.keys.findIndex(isSought) + 1 - cut);
-  const keys = region.keys.slice(start, start + cut);
-  const more = region.more + region.keys.length - keys.length;
-  const isCut = cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
-  const Key = onPick === null ? 'span' : 'button';
+function Real({ region, row, model: { sought, cache }, onPick }: RealProps): ReactNode {
+  const { id, name, from, keys, more } = region;
+  const isCut = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
   return (
-    <li
-      className="routes-region"
-      data-band={region.id}
-      data-cut={isCut || undefined}
-      data-size={sizeOf(box.height, at)}
-      style={box}
-    >
-      <Description
-        {...region}
-        isTrue
-        name={<RegionTitle id={region.id} tools={onPick !== null} />}
-        leads={<Leads id={region.id} />}
-      />
-      {isCut && region.from !== null && at.wide && (
-        <mark className="ellipsis">{t('split at {from}', { from: region.from })}</mark>
-      )}
-      <p className="routes-keys">
-        {keys.map((key) => (
-          <Key
-            key={`${key.space} ${key.key}`}
-            className="ellipsis"
-            data-key={key.key}
-            data-space={key.space}
-            data-sought={isSought(key) || undefined}
-            onClick={() => onPick?.(key)}
-          >
-            {keyWord(key.key)}
-          </Key>
+    <RegionBox className="routes-region" region={id} keys={name} tools={onPick !== null}>
+      <Route region={region} isTrue />
+      {isCut && <mark className="ellipsis">{t('split at {from}', { from })}</mark>}
+      <div className="routes-keys">
+        {keys.map(({ space, key, value, locked }) => (
+          <KeyTile
+            key={`${space} ${key}`}
+            isRow
+            isButton={onPick !== null}
+            name={keyWord(key)}
+            value={shown(value)}
+            lock={locked ? {} : undefined}
+            data-key={key}
+            data-space={space}
+            data-sought={(sought?.row === row && sought.key === key) || undefined}
+            onClick={() => onPick?.({ space, key })}
+          />
         ))}
         {more > 0 && <small>{t('{count} more', { count: more })}</small>}
-      </p>
-    </li>
+      </div>
+    </RegionBox>
   );
 }
 
-/** The calls, the newest with arrows to and from its Region, and a mark for each cached Region that is right. */
-function Between({
-  model,
-  at,
-  inSight,
-}: PartProps & { inSight: (box: { top: number; height: number }) => boolean }) {
-  const { calls, cache } = model;
-  const { between: width, callsTop } = at;
-  const isFree = (y: number) =>
-    calls.length === 0 || y < callsTop - 12 || y > callsTop + at.calls + 12;
-  const arrows = calls.map((call, i) => {
-    if (call.row === null || i < at.newest) return null;
-    const top = callsTop + stacked(calls.slice(0, i));
-    const y = top + (call.kind === 'request' ? ARROW_AT : 24);
-    const box = at.box(call.row);
-    const margin = Math.min(box.height / 2, call.kind === 'request' ? 20 : 44);
-    const end = Math.max(box.top + margin, Math.min(y, box.top + box.height - margin));
-    const line = `M2 ${y}H${width - 52}C${width - 24} ${y} ${width - 36} ${end} ${width - 8} ${end}h6`;
-    return (
-      <g key={i} className="keys-arrow" data-kind={call.kind}>
-        <path d={line} />
-        <path d={call.kind === 'request' ? `M${width} ${end}l-9 -4.5v9z` : `M0 ${y}l9 -4.5v9z`} />
-      </g>
-    );
-  });
-  return (
-    <div className="routes-between">
-      {cache.map(({ id, state, rows }) => {
-        const box = at.box(...rows);
-        const y = box.top + box.height / 2;
-        return (
-          state === 'same' &&
-          inSight(box) &&
-          isFree(y) && (
-            <p key={id} className="routes-same" style={{ top: y - 10 }} aria-hidden="true">
-              {t('✓ same')}
-            </p>
-          )
-        );
-      })}
-      <svg aria-hidden="true">{arrows}</svg>
-      <Calls calls={calls} first={0} top={callsTop} />
-    </div>
-  );
-}
+const TONES = { request: 'replication', failure: 'fault', outcome: 'commit' } as const;
 
-function Calls({ calls, first, top }: { calls: readonly Call[]; first: number; top?: number }) {
+/** `only` lists the calls by their places in the request. */
+function Calls({
+  model: { calls },
+  only,
+  ...rest
+}: ComponentProps<'ol'> & { model: ClientMap; only: readonly number[] }): ReactNode {
   const newest = calls.findLastIndex(({ kind }) => kind === 'request');
   return (
-    <ol className="routes-calls" aria-label={t('The newest request')} style={{ top }}>
-      {calls.map((call, i) => (
-        <li
-          key={first + i}
-          data-kind={call.kind}
-          data-names={
-            call.kind === 'failure' ? 'mark:rejection' : i === newest ? 'mark:request' : undefined
-          }
-          style={{ height: top === undefined ? undefined : heightOf(call) - 10 }}
-        >
-          <i aria-hidden="true">{first + i + 1}</i>
-          <strong className="ellipsis" title={call.head}>
-            {call.head}
-          </strong>
-          {call.regions.map(({ id, range }) => (
-            <p key={id}>
-              <b>{t('Region {id}', { id })}</b> <code className="ellipsis">{range}</code>
-            </p>
-          ))}
-          {call.detail !== '' && <span title={call.detail}>{call.detail}</span>}
-        </li>
-      ))}
+    <ol className="routes-calls" {...rest}>
+      {calls.map(
+        ({ kind, head, regions, detail }, i) =>
+          only.includes(i) && (
+            <li
+              key={i}
+              data-kind={kind}
+              data-tone={kind === 'outcome' && detail === '' ? 'fault' : TONES[kind]}
+              data-names={
+                kind === 'failure' ? 'mark:rejection' : i === newest ? 'mark:request' : undefined
+              }
+            >
+              <i aria-hidden="true">{i + 1}</i>
+              <strong className="ellipsis" title={head}>
+                {head}
+              </strong>
+              {regions.map(({ id, name }) => (
+                <RegionName key={id} region={id} keys={name} />
+              ))}
+              {detail !== '' && <p>{detail}</p>}
+            </li>
+          ),
+      )}
     </ol>
   );
 }
@@ -484,12 +392,10 @@ function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
           <option key={each}>{each}</option>
         ))}
       </select>
-      <input
+      <KeyField
+        style={undefined}
         aria-label={t('Key to find')}
         value={bytesOfPrintable(draft) === key ? draft : printable(key)}
-        spellCheck={false}
-        autoCapitalize="none"
-        autoComplete="off"
         onChange={({ target: { value } }) => {
           setDraft(value);
           pick({ space, key: bytesOfPrintable(value) });

@@ -1,16 +1,11 @@
 // The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
 
-import { useMemo, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { useMemo, useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
-import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import {
-  orderedMap,
-  rangeWords,
-  type MapKey,
-  type OrderedMap,
-} from '../../../projections/pd/ordered-map.ts';
-import { capital, counted, nodeName, shown } from '../../../projections/state/format.ts';
+import { orderedMap, type MapKey, type OrderedMap } from '../../../projections/pd/ordered-map.ts';
+import { rangeName } from '../../../projections/picture/rows.ts';
+import { capital, counted, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import {
@@ -30,17 +25,18 @@ import {
   Arrow,
   Grip,
   Heading,
+  KeyField,
   RunButton,
   ScrollingList,
   useChoice,
-  useDragWithin,
+  useDrag,
   useSight,
   type PictureProps,
   type Sight,
 } from './picture-parts.tsx';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { Leads, RegionTitle, Replicas } from './region-parts.tsx';
-import { button } from '../../drawing/press.ts';
+import { Leads, RegionBox, ReplicaCard } from './region-parts.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { isSameThing, keyThing, thingOf } from '../../state/selection/things.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
@@ -71,7 +67,20 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   // A short map stands a little above the middle of the workbench's picture.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
-  return { size, margin, left, rowWidth, head, pitch, pad, gap, top, least: 60 } as const;
+  const storesLeft = width - margin - 164;
+  return {
+    size,
+    margin,
+    left,
+    rowWidth,
+    storesLeft,
+    head,
+    pitch,
+    pad,
+    gap,
+    top,
+    least: map.regions.length === 1 && !narrow ? 132 : 60,
+  } as const;
 }
 
 /** The visitor's own cursor, until a client's scan is newer. While a question is ahead, only a scan brings one. */
@@ -123,24 +132,24 @@ export function MapView(props: PictureProps) {
     '--left': `${at.left}px`,
     '--row-width': `${at.rowWidth}px`,
     '--row-height': `${pitch - (pitch > 34 ? 4 : 2)}px`,
+    '--row-type': `${at.size === 'narrow' || pitch < 30 ? 14 : pitch < 38 ? 15 : pitch < 56 ? 17 : 20}px`,
     '--margin': `${at.margin}px`,
   } as CSSProperties;
   return (
-    <div
-      className="keys-map"
-      data-size={at.size}
-      data-low={pitch < 38 || undefined}
-      data-tall={pitch >= 56 || undefined}
-      style={style}
-    >
+    <div className="keys-map" data-size={at.size} data-low={pitch < 38 || undefined} style={style}>
       {at.head > 0 && <Headings map={map} at={at} />}
-      <ScrollingList sight={sight} name={t('The ordered map')} height={layout.height + 20}>
+      <ScrollingList
+        sight={sight}
+        name={t('The ordered map')}
+        style={{ height: layout.height + 20 }}
+      >
         {layout.bands
           .filter(({ y, height }) => sight.shows(y, y + height))
           .map((band) => (
             <RegionBand
               key={band.region.id}
               band={band}
+              at={at}
               tools={props.tools}
               isAsked={asked.has(band.region.id)}
             />
@@ -153,7 +162,7 @@ export function MapView(props: PictureProps) {
                 key={`${row.space} ${row.key}`}
                 row={row}
                 tagged={map.spaces.length > 1}
-                state={row.entry === null ? 'sought' : visited.has(row) ? 'found' : 'plain'}
+                isFound={visited.has(row)}
                 isThing={props.tools && row.entry !== null}
                 onPick={cursor === null ? undefined : () => seek(row)}
               />
@@ -210,19 +219,18 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
         under={regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
       />
       {at.size === 'wide' && (
-        <p className="keys-heading keys-stores">
-          <strong>
-            {capital(
-              t('{number} {count, plural, one {store} other {stores}}', {
-                number: counted(stores),
-                count: stores,
-              }),
-            )}
-          </strong>
-          {isEverywhere ? t('each keeps a copy') : t('they share the copies')}
-        </p>
+        <Heading
+          left={at.storesLeft}
+          title={capital(
+            t('{number} {count, plural, one {store} other {stores}}', {
+              number: counted(stores),
+              count: stores,
+            }),
+          )}
+          under={isEverywhere ? t('each keeps a copy') : t('they share the copies')}
+        />
       )}
-      <p className="keys-row keys-columns" aria-hidden="true">
+      <p className="keys-columns" aria-hidden="true">
         <span>{t('key')}</span>
         <span className="keys-hex">{at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex')}</span>
         <span>{t('value')}</span>
@@ -233,57 +241,78 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
 
 interface BandProps {
   readonly band: Band;
+  readonly at: Measures;
   readonly tools: boolean;
   /** The scan sends a request to its leader. */
   readonly isAsked: boolean;
 }
 
-function RegionBand({ band: { region, y, height }, tools, isAsked }: BandProps) {
-  const { id, from, to, stores } = region;
-  // A lesson's first question is about the ends of a range, and words, brackets and dots would each answer it.
+function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandProps): ReactNode {
+  const { id, from, to, stores, leader } = region;
+  // A lesson's first question is about the ends of a range, and its name and its dots would each answer it.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||
       scene.script.every(({ ask }) => ask === null) ||
       steps.some(({ answer }) => answer !== null),
   );
-  const range = mayExplain
-    ? rangeWords(region)
-    : t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
-  const names = isAsked ? 'mark:asked' : undefined;
-  const leads = <Leads id={id} />;
+  const isWhole = from === null && to === null;
+  const isWide = at.size === 'wide';
+  const asked = isAsked ? 'mark:asked' : undefined;
   return (
-    <div className="keys-band" data-band={id} style={{ top: y, height }}>
+    <RegionBox
+      className="keys-band"
+      region={id}
+      keys={
+        mayExplain || isWhole
+          ? rangeName(region)
+          : t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' })
+      }
+      detail={
+        !isWide && (
+          <span className="ellipsis" data-names={asked}>
+            <Leads id={id} />
+          </span>
+        )
+      }
+      tools={tools}
+      style={{ top: y, height }}
+    >
       <i
         className="keys-range"
         data-from={from !== null}
         data-to={to !== null}
         data-plain={!mayExplain || undefined}
       />
-      {height >= 128 && mayExplain && (
+      {isWide && height >= 128 && mayExplain && (
         <>
-          <small>
+          <small className="ellipsis">
             {from === null ? t('from the very start') : t('from {from}, included', { from })}
           </small>
-          <small>
+          <small className="ellipsis">
             {to === null ? t('to the very end') : t('up to {to}, not included', { to })}
           </small>
         </>
       )}
-      <div className="keys-region">
-        <p>
-          <RegionTitle id={id} tools={tools} />
-          <code title={range}>{range}</code>
-          <span className="keys-leader" data-names={names}>
-            {leads}
-          </span>
-        </p>
-        <p className="keys-stores">
-          {tools ? <Replicas region={region} /> : <b>{stores.map(nodeName).join(', ')}</b>}
-          <span data-names={names}>{leads}</span>
-        </p>
-      </div>
-    </div>
+      {isWide && (
+        <div className="keys-stores">
+          <div>
+            {stores.map((store) => (
+              <ReplicaCard
+                key={store}
+                store={store}
+                region={id}
+                tools={tools}
+                names={store === leader ? asked : undefined}
+              />
+            ))}
+          </div>
+          <p className="ellipsis">
+            <Leads id={id} />
+          </p>
+        </div>
+      )}
+    </RegionBox>
   );
 }
 
@@ -291,42 +320,51 @@ interface RowProps {
   readonly row: Row;
   /** The map has keys of both spaces. */
   readonly tagged: boolean;
-  readonly state: 'plain' | 'found' | 'sought';
+  readonly isFound: boolean;
   /** A press also selects it. */
   readonly isThing: boolean;
   readonly onPick: (() => void) | undefined;
 }
 
-function KeyRow({ row: { key, space, entry, y }, tagged, state, isThing, onPick }: RowProps) {
+function KeyRow({
+  row: { key, space, entry, y },
+  tagged,
+  isFound,
+  isThing,
+  onPick,
+}: RowProps): ReactNode {
   const isChosen = useViewer(({ selection }) =>
     isSameThing(thingOf(selection), keyThing(key, space)),
   );
-  const choose = (): void => select(keyThing(key, space));
-  const tags = [tagged && space, entry?.locked === true && t('locked')].filter(Boolean).join(', ');
   return (
-    <li
-      className="keys-row"
-      data-key={key}
-      data-space={space}
-      data-chosen={isThing && isChosen}
-      data-state={state}
-      style={{ top: y }}
-      title={
-        entry === null ? undefined : `${printable(key)} = ${printable(entry.value.slice(0, 200))}`
-      }
-      onClick={() => {
-        onPick?.();
-        if (isThing) choose();
-      }}
-    >
-      <code {...(isThing && state === 'found' && button(choose))}>
-        <span>{key === '' ? t('(start)') : printable(key.slice(0, 64))}</span>
-        {tags !== '' && <small>{tags}</small>}
-      </code>
-      <span className="keys-hex" aria-hidden="true">
-        {spacedHex(key)}
-      </span>
-      <b>{entry === null ? t('not stored') : shown(entry.value)}</b>
+    <li className="keys-line" style={{ top: y }}>
+      <KeyTile
+        isRow
+        className="keys-row"
+        name={key === '' ? t('(start)') : printable(key.slice(0, 64))}
+        value={entry === null ? t('not stored') : shown(entry.value)}
+        state={
+          entry === null ? 'absent' : isFound ? 'committed' : entry.locked ? 'locked' : 'applied'
+        }
+        lock={entry?.locked === true ? {} : undefined}
+        isButton={isThing}
+        {...(isThing && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
+        data-key={key}
+        data-space={space}
+        title={
+          entry === null ? undefined : `${printable(key)} = ${printable(entry.value.slice(0, 200))}`
+        }
+        onClick={() => {
+          onPick?.();
+          if (isThing) select(keyThing(key, space));
+        }}
+      >
+        {tagged && <small>{space}</small>}
+        {entry?.locked === true && <span className="unseen">{t('locked')}</span>}
+        <span className="keys-hex ellipsis" aria-hidden="true">
+          {spacedHex(key)}
+        </span>
+      </KeyTile>
     </li>
   );
 }
@@ -355,7 +393,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
   // Half of an escape such as \x6 must stay as it was typed.
   const [draft, setDraft] = useState('');
   const text = bytesOfPrintable(draft) === start.key ? draft : printable(start.key);
-  const drag = useDragWithin('.keys-sheet', (_x, y) => {
+  const drag = useDrag(({ y }) => {
     const under = layout.rows.findLast((row) => row.y <= y) ?? layout.rows[0];
     if (under !== undefined && under !== start) seek(under);
   });
@@ -375,16 +413,10 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
       <label className="keys-pill" data-names="mark:seek" {...drag}>
         <Grip />
         {SEEK}
-        <input
-          className="keys-field"
+        <KeyField
           aria-description={t('Up and Down move to another key. Enter calls Next.')}
-          style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
           value={text}
           readOnly={readOnly}
-          spellCheck={false}
-          autoCapitalize="none"
-          autoComplete="off"
-          onFocus={({ target }) => target.select()}
           onKeyDown={onKeyDown}
           onChange={({ target: { value } }) => {
             setDraft(value);
@@ -402,7 +434,7 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
   const half = (at.pitch - (at.pitch > 34 ? 4 : 2)) / 2;
   const x = at.left - 2;
   const reach = at.size === 'narrow' ? 20 : 34;
-  const arc = (from: Row, to: Row, tone: 'step' | 'next') => (
+  const arc = (from: Row, to: Row, tone: 'commit' | 'plain') => (
     <Arrow
       key={to.y}
       x={x}
@@ -433,10 +465,10 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
           from={start.y + half}
           to={start.y + half}
           reach={at.left - at.margin - 60}
-          tone="seek"
+          tone="ink"
         />
-        {steps.map(({ from, to }) => arc(from, to, 'step'))}
-        {next !== null && next !== last && arc(last, next, 'next')}
+        {steps.map(({ from, to }) => arc(from, to, 'commit'))}
+        {next !== null && next !== last && arc(last, next, 'plain')}
       </svg>
       {steps.map(({ from, to, isFirst }) => (
         <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">

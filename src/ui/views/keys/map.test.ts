@@ -105,13 +105,13 @@ describe('versions', () => {
   test('show what garbage collection removed, and every read finds what a client gets', async () => {
     const lab = await played(versionsSeek, 4);
     expect(lines(lab)).toEqual([
-      'ann_13=25',
-      'ann_11=40',
-      'ann_7=70, reads at 8 to 10 need it',
-      'ann_5=90, removed',
-      'ann_3=100, removed',
-      'bob_9=80',
-      'bob_3=100, a read at 8 needs it',
+      'ann @13=25',
+      'ann @11=40',
+      'ann @7=70, reads at 8 to 10 need it',
+      'ann @5=90, removed',
+      'ann @3=100, removed',
+      'bob @9=80',
+      'bob @3=100, a read at 8 needs it',
     ]);
     const reading = must(newestRead(lab.world), 'a read');
     expect(reading).toMatchObject({ key: 'ann', at: 10 });
@@ -154,7 +154,7 @@ describe('versions', () => {
       /a delete, and finds nothing/,
     );
     await run(lab, `gc to ${newest}`);
-    expect(lines(lab).join('; ')).toMatch(/^bob_\d+=deleted, removed; bob_\d+=x+…, removed$/);
+    expect(lines(lab).join('; ')).toMatch(/^bob @\d+=deleted, removed; bob @\d+=x+…, removed$/);
   });
 });
 

@@ -1,13 +1,16 @@
-// What the pictures of keys share: their props, a list that draws only what is in sight, dragging, and arrows.
+// What the pictures of keys share: their props, a list that draws only what is in sight, dragging, fields and arrows.
 
 import {
   useLayoutEffect,
   useRef,
   useState,
+  type ComponentProps,
+  type DOMAttributes,
   type PointerEvent,
   type ReactNode,
   type RefObject,
 } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
 import { GRIP_PATH } from '../../components/icon.tsx';
 import { useSession } from '../../state/cluster/live.ts';
@@ -61,14 +64,13 @@ export function useSight(height: number, wanted: [number, number] | null, reason
   };
 }
 
-interface ListProps {
+interface ListProps extends ComponentProps<'div'> {
   readonly sight: Sight;
   readonly name: string;
-  readonly height: number;
-  readonly children: ReactNode;
 }
 
-export function ScrollingList({ sight: { ref, onScroll }, name, height, children }: ListProps) {
+/** The other props go to the sheet that scrolls. */
+export function ScrollingList({ sight: { ref, onScroll }, name, ...sheet }: ListProps): ReactNode {
   return (
     <div
       className="keys-list"
@@ -78,9 +80,7 @@ export function ScrollingList({ sight: { ref, onScroll }, name, height, children
       ref={ref}
       onScroll={onScroll}
     >
-      <div className="keys-sheet" style={{ height }}>
-        {children}
-      </div>
+      <div className="keys-sheet" {...sheet} />
     </div>
   );
 }
@@ -88,43 +88,59 @@ export function ScrollingList({ sight: { ref, onScroll }, name, height, children
 /** A hand trembles. */
 const STILL = 4;
 
-/** Drags an element. `move` gets the pointer in the units of the nearest `within` around it. */
-export function useDragWithin(within: string, move: (x: number, y: number) => void) {
-  const grip = useRef<{ x: number; y: number; moves: boolean } | null>(null);
-  const end = () => {
-    grip.current = null;
-  };
+/** A drag, in the units of the picture. */
+interface Pull {
+  /** The pointer is this far below the top of the sheet. */
+  readonly y: number;
+  /** It has moved this far to the right since it went down. */
+  readonly dx: number;
+  /** This was the dragged value at that moment. */
+  readonly held: number;
+}
+
+export function useDrag(move: (pull: Pull) => void, value = 0): DOMAttributes<Element> {
+  const grip = useRef<{ x: number; y: number; held: number; isField: boolean; moves: boolean }>(
+    null,
+  );
+  const end = (): void => void (grip.current = null);
   return {
-    onPointerDown: ({
-      button,
-      clientX,
-      clientY,
-      currentTarget,
-      target,
-      pointerId,
-    }: PointerEvent) => {
-      if (button !== 0) return;
-      grip.current = { x: clientX, y: clientY, moves: false };
-      // A press in a field places its caret.
-      if (!(target instanceof HTMLInputElement)) currentTarget.setPointerCapture(pointerId);
+    onPointerDown: (event: PointerEvent) => {
+      if (event.button !== 0) return;
+      const pressed = (event.target as Element).closest('input, .key-tile');
+      const isField = pressed instanceof HTMLInputElement;
+      grip.current = { x: event.clientX, y: event.clientY, held: value, isField, moves: false };
+      // A press that does not move must still place a field's caret, or click a tile.
+      if (pressed === null) event.currentTarget.setPointerCapture(event.pointerId);
     },
     onPointerMove: ({ clientX, clientY, currentTarget, pointerId, buttons }: PointerEvent) => {
-      const held = grip.current;
-      const frame = currentTarget.closest<HTMLElement>(within);
-      if (held === null || frame === null || buttons === 0) return;
-      const isField = !currentTarget.hasPointerCapture(pointerId);
-      const moved = Math.max(Math.abs(clientY - held.y), isField ? 0 : Math.abs(clientX - held.x));
-      if (!held.moves && moved < STILL) return;
-      held.moves = true;
+      const from = grip.current;
+      const frame = currentTarget.closest<HTMLElement>('.keys-sheet, .keys');
+      if (from === null || frame === null || buttons === 0) return;
+      const dx = clientX - from.x;
+      from.moves ||= Math.hypot(clientY - from.y, from.isField ? 0 : dx) >= STILL;
+      if (!from.moves) return;
       currentTarget.setPointerCapture(pointerId);
       const box = frame.getBoundingClientRect();
       const scale = box.width / frame.offsetWidth;
-      move((clientX - box.left) / scale, (clientY - box.top) / scale);
+      move({ y: (clientY - box.top) / scale, dx: dx / scale, held: from.held });
     },
     onPointerUp: end,
     onPointerCancel: end,
   };
 }
+
+/** A field for a key inside a pill, as wide as its text. */
+export const KeyField = (props: ComponentProps<'input'> & { value: string }): ReactNode => (
+  <input
+    className="keys-field"
+    style={{ width: `${Math.max(3, lengthInLetters(props.value)) + 0.5}ch` }}
+    spellCheck={false}
+    autoCapitalize="none"
+    autoComplete="off"
+    onFocus={({ target }) => target.select()}
+    {...props}
+  />
+);
 
 export const Grip = () => (
   <svg className="keys-grip" viewBox="0 0 8 14" aria-hidden="true">
@@ -139,7 +155,7 @@ interface ArrowProps {
   readonly to: number;
   /** How far it swings out to the left; where `from` and `to` are equal, its length. */
   readonly reach: number;
-  readonly tone: 'seek' | 'step' | 'next';
+  readonly tone: 'ink' | 'commit' | 'plain';
 }
 
 export function Arrow({ x, from, to, reach, tone }: ArrowProps) {

@@ -4,22 +4,25 @@
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
-import { lengthInLetters } from '../../../language/text-width.ts';
-import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
+import { rowNames } from '../../../projections/picture/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Trial } from '../../../scenes/range-or-hash.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { useChoice, type PictureProps } from './picture-parts.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import { KeyField, useChoice, type PictureProps } from './picture-parts.tsx';
+import { RegionBox } from './region-parts.tsx';
 import { useTrials } from './use-trials.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { t } from '../../../language/translate.ts';
 
 const placed = (world: World): Placement => placementOf(world);
-const rangesOf = (world: World): string[] => orderedMap(world).regions.map(rangeWords);
+const namesOf = (world: World): string[][] =>
+  mapRegions(world).map(({ region }) => rowNames(region));
 
 /** A scan's two keys, as they were typed. */
 type Typed = readonly [from: string, to: string];
@@ -44,14 +47,14 @@ function trialsOf(live: Placement, typed: Typed | null): Trial[] {
 
 export function RangeOrHashView({ width, height, question, step, wall }: PictureProps) {
   const live = useModel(placed);
-  const ranges = useModel(rangesOf);
+  const ranges = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
   const [edited, setEdited] = useChoice<Typed>(step);
   const [pointed, point] = useState<Bytes | null>(null);
   // A phone has room for the scan or for the writes: the writes, until the visitor takes up the scan again.
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
   const isEditable = question !== 'open' && !wall;
   const typed = isEditable && live.scan !== null ? edited : null;
-  const [hashed, copy] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
+  const [[hashed, copy], isBehind] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
   const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
   const byHash = hashed?.ok === true ? hashed.placement : null;
   const narrow = width < 600;
@@ -66,11 +69,11 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   const room = narrow ? height / 2 - 92 : height - 400;
   const keyPitch = Math.max(
     wall ? 17 : 20,
-    Math.min(35, (narrow ? room : Math.max(room * 0.55, 130)) / deepest),
+    Math.min(40, (narrow ? room : Math.max(room * 0.55, 130)) / deepest),
   );
   const barPitch = Math.max(
     3,
-    Math.min(11, (narrow ? room - 20 : room - keyPitch * deepest + 20) / most),
+    Math.min(13, (narrow ? room - 20 : room - keyPitch * deepest + 20) / most),
   );
   const style = {
     '--key-pitch': `${keyPitch}px`,
@@ -93,7 +96,8 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
       role="group"
       aria-label={t('The same keys, placed in two ways')}
       tabIndex={0}
-      data-size={narrow ? 'narrow' : width < 820 ? 'medium' : 'wide'}
+      data-size={narrow ? 'narrow' : width < 880 ? 'medium' : 'wide'}
+      data-loading={isBehind || undefined}
       data-low={height < 700 || undefined}
       style={style}
     >
@@ -187,25 +191,16 @@ function Side(props: SideProps) {
 function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed }) {
   const { scan, onEdit, onFocus } = props;
   const field = (text: string, name: string, withText: (text: string) => Typed) => (
-    <input
-      className="keys-field"
+    <KeyField
       aria-label={name}
-      style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
       value={text}
       maxLength={64}
       readOnly={onEdit === null}
-      spellCheck={false}
-      autoCapitalize="none"
-      autoComplete="off"
-      onFocus={({ target }) => {
-        target.select();
-        onFocus();
-      }}
       onChange={({ target }) => onEdit?.(withText(target.value))}
     />
   );
   return (
-    <p className="keys-pill" data-names="mark:scan">
+    <p className="keys-pill" data-names="mark:scan" onFocus={onFocus}>
       {sentence('Scan {from} up to {to}', {
         from: field(scan[0], t('Scan from'), (from) => [from, scan[1]]),
         to: field(scan[1], t('Scan up to'), (to) => [scan[0], to]),
@@ -240,35 +235,31 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
   return (
     <div className="keys-regions" ref={ref}>
       {placement.regions.map(({ id, keys, asked }, i) => (
-        <div
+        <RegionBox
           key={id}
           className="keys-column"
-          data-band={id}
-          data-asked={asked || undefined}
+          region={id}
+          keys={labels[i] ?? ''}
+          data-tone={asked ? 'commit' : undefined}
           data-names={asked ? 'mark:asked' : undefined}
         >
-          <h3>
-            <span>{t('Region {id}', { id })}</span> <code>{labels[i]}</code>
-          </h3>
-          <ul>
-            {keys.map((key) => (
-              <li
-                key={key}
-                data-key={key}
-                data-found={found.has(key) || undefined}
-                data-pointed={key === pointed || undefined}
-                onPointerEnter={() => point(key)}
-                onPointerLeave={({ pointerType }) => pointerType === 'mouse' && point(null)}
-              >
-                {shown(key)}
-                {found.has(key) && <span className="unseen">{t(', found')}</span>}
-              </li>
-            ))}
-          </ul>
+          {keys.map((key) => (
+            <KeyTile
+              key={key}
+              name={shown(key)}
+              state={found.has(key) ? 'committed' : 'applied'}
+              data-key={key}
+              data-pointed={key === pointed || undefined}
+              onPointerEnter={() => point(key)}
+              onPointerLeave={({ pointerType }) => pointerType === 'mouse' && point(null)}
+            >
+              {found.has(key) && <span className="unseen">{t(', found')}</span>}
+            </KeyTile>
+          ))}
           {asked && !keys.some((key) => found.has(key)) && (
             <small>{t('asked, but has no match')}</small>
           )}
-        </div>
+        </RegionBox>
       ))}
     </div>
   );
@@ -322,13 +313,13 @@ function Writes({ placement, labels }: { placement: Placement; labels: readonly 
             className="keys-pile"
             data-names={own.length === written.length ? 'mark:busiest' : undefined}
           >
-            <p>
+            <div>
               <b data-none={own.length === 0 || undefined}>{own.length}</b>
               {own.map((key, n) => (
                 <i key={`${n} ${key}`} style={{ animationDelay: `${(own.length - n) * 30}ms` }} />
               ))}
-            </p>
-            <code>{labels[i]}</code>
+            </div>
+            <p className="ellipsis">{labels[i]}</p>
           </li>
         ))}
       </ul>

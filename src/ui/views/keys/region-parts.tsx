@@ -1,57 +1,83 @@
-// What the pictures of keys say about a Region: its name, who leads it, and the stores that hold it.
+// A Region in the pictures of keys: its box with its name, who leads it, and the cards of its replicas.
 
-import { t } from '../../../language/translate.ts';
+import type { ComponentProps, ReactNode } from 'react';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { leadWords } from '../../../projections/status/lead-words.ts';
-import type { MapRegion } from '../../../projections/pd/ordered-map.ts';
-import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { useTouch } from '../controls/use-touch.ts';
-import { RegionName } from '../controls/named-thing.tsx';
-import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { button } from '../../drawing/press.ts';
+import { RegionName } from '../../drawing/region-name.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
 import { useModel } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { RegionName as RegionButton } from '../controls/named-thing.tsx';
+import { useTouch } from '../controls/use-touch.ts';
 
-/** With the tools, the name selects the Region. */
-export function RegionTitle({ id, tools }: { readonly id: RegionId; readonly tools: boolean }) {
-  const name = <strong>{t('Region {id}', { id })}</strong>;
-  return tools ? <RegionName region={id}>{name}</RegionName> : name;
+interface BoxProps extends ComponentProps<'div'> {
+  readonly region: RegionId;
+  readonly keys: string;
+  /** It stands below the name. */
+  readonly detail?: ReactNode;
+  /** With the tools, the name selects the Region. */
+  readonly tools?: boolean;
 }
 
-export const Leads = ({ id }: { readonly id: RegionId }) =>
+export function RegionBox(props: BoxProps): ReactNode {
+  const { region, keys, detail, tools, className, children, ...rest } = props;
+  const name = (
+    <RegionName region={region} keys={keys} title={keys} isStacked>
+      {detail}
+    </RegionName>
+  );
+  return (
+    <div className={`region-box ${className}`} data-band={region} {...rest}>
+      {tools ? <RegionButton region={region}>{name}</RegionButton> : name}
+      {children}
+    </div>
+  );
+}
+
+export const Leads = ({ id }: { readonly id: RegionId }): string =>
   useModel((world) => leadWords(world, id), [id]);
 
-export const Replicas = ({ region: { id, stores, leader } }: { readonly region: MapRegion }) => (
-  <span className="keys-replicas">
-    {stores.map((store) => (
-      <Replica key={store} store={store} region={id} leads={store === leader} />
-    ))}
-  </span>
-);
+interface CardProps {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly tools: boolean;
+  /** The highlights that mark it. */
+  readonly names: string | undefined;
+}
 
-function Replica({ store, region, leads }: { store: NodeId; region: RegionId; leads: boolean }) {
+export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNode {
   const { chooseNode } = useTouch();
-  const status = useModel((world) => storeStatus(world, store).kind, [store]);
+  const look = useModel(
+    (world) => {
+      const replica = world.replicas[store]?.[region];
+      return replica ? replicaStatus(replica, isAlive(world, store)) : 'empty';
+    },
+    [store, region],
+  );
   const isChosen = useViewer(
     ({ selection, region: focus }) =>
       selection?.type === 'node' && selection.node === store && focus === region,
   );
+  const press = button(({ shiftKey }) => {
+    if (useViewer.getState().tool === null) setViewer({ region });
+    chooseNode(store, shiftKey);
+  });
   return (
-    <button
-      type="button"
-      className="named-thing"
-      data-cell={`${store} ${region}`}
-      data-chosen={isChosen}
-      data-leads={leads}
-      data-status={status}
-      aria-pressed={isChosen}
+    <StoreCard
+      look={look}
+      name={nodeName(store)}
+      data-names={names}
       // The keys 1 to 9 select a store, so that hundreds of replicas need no tab stops.
-      tabIndex={-1}
-      onClick={({ shiftKey }) => {
-        if (useViewer.getState().tool === null) setViewer({ region });
-        chooseNode(store, shiftKey);
-      }}
-    >
-      {nodeName(store)}
-    </button>
+      {...(tools && {
+        ...press,
+        tabIndex: -1,
+        'aria-pressed': isChosen,
+        'data-cell': `${store} ${region}`,
+      })}
+    />
   );
 }

@@ -23,7 +23,7 @@ export interface VersionRow {
   readonly key: Bytes;
   /** `marker`: a record that reads pass over. `sought`: the key that a read sought, which is not stored. `more`: a count. */
   readonly kind: 'value' | 'deleted' | 'marker' | 'lock' | 'sought' | 'more';
-  /** `_7`, which follows the key. */
+  /** ` @7`, which follows the key. */
   readonly suffix: string;
   readonly value: string;
   /** Reads from this position up to that one see it; `to` is null for the newest version. */
@@ -59,14 +59,17 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
   };
 }
 
+const rowId = (kind: VersionRow['kind'], ts: PlainTs | bigint, key: Bytes): string =>
+  `${kind} ${ts} ${key}`;
+
 function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
   const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
-    id: `${kind} ${ts} ${key}`,
+    id: rowId(kind, ts, key),
     key,
     kind,
     value,
-    suffix: `_${tsWord(world, ts)}`,
+    suffix: ` @${tsWord(world, ts)}`,
     from: positionOf(world, ts),
     to: null,
     removed: false,
@@ -118,7 +121,7 @@ export interface Landing {
   readonly outcome: 'found' | 'nothing' | 'locked' | 'rejected';
   /** The id of the row that answers the read; null: none does. */
   readonly row: string | null;
-  /** Beside the arrow: `lands on ann_7`. */
+  /** Beside the arrow: `lands on ann @7`. */
   readonly label: string;
   readonly sentence: string;
 }
@@ -160,52 +163,40 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
           t('finds no version'),
           t('A read of {key} at {at} finds no version.', { key: read, at }),
         );
-  const name = `${shown(key)}_${tsWord(world, write.commitTs)}`;
+  const name = `${shown(key)} @${tsWord(world, write.commitTs)}`;
   const isFirst = write === seen[0];
   const label = isFirst
     ? t('lands on {key}', { key: name })
     : t('walks on to {key}', { key: name });
-  if (result?.type !== 'found')
-    return {
-      ...ended(
-        'nothing',
-        label,
-        isFirst
-          ? t('A read of {key} at {at} lands on {name}, a delete, and finds nothing.', {
-              key: read,
-              at,
-              name,
-            })
-          : t('A read of {key} at {at} walks on to {name}, a delete, and finds nothing.', {
-              key: read,
-              at,
-              name,
-            }),
-      ),
-      // Untranslated: this is an id.
-      row: `deleted ${write.commitTs} ${key}`,
-    };
-  return {
-    ...ended(
-      'found',
-      label,
-      isFirst
-        ? t('A read of {key} at {at} lands on {name} and returns {value}.', {
-            key: read,
-            at,
-            name,
-            value: shown(result.value),
-          })
-        : t('A read of {key} at {at} walks on to {name} and returns {value}.', {
-            key: read,
-            at,
-            name,
-            value: shown(result.value),
-          }),
-    ),
-    // Untranslated: this is an id.
-    row: `value ${result.commitTs} ${key}`,
-  };
+  if (result?.type !== 'found') {
+    const sentence = isFirst
+      ? t('A read of {key} at {at} lands on {name}, a delete, and finds nothing.', {
+          key: read,
+          at,
+          name,
+        })
+      : t('A read of {key} at {at} walks on to {name}, a delete, and finds nothing.', {
+          key: read,
+          at,
+          name,
+        });
+    return { outcome: 'nothing', label, sentence, row: rowId('deleted', write.commitTs, key) };
+  }
+  const value = shown(result.value);
+  const sentence = isFirst
+    ? t('A read of {key} at {at} lands on {name} and returns {value}.', {
+        key: read,
+        at,
+        name,
+        value,
+      })
+    : t('A read of {key} at {at} walks on to {name} and returns {value}.', {
+        key: read,
+        at,
+        name,
+        value,
+      });
+  return { outcome: 'found', label, sentence, row: rowId('value', result.commitTs, key) };
 }
 
 /** The rows with the read's own among them, and its place. Where a version has just that timestamp, it is that row. */
@@ -223,7 +214,7 @@ export function withSought(
     id: 'sought',
     key,
     kind: 'sought',
-    suffix: `_${at}`,
+    suffix: ` @${at}`,
     value: t('not stored'),
     from: at,
     to: null,

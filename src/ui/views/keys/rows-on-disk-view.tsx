@@ -2,21 +2,22 @@
 // garbage collection has removed.
 
 import { useMemo, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
-import { lengthInLetters } from '../../../language/text-width.ts';
+import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { freeNames, kindOfKey } from '../../../projections/actions/key-kinds.ts';
+import type { KeyState } from '../../../projections/picture/parts.ts';
+import { shortKey } from '../../../projections/picture/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Slider } from '../../components/slider.tsx';
+import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import {
   Arrow,
-  Grip,
   Heading,
   RunButton,
   ScrollingList,
   useChoice,
-  useDragWithin,
   useSight,
   type PictureProps,
 } from './picture-parts.tsx';
@@ -33,6 +34,16 @@ import {
   type VersionRow,
   type RowsOnDiskModel,
 } from './rows-on-disk-model.ts';
+import {
+  Plate,
+  ReadHandle,
+  ReadLine,
+  Ruler,
+  SafeGround,
+  SafeWords,
+  VersionBar,
+  type ReadProps,
+} from './time-axis.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { versionsVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -57,32 +68,32 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
   const narrow = size === 'narrow';
   const margin = { wide: 32, medium: 12, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 200, medium: 156, narrow: 132 }[size];
-  const rowWidth = { wide: 192, medium: 152, narrow: Math.min(200, width - left - 100) }[size];
+  const rowWidth = { wide: 208, medium: 160, narrow: Math.min(200, width - left - 100) }[size];
   const head = narrow ? 44 : height >= 700 ? 152 : 104;
   const fitting = Math.floor((height - head - (narrow ? 42 : 72)) / (rows + 1.5));
-  const pitch = fitting < 14 ? 36 : Math.max(wall ? 22 : 28, Math.min(narrow ? 44 : 64, fitting));
-  const [first, last] = span;
-  const axisFrom = left + rowWidth + 24;
-  const axisTo = width - margin;
-  const step = (axisTo - axisFrom - 16) / (last - first + 0.6);
-  const x = (position: number) =>
-    Math.max(axisFrom, Math.min(axisTo, axisFrom + 16 + (position - first) * step));
-  const rowHeight = Math.min(48, pitch - (pitch > 40 ? 10 : 4));
-  return {
-    size,
-    margin,
-    left,
-    rowWidth,
-    head,
-    pitch,
-    rowHeight,
-    first,
-    last,
-    axisFrom,
-    axisTo,
-    step,
-    x,
+  const pitch = fitting < 14 ? 36 : Math.max(wall ? 22 : 28, Math.min(narrow ? 44 : 84, fitting));
+  const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
+  const type =
+    narrow || rowHeight < 28
+      ? 14
+      : size === 'medium' || rowHeight < 36
+        ? 15
+        : rowHeight < 54
+          ? 17
+          : 20;
+  const [from, to] = span;
+  const start = left + rowWidth + 24;
+  const step = (width - margin - start - 16) / (to - from + 0.6);
+  const axis = {
+    range: { from, to },
+    left: start,
+    right: width - margin,
+    pitch: step,
+    bar: Math.min(40, rowHeight),
+    type: Math.min(17, type),
+    x: (position: number) => start + 16 + (position - from) * step,
   };
+  return { size, margin, left, rowWidth, head, pitch, rowHeight, type, axis };
 }
 
 /** The visitor's own read, until a client's is newer. While a question is ahead, only a client's read is drawn. */
@@ -120,9 +131,26 @@ export function RowsOnDiskView(props: PictureProps) {
     '--row-width': `${at.rowWidth}px`,
     '--row-height': `${at.rowHeight}px`,
     '--margin': `${at.margin}px`,
-    '--axis': `${at.axisFrom}px`,
+    '--row-type': `${at.type}px`,
   } as CSSProperties;
+  const { axis } = at;
   const bars = at.size !== 'narrow' && rows.length > 0;
+  const { from: first, to: last } = axis.range;
+  const line: ReadProps | null = reading && {
+    axis,
+    reading: { read: position, first, last },
+    onRead: (to) => choose({ ...reading, at: Math.max(first, Math.min(last, to)) }),
+  };
+  const changeKey = (event: KeyboardEvent): void => {
+    if (key === null || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
+    // This also keeps the slider from taking these keys for a step in time.
+    event.preventDefault();
+    const row =
+      event.key === 'ArrowUp'
+        ? model.rows.findLast((each) => each.key < key)
+        : model.rows.find((each) => each.key > key);
+    if (row !== undefined) choose({ key: row.key, at: position });
+  };
   const keyEnd = (tops[rows.findLastIndex((row) => row.key === key)] ?? 0) + at.pitch;
   useSaying({
     what: t('Each version of a key is a row on disk.'),
@@ -136,14 +164,12 @@ export function RowsOnDiskView(props: PictureProps) {
       data-low={at.rowHeight < 36 || undefined}
       style={style}
     >
-      <Head at={at} model={model} reading={reading} landing={landing} choose={choose} />
-      <ScrollingList sight={sight} name={t('Versions, by key and newest first')} height={height}>
-        {bars && safePoint !== null && (
-          <i className="keys-safe" style={{ width: at.x(safePoint) - at.axisFrom }} />
-        )}
-        {bars && reading !== null && (
-          <i className="keys-read-line" style={{ left: at.x(position), height: keyEnd }} />
-        )}
+      <Head at={at} line={line} says={landing?.sentence ?? ''} onKeyDown={changeKey}>
+        {bars && <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />}
+      </Head>
+      <ScrollingList sight={sight} name={t('Versions, by key and newest first')} style={{ height }}>
+        {bars && <SafeGround axis={axis} safePoint={safePoint} />}
+        {bars && line !== null && <ReadLine {...line} height={keyEnd} />}
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
@@ -174,17 +200,7 @@ export function RowsOnDiskView(props: PictureProps) {
         )}
       </ScrollingList>
       <div className="keys-foot">
-        {safePoint !== null && (
-          <p
-            className="keys-safe-words"
-            style={bars ? { left: Math.min(at.x(safePoint), at.axisTo - 110) } : {}}
-          >
-            <span>{t('Older reads are rejected')}</span>{' '}
-            <strong data-names="mark:safe-point">
-              {t('Safe point {safePoint}', { safePoint })}
-            </strong>
-          </p>
-        )}
+        <SafeWords axis={bars ? axis : null} safePoint={safePoint} />
         {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
           <RunButton
             // Untranslated: this is a console line.
@@ -212,109 +228,67 @@ const readingOf = ({ key, from }: VersionRow, now: Reading): Reading =>
 
 interface HeadProps {
   readonly at: Measures;
-  readonly model: RowsOnDiskModel;
-  readonly reading: Reading | null;
-  readonly landing: Landing | null;
-  readonly choose: (reading: Reading) => void;
+  readonly line: ReadProps | null;
+  readonly says: string;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+  readonly children: ReactNode;
 }
 
-function Head({ at, model, reading, landing, choose }: HeadProps) {
-  const { first, last, step } = at;
-  const moveTo = (position: number) =>
-    reading && choose({ key: reading.key, at: Math.max(first, Math.min(last, position)) });
-  const drag = useDragWithin('.keys-head', (x) =>
-    moveTo(first + Math.round((x - at.x(first)) / step)),
-  );
-  const changeKey = (event: KeyboardEvent) => {
-    if (reading === null || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
-    // Also keeps the slider from taking these keys for a step in time.
-    event.preventDefault();
-    const row =
-      event.key === 'ArrowUp'
-        ? model.rows.findLast(({ key }) => key < reading.key)
-        : model.rows.find(({ key }) => key > reading.key);
-    if (row !== undefined) choose({ ...reading, key: row.key });
-  };
-  const changeTime = (event: KeyboardEvent) => {
-    const by = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[event.key];
-    if (by === undefined || reading === null) return changeKey(event);
-    event.preventDefault();
-    return void moveTo(reading.at + by);
-  };
+function Head({ at, line, says, onKeyDown, children }: HeadProps): ReactNode {
   if (at.size === 'narrow')
     return (
       <div className="keys-head keys-slider" style={{ height: at.head }}>
         <strong>
-          {reading === null
+          {line === null
             ? t('By key, then newest first')
-            : t('Read at {at}', { at: reading.at })}
+            : t('Read at {at}', { at: line.reading.read })}
         </strong>
-        {reading !== null && (
+        {line !== null && (
           <Slider
             className="slider"
             name={t('Read at timestamp')}
-            min={first}
-            max={last}
-            value={reading.at}
-            says={landing?.sentence ?? ''}
-            onChoose={moveTo}
-            onKeyDown={changeKey}
+            min={line.reading.first}
+            max={line.reading.last}
+            value={line.reading.read}
+            says={says}
+            onChoose={line.onRead}
+            onKeyDown={onKeyDown}
           />
         )}
       </div>
     );
-  const every = Math.ceil((String(last).length * 9 + 10) / step);
-  const ticks = Array.from(
-    { length: Math.floor((last - first) / every) + 1 },
-    (_, i) => first + i * every,
-  );
   return (
     <div className="keys-head" style={{ height: at.head }}>
       <Heading left={at.left} title={t('The same map')} under={t('by key, then newest first')} />
       <Heading
-        left={at.axisFrom}
+        left={at.axis.left}
         title={t('Which reads see each row')}
         under={at.head > 110 ? t('by timestamp') : undefined}
       />
-      <p className="keys-row keys-columns" aria-hidden="true">
-        <span>{t('key_timestamp')}</span>
+      <p className="keys-columns" aria-hidden="true">
+        <span>{t('key @timestamp')}</span>
         <span>{t('value')}</span>
       </p>
-      <div className="keys-axis" aria-hidden="true">
-        {model.rows.length > 0 &&
-          ticks.map((n) => (
-            <span
-              key={n}
-              data-marked={n === reading?.at || n === model.safePoint || undefined}
-              style={{ left: at.x(n) - at.axisFrom }}
-              onClick={() => moveTo(n)}
-            >
-              {n}
-            </span>
-          ))}
-      </div>
-      {reading !== null && (
-        <div
-          className="keys-pill keys-read"
-          role="slider"
-          tabIndex={0}
-          aria-label={t('Read at timestamp')}
+      {children}
+      {line !== null && (
+        <ReadHandle
+          {...line}
           aria-description={t('Up and Down pick another key.')}
-          aria-valuemin={Math.min(first, reading.at)}
-          aria-valuemax={Math.max(last, reading.at)}
-          aria-valuenow={reading.at}
-          aria-valuetext={landing?.sentence}
-          style={{ left: Math.min(at.x(reading.at), at.axisTo + at.margin - 72) }}
-          onKeyDown={changeTime}
-          {...drag}
-        >
-          <Grip />
-          {t('Read at {at}', { at: reading.at })}
-        </div>
+          aria-valuetext={says}
+          onKeyDown={onKeyDown}
+        />
       )}
     </div>
   );
 }
+
+const STATES: Readonly<Record<string, KeyState>> = {
+  value: 'applied',
+  deleted: 'applied',
+  found: 'committed',
+  lock: 'locked',
+  removed: 'not-kept',
+};
 
 interface ItemProps {
   readonly row: VersionRow;
@@ -327,46 +301,50 @@ interface ItemProps {
   readonly onPick: (() => void) | undefined;
 }
 
-function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: ItemProps) {
-  const state = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
+function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: ItemProps): ReactNode {
+  const { axis } = at;
+  const mark = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
+  const state = STATES[mark] ?? 'absent';
   const stays = stayWords(row, safePoint);
   const bar = at.size !== 'narrow' && hasBar(row);
-  const from = at.x(row.from);
-  const to = row.to === null ? at.axisTo : at.x(row.to) - 3;
-  const word = row.removed ? t('removed') : row.value;
-  const noteFrom = Math.max(to, readAt === null ? 0 : at.x(readAt) + 20) + 10;
-  const noteRoom = bar ? at.axisTo + at.margin - noteFrom : 0;
+  const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
+  const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
+  const noteFrom = Math.max(end, readAt === null ? 0 : axis.x(readAt) + 20) + 8;
+  const noteRoom = bar ? axis.right + at.margin - noteFrom : 0;
   return (
-    <li className="keys-version" data-state={state} style={{ top }} onClick={onPick}>
+    <li className="keys-line" style={{ top }} onClick={onPick}>
       {startsKey && (
         <i className="keys-divider" style={{ top: (at.rowHeight - at.pitch * 1.3) / 2 }} />
       )}
-      <p className="keys-row" data-key={row.key} data-state={state} data-names={`mark:${state}`}>
-        <code>
-          <span>{shown(row.key)}</span>
-          {row.suffix}
-        </code>
-        <b>{row.value}</b>
-      </p>
+      <KeyTile
+        isRow
+        className="keys-row"
+        name={`${shortKey(shown(row.key), 9)}${row.suffix}`}
+        value={row.value}
+        state={state}
+        lock={row.kind === 'lock' ? {} : undefined}
+        title={`${printable(row.key)}${row.suffix}`}
+        data-key={row.key}
+        data-names={`mark:${mark}`}
+      />
       {bar && (
-        <>
-          <i className="keys-leader-line" style={{ width: Math.max(0, from - at.axisFrom + 14) }} />
-          <span
-            className="keys-bar"
-            style={{ left: from, width: Math.max(3, to - from) }}
-            aria-hidden="true"
-          >
-            {readAt === null && to - from > Math.min(62, 12 + 8 * lengthInLetters(word)) && word}
-          </span>
-          {readAt !== null && row.kind === 'value' && (
-            <b className="keys-chip" style={{ left: at.x(readAt) }} aria-hidden="true">
-              {row.value}
-            </b>
-          )}
-        </>
+        <div aria-hidden="true">
+          <i
+            className="keys-leader-line"
+            style={{ left: axis.left - 18, width: Math.max(0, axis.x(row.from) - axis.left + 14) }}
+          />
+          <VersionBar
+            axis={axis}
+            span={row}
+            plate={plate}
+            state={state}
+            value={row.removed ? t('removed') : plate ? '' : row.value}
+          />
+          {plate !== null && <Plate axis={axis} plate={plate} tone="commit" />}
+        </div>
       )}
       {stays !== null && (
-        <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, at.axisTo - 64) } : {}}>
+        <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, axis.right - 64) } : {}}>
           <strong>{t('Must stay')}</strong>{' '}
           <small className={noteRoom < 160 || at.rowHeight < 32 ? 'unseen' : undefined}>
             {stays}
@@ -427,7 +405,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       )}
       <svg className="keys-arrows">
         {!isRejected && (
-          <Arrow x={x} from={middle(place)} to={middle(place)} reach={80} tone="seek" />
+          <Arrow x={x} from={middle(place)} to={middle(place)} reach={80} tone="ink" />
         )}
         {landed > place && (
           <Arrow
@@ -435,17 +413,14 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
             from={middle(place) + 8}
             to={middle(landed)}
             reach={at.size === 'narrow' ? 18 : 32}
-            tone="step"
+            tone="commit"
           />
         )}
       </svg>
       <div className="keys-seek" style={{ top: tops[place] }}>
         <p className="keys-pill" data-names="mark:seek" data-outcome={landing.outcome}>
           {t('Seek')}{' '}
-          <code>
-            <span>{shown(sought.key)}</span>
-            {sought.suffix}
-          </code>
+          <code className="ellipsis">{`${shortKey(shown(sought.key), 9)}${sought.suffix}`}</code>
         </p>
       </div>
       <p

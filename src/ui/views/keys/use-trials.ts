@@ -12,10 +12,12 @@ type Thread = Awaited<ReturnType<typeof startReplays>>;
 /** While somebody types, or writes come in, only the last state is run. */
 const SETTLE_MS = 120;
 
-/** The results of the newest trials that have ended, in their order. */
-export function useTrials(trials: readonly Trial[]): readonly Tried[] {
+/** The results of the newest trials that have ended, in their order, and whether newer trials are still running. */
+export function useTrials(
+  trials: readonly Trial[],
+): [results: readonly Tried[], isBehind: boolean] {
   const thread = useRef<Promise<Thread> | null>(null);
-  const [results, setResults] = useState<readonly Tried[]>([]);
+  const [ended, setEnded] = useState<{ trials: readonly Trial[]; tried: readonly Tried[] }>();
   useEffect(
     () => () => {
       void thread.current?.then(({ end }) => end());
@@ -30,7 +32,7 @@ export function useTrials(trials: readonly Trial[]): readonly Tried[] {
       const { call } = await thread.current;
       const tried: Tried[] = [];
       for (const trial of trials) if (isWanted) tried.push(await call.runTrial(trial));
-      if (isWanted) setResults(tried);
+      if (isWanted) setEnded({ trials, tried });
     };
     const timer = setTimeout(
       () => void run().catch((error: unknown) => isWanted && reportFailure(error)),
@@ -41,5 +43,5 @@ export function useTrials(trials: readonly Trial[]): readonly Tried[] {
       clearTimeout(timer);
     };
   }, [trials]);
-  return results;
+  return [ended?.tried ?? [], ended?.trials !== trials];
 }

@@ -1,15 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  moved,
-  namesWithRoom,
-  newAxis,
-  numbersOf,
-  readingOf,
-  scaled,
-  showing,
-  zoomed,
-} from './versions-layout.ts';
+import { nearest, numbersOf, zoomed } from '../keys/time-scale.ts';
+import { moved, namesWithRoom, newAxis, readingOf, scaled, showing } from './versions-layout.ts';
 
 const axisOf = (more: Partial<Parameters<typeof newAxis>[0]> = {}) =>
   newAxis({
@@ -31,7 +23,7 @@ describe('the axis', () => {
     const long = axisOf({ all: { from: 7, to: 5000 } });
     expect(long.range.to).toBe(5000);
     expect(long.range.to - long.range.from).toBeGreaterThan(20);
-    expect(long.pitch).toBeGreaterThanOrEqual(29);
+    expect(long.pitch).toBeGreaterThanOrEqual(26);
   });
 
   test('a timestamp is found where it is drawn, however much is in sight', () => {
@@ -44,7 +36,7 @@ describe('the axis', () => {
           const range = { from, to: from + length };
           const axis = axisOf({ all: { from: 0, to: 5000 }, range });
           const at = from + Math.min(n, length);
-          expect(axis.at(axis.x(at))).toBe(at);
+          expect(nearest(axis, axis.x(at))).toBe(at);
         },
       ),
     );
@@ -68,13 +60,13 @@ describe('the axis', () => {
 
   test('all rows are seen at once where they fit', () => {
     const rows = (height: number, keys: number) => axisOf({ height, keys }).row;
-    expect([rows(624, 12), rows(564, 12), rows(624, 300), rows(410, 12)]).toEqual([42, 37, 40, 32]);
+    expect([rows(624, 12), rows(564, 12), rows(624, 300), rows(410, 12)]).toEqual([41, 36, 40, 32]);
   });
 
   test('two keys with three timestamps spread over the picture', () => {
     const axis = axisOf({ keys: 2, all: { from: 7, to: 10 } });
     expect(axis.x(10)).toBeGreaterThan(700);
-    expect([axis.row, axis.type]).toEqual([96, 20]);
+    expect([axis.row, axis.type]).toEqual([120, 20]);
     expect(axis.top).toBeGreaterThan(100);
   });
 

@@ -1,41 +1,31 @@
 // Where the timestamps and rows of Versions are. Numbers in, numbers out; all in the units of the drawing.
 
+import type { ReadLimits, TimeAxis } from '../keys/time-scale.ts';
 import type { VersionsShape } from './versions-model.ts';
 import type { Range, Zoom } from '../../state/selection/versions-store.ts';
 
-const ROW = { most: 96, usual: 40, least: 32 };
+const ROW = { most: 120, usual: 40, least: 32 };
 /** Where there is little height, rows are low. */
 const LOW = 340;
 /** The handle of the read line, the timestamps and the names of commits. */
-export const HEAD = 72;
-const FOOT = 44;
+export const HEAD = 88;
+const FOOT = 38;
 
-/** Room for names on the left, and for the values of the newest versions on the right. */
-const NAMES = { desk: 136, phone: 84 };
+/** Room for the names of Regions and keys on the left, and for the values of the newest versions on the right. */
+const NAMES = { desk: 232, phone: 84 };
 const BEFORE = 22;
 const NOW = { desk: 92, phone: 40 };
 /** So close can timestamps be and have room for a value; so far apart are a few of them. */
-const PITCH_LEAST = 29;
+const PITCH_LEAST = 26;
 const PITCH_MOST = 200;
 const PHONE_COLUMNS = 10;
 
-export interface Axis {
-  readonly range: Range;
-  /** Where the rows begin and end. */
-  readonly left: number;
-  readonly right: number;
-  readonly pitch: number;
-  /** The height of a row and of its bar, and what all rows may take. */
+export interface Axis extends TimeAxis {
+  /** The height of a row, and what all rows may take. */
   readonly row: number;
-  readonly bar: number;
   readonly height: number;
-  /** The size of the values' type. */
-  readonly type: number;
   /** A few rows stand this far down, a little above the middle of the picture. */
   readonly top: number;
-  readonly x: (at: number) => number;
-  /** The nearest timestamp. */
-  readonly at: (x: number) => number;
 }
 
 export interface AxisInput {
@@ -64,9 +54,8 @@ export function newAxis({ width, height, phone, keys, all, range, read }: AxisIn
     : Math.min(range === null ? PITCH_MOST : room, room / Math.max(1, shown.to - shown.from));
   const begin = phone ? left : left + BEFORE;
   const x = (at: number) => begin + (at - shown.from) * pitch;
-  const at = (place: number) => Math.round(shown.from + (place - begin) / pitch);
   const rows = rowsIn(height - HEAD - FOOT, keys, phone);
-  return { range: shown, left, right, pitch, ...rows, x, at };
+  return { range: shown, left, right, pitch, ...rows, x };
 }
 
 /** All rows at once where they fit, else as many as can be read well. */
@@ -78,8 +67,8 @@ function rowsIn(
   const fitting = Math.floor(height / Math.max(1, keys));
   const other = height < LOW ? ROW.least : ROW.usual;
   const row = fitting < ROW.least ? other : Math.min(phone ? 56 : ROW.most, fitting);
-  const bar = row < 36 ? 24 : Math.max(28, Math.round(row * 0.62));
-  const type = bar >= 48 ? 20 : bar >= 36 ? 16 : 13;
+  const bar = Math.min(72, row - Math.max(8, Math.round(row * 0.25)));
+  const type = phone || bar < 36 ? 14 : bar < 52 ? 17 : 20;
   return {
     row,
     bar,
@@ -92,25 +81,6 @@ function rowsIn(
 /** The top of a bar, by the number of its row. */
 export const barTop = ({ row, bar }: Axis, place: number): number => place * row + (row - bar) / 2;
 
-/** A place inside the rows: what begins before them begins at their edge. */
-export const clamped = ({ left, right }: Axis, x: number): number =>
-  Math.min(right, Math.max(left, x));
-
-/** Which timestamps have their number written: every one, every second, every fifth … */
-export function numbersOf({ range, pitch }: Axis): number[] {
-  const digits = `${Math.max(1, Math.round(range.to))}`.length;
-  const room = digits * 7 + 10;
-  const step = [1, 2, 5].map((each) => {
-    let step = each;
-    while (step * pitch < room) step *= 10;
-    return step;
-  });
-  const by = Math.min(...step);
-  const first = Math.max(by, Math.ceil(range.from / by) * by);
-  const count = Math.max(0, Math.floor((range.to - first) / by) + 1);
-  return Array.from({ length: count }, (_, i) => first + i * by);
-}
-
 /** Which names have room, from the newest to the oldest: the newest always has it. */
 export function namesWithRoom(names: readonly { x: number; width: number }[]): boolean[] {
   const shown = names.map(() => false);
@@ -122,13 +92,6 @@ export function namesWithRoom(names: readonly { x: number; width: number }[]): b
     free = x - width / 2 - 5;
   }
   return shown;
-}
-
-/** The part of the range between two places of the axis, at least three timestamps wide. */
-export function zoomed(axis: Axis, from: number, to: number): Range {
-  const a = axis.at(Math.min(from, to));
-  const b = axis.at(Math.max(from, to));
-  return { from: a, to: Math.max(b, a + 3) };
 }
 
 /** A range of another length around the same middle, inside what there is. */
@@ -158,14 +121,11 @@ export function showing(range: Range, all: Range, at: number): Range {
   return at > range.to ? moved(range, all, at - range.to) : range;
 }
 
-/** Where the line is, and how far it may go: never before the safe point, never after the newest. Places of timestamps. */
-export interface Reading {
-  readonly read: number;
-  readonly first: number;
-  readonly last: number;
-}
-
-export function readingOf({ all, safePoint }: VersionsShape, chosen: number | null): Reading {
+/** The line never goes before the safe point, or after the newest timestamp. */
+export function readingOf(
+  { all, safePoint }: Omit<VersionsShape, 'regions'>,
+  chosen: number | null,
+): ReadLimits {
   const last = Math.max(1, all.to);
   const first = Math.min(last, Math.max(all.from, Math.ceil(safePoint ?? 0)));
   return { read: Math.min(last, Math.max(first, chosen ?? last)), first, last };

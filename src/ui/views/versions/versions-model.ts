@@ -3,6 +3,8 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t, perLanguage } from '../../../language/translate.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { endsOf, rangeName } from '../../../projections/picture/rows.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import {
@@ -24,6 +26,8 @@ import type { Range } from '../../state/selection/versions-store.ts';
 export interface VersionsShape {
   /** In their order. */
   readonly keys: readonly { readonly key: Bytes; readonly region: RegionId }[];
+  /** The names of their Regions. */
+  readonly regions: Readonly<Record<RegionId, string>>;
   /** From the first commit that is known to the newest timestamp. */
   readonly all: Range;
   /** Reads before this place are refused; null: garbage was never collected. */
@@ -43,13 +47,16 @@ export function versionsShape(world: World): VersionsShape {
   });
   return {
     keys: rows.map(({ key, region }) => ({ key, region })),
+    regions: Object.fromEntries(
+      mapRegions(world).map(({ id, region }) => [id, rangeName(endsOf(world, region))]),
+    ),
     all: { from: Math.floor(Math.min(last, ...begins)), to: last },
     safePoint: pd.safePoint === 0 ? null : (placeOf(transactions, pd.safePoint) ?? first),
   };
 }
 
 /** One version of a key: what every read from `from` up to `to` finds. */
-export interface BarModel {
+interface BarModel {
   readonly commitTs: number;
   readonly startTs: number;
   readonly from: number;
@@ -57,18 +64,20 @@ export interface BarModel {
   readonly to: number | null;
   /** `collected`: garbage collection has deleted it. */
   readonly kind: 'value' | 'deleted' | 'collected';
+  /** As in “ann @7”. */
+  readonly name: string;
   readonly value: string;
   readonly says: string;
 }
 
-export interface LockModel {
+interface LockModel {
   readonly from: number;
   readonly by: string;
   readonly startTs: number;
 }
 
 /** What the read finds in this key. */
-export interface PlateModel {
+interface PlateModel {
   /** `ask`: a lock is in the way, and its primary knows more. */
   readonly kind: 'value' | 'ask' | 'nothing' | 'forgotten';
   readonly word: string;
@@ -140,6 +149,7 @@ function keptBars(world: World, versions: KeyVersions): BarModel[] {
       from: place(write.commitTs),
       to: next === undefined ? null : place(next.commitTs),
       kind: isPut ? 'value' : 'deleted',
+      name: `${shown(versions.key)} @${tsWord(world, write.commitTs)}`,
       value: word,
       says: t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, write.commitTs), by }),
     };
@@ -147,7 +157,7 @@ function keptBars(world: World, versions: KeyVersions): BarModel[] {
 }
 
 /** Versions that garbage collection has removed. */
-function collectedBars(world: World, { writes, collected }: KeyVersions): BarModel[] {
+function collectedBars(world: World, { key, writes, collected }: KeyVersions): BarModel[] {
   const oldest = writes.findLast(isVersion);
   const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
   const gone = collected.toReversed();
@@ -159,16 +169,11 @@ function collectedBars(world: World, { writes, collected }: KeyVersions): BarMod
       from: place(commitTs),
       to: place(gone[i + 1]?.commitTs ?? oldest?.commitTs ?? world.pd.safePoint),
       kind: 'collected',
+      name: `${shown(key)} @${tsWord(world, commitTs)}`,
       value: word,
       says: t('{word}, deleted by garbage collection', { word }),
     };
   });
-}
-
-/** What the read finds in a key, in words. */
-export function foundIn(world: World, key: Bytes, at: number): string {
-  const versions = versionsOfKey(world, key);
-  return (versions === null ? noRow() : readOf(world, versions, at)).plate.says;
 }
 
 function readOf(

@@ -1,47 +1,40 @@
 // Versions: every version of the keys that transactions write, in the order of timestamps, and one line that reads them all
 // at one timestamp. It shows what a snapshot is.
 
-import { memo, useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { memo, useEffect, useMemo, type ReactNode, type RefObject } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { placeOf } from '../../../projections/state/mvcc.ts';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
-import { px } from '../../drawing/place.ts';
-import { typeScale } from '../../components/use-size.ts';
+import type { ViewProps } from '../../drawing/view-props.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
+import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
-import { VersionsAxis } from './versions-axis.tsx';
-import { VersionsControls, VersionsFoot } from './versions-foot.tsx';
+import { ScrollingList, useDrag, useSight } from '../keys/picture-parts.tsx';
+import { RegionBox } from '../keys/region-parts.tsx';
+import { ReadLine, SafeGround, SafeWords, type ReadProps } from '../keys/time-axis.tsx';
+import { VersionsControls, VersionsHead } from './versions-head.tsx';
 import {
   afterZoom,
   barTop,
-  HEAD,
   newAxis,
   readingOf,
   showing,
   type Axis,
   type AxisInput,
-  type Reading,
 } from './versions-layout.ts';
-import { Anomalies, Collected, Ties } from './versions-marks.tsx';
-import { versionsShape, type VersionsShape } from './versions-model.ts';
-import type { Range } from '../../state/selection/versions-store.ts';
+import {
+  commitsIn,
+  versionsShape,
+  type CommitModel,
+  type VersionsShape,
+} from './versions-model.ts';
 import { VersionsRow } from './versions-row.tsx';
-import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
-import { KeyName } from './key-name.tsx';
-import { ReadLine } from './read-line.tsx';
-import { readAtPlace } from './reading.ts';
-import { useDrag } from './use-drag.ts';
+import { marksOf } from './worth-a-look.ts';
+import { WriteSkew } from './write-skew.tsx';
 
-export interface VersionsProps {
-  /** In the units of the drawing. */
-  readonly width: number;
-  readonly height: number;
-  readonly phone: boolean;
-}
-
-export const VersionsView = memo(function VersionsView(props: VersionsProps) {
+export const VersionsView = memo(function VersionsView(props: ViewProps) {
   const shape = useModel(versionsShape);
   return shape.keys.length === 0 ? <Empty /> : <Drawn {...props} shape={shape} />;
 });
@@ -75,182 +68,164 @@ function useAxis({ all: { from, to }, read, ...input }: AxisInput): Axis {
   );
 }
 
-function Drawn({ width, height, phone, shape }: VersionsProps & { shape: VersionsShape }) {
-  const { read: chosen, range, hidden } = useVersions();
+function Drawn({
+  width,
+  height,
+  scale,
+  phone,
+  shape,
+}: ViewProps & { shape: VersionsShape }): ReactNode {
+  const { read: chosen, range, hidden, stopped, zoom } = useVersions();
+  const { all } = shape;
   const reading = readingOf(shape, chosen);
+  const { read, first, last } = reading;
   const keys = shape.keys.filter(({ key }) => !hidden.includes(key));
-  const axis = useAxis({
-    width,
-    height,
-    phone,
-    range,
-    keys: keys.length,
-    all: shape.all,
-    read: reading.read,
-  });
+  const axis = useAxis({ width, height, phone, range, keys: keys.length, all, read });
+  const commits = useModel(
+    (world) => commitsIn(world, axis.range),
+    [axis.range.from, axis.range.to],
+  );
+  // Only the picture knows which timestamps are in sight, so it carries out a wish to zoom or to move.
+  useEffect(() => {
+    if (zoom !== null) setVersions({ zoom: null, range: afterZoom(axis.range, all, zoom) });
+  }, [zoom, axis.range, all]);
   useSaying({
-    what: t('A read at timestamp {read} sees one version of every key.', { read: reading.read }),
+    what: t('A read at timestamp {read} sees one version of every key.', { read }),
     then: t('It needs no lock: whatever commits later gets a later timestamp.'),
   });
-  const count = shape.keys.length;
-  const style = { top: px(axis.top), '--value-type': axis.type } as CSSProperties;
+  /** What is in sight follows the line. At the end, the line goes on with the newest timestamp. */
+  const onRead = (wanted: number): void => {
+    const to = Math.min(last, Math.max(first, Math.round(wanted)));
+    const seen = showing(axis.range, { from: Math.min(first, axis.range.from), to: last }, to);
+    setVersions({
+      read: to === last ? null : to,
+      stopped: wanted < first,
+      ...(seen !== axis.range && { range: to === last ? null : seen }),
+    });
+  };
+  const line = { axis, reading, onRead };
+  const safePoint = shape.safePoint && Math.ceil(shape.safePoint);
   return (
-    <div className="chronicle" data-phone={phone || undefined}>
+    <div
+      className="keys chronicle"
+      data-phone={phone || undefined}
+      style={{ width, height, scale: `${scale}`, paddingTop: axis.top }}
+    >
       <PictureHead
-        title={t('{count, plural, one {# key} other {# keys}}', { count })}
+        title={t('{count, plural, one {# key} other {# keys}}', { count: shape.keys.length })}
         about={phone ? t('swipe to read at another time') : t('with every version, by timestamp')}
       >
-        <VersionsControls axis={axis} all={shape.all} phone={phone} />
+        <VersionsControls range={axis.range} all={all} phone={phone} />
       </PictureHead>
-      <div className="chronicle-sheet" style={style}>
-        <VersionsAxis axis={axis} reading={reading} width={width} phone={phone} />
-        <Rows
-          axis={axis}
-          reading={reading}
-          keys={keys}
-          width={width}
-          phone={phone}
-          safePoint={shape.safePoint}
-          all={shape.all}
-        />
-        <ReadLine
-          axis={axis}
-          reading={reading}
-          height={HEAD + Math.min(axis.height, keys.length * axis.row)}
-        />
-        <VersionsFoot
-          axis={axis}
-          reading={reading}
-          safePoint={shape.safePoint}
-          top={HEAD + Math.min(axis.height, keys.length * axis.row)}
-        />
+      <VersionsHead {...line} commits={commits} />
+      <Rows {...line} shape={{ ...shape, keys }} commits={commits} phone={phone} />
+      <div className="keys-foot">
+        {stopped && safePoint !== null ? (
+          <p className="chronicle-stopped" role="status">
+            {t('Reads before {first} are refused: those versions are gone.', { first })}
+          </p>
+        ) : (
+          <>
+            <p className="chronicle-sign">{t('locked')}</p>
+            <SafeWords axis={phone ? null : axis} safePoint={safePoint} />
+          </>
+        )}
       </div>
     </div>
   );
 }
 
-interface RowsProps {
+interface RowsProps extends ReadProps {
   readonly axis: Axis;
-  readonly reading: Reading;
-  readonly keys: VersionsShape['keys'];
-  readonly safePoint: number | null;
-  readonly all: Range;
-  readonly width: number;
+  /** It leaves out the hidden keys. */
+  readonly shape: VersionsShape;
+  readonly commits: readonly CommitModel[];
   readonly phone: boolean;
 }
 
-/** Rows that are drawn beyond what is in sight, so that scrolling finds them there. */
-const AHEAD = 3;
-
-function Rows({ axis, reading, keys, safePoint, all, width, phone }: RowsProps) {
-  const scroller = useRef<HTMLDivElement>(null);
-  const [scrolled, setScrolled] = useState(0);
-  useZoomWish(axis.range, all);
-  useSought(scroller, { keys, reading, axis }, all);
-  const { row, height: room } = axis;
-  const height = keys.length * row;
-  const first = Math.max(0, Math.floor(scrolled / row) - AHEAD);
-  const inSight = keys.slice(first, Math.ceil((scrolled + room) / row) + AHEAD);
-  const places = useMemo(() => new Map(keys.map(({ key }, i) => [key, i])), [keys]);
+function Rows(props: RowsProps): ReactNode {
+  const { shape, commits, phone, ...line } = props;
+  const { axis, reading, onRead } = line;
+  const { keys } = shape;
+  const { row } = axis;
+  const sight = useSight(axis.height, null, '');
+  useSought(sight.ref, props);
+  const { conflicts, skews } = useModel(marksOf);
+  const swipe = useDrag(({ dx, held }) => onRead(held - dx / axis.pitch), reading.read);
+  const places = new Map(keys.map(({ key }, i) => [key, i]));
   const topOf = (key: Bytes): number | null => {
     const place = places.get(key);
     return place === undefined ? null : barTop(axis, place);
   };
-  const swipe = useDrag(
-    () => reading.read,
-    (held, distance) => readAtPlace(reading, axis.range, held - distance / axis.pitch),
-  );
-  const x = axis.x(reading.read);
+  const starts = [...keys.keys()].filter((i) => keys[i - 1]?.region !== keys[i]?.region);
+  const height = keys.length * row;
   return (
-    <div
-      ref={scroller}
-      className="chronicle-rows"
-      style={{ top: px(HEAD), height: px(Math.min(room, height)) }}
-      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop / typeScale())}
-      {...(phone && swipe)}
-    >
-      <svg
-        aria-hidden="true"
-        viewBox={`0 0 ${width} ${height}`}
-        style={{ width: px(width), height: px(height) }}
-      >
-        <defs>
-          <pattern
-            id="chronicle-hatch"
-            width="6"
-            height="6"
-            patternUnits="userSpaceOnUse"
-            patternTransform="rotate(45)"
-          >
-            <line x1="1" x2="1" y2="6" stroke="var(--lock)" strokeWidth="1.6" />
-          </pattern>
-        </defs>
-        <Collected axis={axis} safePoint={safePoint} height={height} />
-        <Ties axis={axis} topOf={topOf} />
-        <path className="chronicle-read" d={`M${x} 0V${height}`} />
-        {inSight.map(({ key }, i) => (
-          <VersionsRow
-            key={key}
-            name={key}
-            y={barTop(axis, first + i)}
-            axis={axis}
-            read={reading.read}
-          />
-        ))}
-        <Anomalies axis={axis} topOf={topOf} line={x} />
-      </svg>
-      {inSight.map(({ key, region }, i) => {
-        const before = keys[first + i - 1];
-        const begins = before === undefined || before.region !== region;
+    <ScrollingList sight={sight} name={t('Versions')} style={{ height }} {...(phone && swipe)}>
+      {starts.map((start, i) => {
+        const [top, bottom] = [start * row, (starts[i + 1] ?? keys.length) * row];
+        const region = keys[start]?.region ?? 0;
         return (
-          <div
-            key={key}
-            className="chronicle-key"
-            data-begins={begins || undefined}
-            style={{
-              top: px((first + i) * row),
-              height: px(row),
-              width: px(axis.left - (phone ? 4 : 10)),
-            }}
-          >
-            <KeyName name={key} read={reading.read} />
-            {begins && !phone && <span>R{region}</span>}
-          </div>
+          !phone &&
+          sight.shows(top, bottom) && (
+            <RegionBox
+              key={start}
+              className="chronicle-region"
+              region={region}
+              keys={shape.regions[region] ?? ''}
+              tools
+              style={{ top: top + 1, height: bottom - top - 2 }}
+            />
+          )
         );
       })}
-    </div>
+      <SafeGround axis={axis} safePoint={shape.safePoint} />
+      {/* A thread ties the keys of one commit to its name. */}
+      {commits.map(({ at, startTs, down }) => (
+        <i
+          key={startTs}
+          className="chronicle-tie"
+          style={{ left: axis.x(at), height: topOf(down) ?? 0 }}
+        />
+      ))}
+      <ReadLine {...line} height={height} />
+      <ul>
+        {keys.map(
+          ({ key }, i) =>
+            sight.shows(i * row, (i + 1) * row) && (
+              <VersionsRow
+                key={key}
+                name={key}
+                top={barTop(axis, i)}
+                axis={axis}
+                read={reading.read}
+                conflicts={conflicts}
+              />
+            ),
+        )}
+      </ul>
+      {skews.map((pair) => (
+        <WriteSkew key={`${pair[0].id} ${pair[1].id}`} pair={pair} axis={axis} topOf={topOf} />
+      ))}
+    </ScrollingList>
   );
-}
-
-/** Only the picture knows which timestamps are in sight, so it carries out a wish to zoom or to move. */
-function useZoomWish(range: Range, all: Range): void {
-  const wish = useVersions((state) => state.zoom);
-  useEffect(() => {
-    if (wish !== null) setVersions({ zoom: null, range: afterZoom(range, all, wish) });
-  }, [wish, range, all]);
 }
 
 /** Goes to what was asked for. */
 function useSought(
-  scroller: { readonly current: HTMLDivElement | null },
-  { keys, reading, axis }: Pick<RowsProps, 'keys' | 'reading' | 'axis'>,
-  all: Range,
+  list: RefObject<HTMLElement | null>,
+  { shape, reading, axis, onRead }: RowsProps,
 ): void {
   const { source } = useLive();
   const sought = useVersions((state) => state.sought);
   useEffect(() => {
     if (sought === null) return;
     setVersions({ sought: null });
-    if ('timestamp' in sought) {
-      const place = placeOf(source.world.transactions, sought.timestamp);
-      return readAtPlace(reading, axis.range, place ?? reading.first);
-    }
-    const range = showing(axis.range, all, Math.round(sought.at));
+    if ('timestamp' in sought)
+      return onRead(placeOf(source.world.transactions, sought.timestamp) ?? reading.first);
+    const range = showing(axis.range, shape.all, Math.round(sought.at));
     if (range !== axis.range) setVersions({ range });
-    const place = keys.findIndex(({ key }) => key === sought.key);
-    const element = scroller.current;
-    if (place < 0 || element === null) return;
-    const top = (place + 0.5) * axis.row * typeScale() - element.clientHeight / 2;
-    element.scrollTo({ top, behavior: 'smooth' });
-  }, [sought, scroller, keys, reading, axis, all, source]);
+    const place = shape.keys.findIndex(({ key }) => key === sought.key);
+    const top = (place + 0.5) * axis.row - axis.height / 2;
+    if (place >= 0) list.current?.scrollTo({ top, behavior: 'smooth' });
+  }, [sought, list, shape, reading, axis, onRead, source]);
 }
