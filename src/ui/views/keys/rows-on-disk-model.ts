@@ -59,7 +59,7 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
   };
 }
 
-const rowId = (kind: VersionRow['kind'], ts: PlainTs | bigint, key: Bytes): string =>
+const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
 function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
