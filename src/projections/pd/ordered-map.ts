@@ -39,6 +39,8 @@ export interface MapRegion {
 
 export interface OrderedMap {
   readonly regions: readonly MapRegion[];
+  /** How many keys its Regions hold together. */
+  readonly keys: number;
   /** The key spaces that its keys and bounds are in. */
   readonly spaces: readonly KeySpace[];
   /** Why keys may be missing here although the cluster has them; null: none are. */
@@ -85,6 +87,7 @@ function readMap(world: World): OrderedMap {
       leader: leaderOf(world, id)?.store ?? null,
       entries: entries.get(id) ?? [],
     })),
+    keys: [...entries.values()].reduce((sum, { length }) => sum + length, 0),
     spaces,
     gap: Object.values(world.regions).every(({ whole }) => whole)
       ? versionsGap(world)

@@ -50,7 +50,7 @@ export interface Call {
   /** The row of the Region that it went to or came from; null: there is no such Region anymore. */
   readonly row: number | null;
   /** The Regions that a rejection sends back. */
-  readonly regions: readonly Pick<Described, 'id' | 'name' | 'range'>[];
+  readonly regions?: readonly Pick<Described, 'id' | 'name' | 'range'>[];
 }
 
 export interface ClientMap {
@@ -89,6 +89,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     const keys = entries.slice(start, start + room);
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
+    const more = entries.length - keys.length;
     return {
       id,
       from,
@@ -97,7 +98,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
       version,
       leader,
       keys,
-      more: entries.length - keys.length,
+      more,
     };
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
@@ -177,25 +178,18 @@ function lookupWords(world: World, client: NodeId): string {
     : t('{client} last asked PD at {time} s', { client, time: clock(asked) });
 }
 
-const VERBS: Readonly<Record<string, (key: string) => string>> = {
-  'raw-get': (key) => t('Read {key}', { key }),
-  get: (key) => t('Read {key}', { key }),
-  'batch-get': (key) => t('Read {key}', { key }),
-  'raw-put': (key) => t('Write {key}', { key }),
-  'raw-delete': (key) => t('Delete {key}', { key }),
-  'raw-scan': (key) => t('Scan from {key}', { key }),
-  scan: (key) => t('Scan from {key}', { key }),
-  'raw-batch-get': (key) => t('Read {key}', { key }),
-  'raw-batch-put': (key) => t('Write {key}', { key }),
-  'raw-batch-delete': (key) => t('Delete {key}', { key }),
-  'raw-delete-range': (key) => t('Delete from {key}', { key }),
-  'raw-cas': (key) => t('Compare and swap {key}', { key }),
-};
-
-function requestOf({ request }: Operation, { type, key }: Try): string {
-  const value = request.type === 'put' ? ` = ${shown(request.value)}` : '';
-  const subject = `${keyWord(key)}${value}`;
-  return VERBS[type]?.(subject) ?? `${capital(type.replaceAll('-', ' '))} ${subject}`;
+function requestOf({ request }: Operation, tried: Try): string {
+  const key = keyWord(tried.key) + (request.type === 'put' ? ` = ${shown(request.value)}` : '');
+  const verbs: Readonly<Record<string, string>> = {
+    get: t('Read {key}', { key }),
+    put: t('Write {key}', { key }),
+    delete: t('Delete {key}', { key }),
+    scan: t('Scan from {key}', { key }),
+    'delete-range': t('Delete from {key}', { key }),
+    cas: t('Compare and swap {key}', { key }),
+  };
+  const own = `${capital(tried.type.replaceAll('-', ' '))} ${key}`;
+  return verbs[tried.type.replace(/^(raw-)?(batch-)?/, '')] ?? own;
 }
 
 export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));
@@ -214,24 +208,15 @@ function callsOf(
       ({ from, heldAt, message }) =>
         heldAt !== null && from === operation.client && 'id' in message && message.id === call,
     );
+    const to = nodeName(store);
     const detail = isHeld
       ? t('held on its way to {store}: Region {region}, epoch {version}', {
-          store: nodeName(store),
+          store: to,
           region,
           version,
         })
-      : t('to {store}: Region {region}, epoch {version}', {
-          store: nodeName(store),
-          region,
-          version,
-        });
-    const request = {
-      kind: 'request',
-      head: requestOf(operation, tried),
-      detail,
-      row,
-      regions: [],
-    } as const;
+      : t('to {store}: Region {region}, epoch {version}', { store: to, region, version });
+    const request: Call = { kind: 'request', head: requestOf(operation, tried), detail, row };
     const failure = failureOf(world, tried);
     return failure === null ? [request] : [request, { kind: 'failure', row, ...failure }];
   });
@@ -252,7 +237,7 @@ function callsOf(
   const head = isValue ? t('Answer: {answer}', { answer }) : capital(answer);
   return [
     ...calls,
-    { kind: 'outcome', head, detail: outcome.status === 'ok' ? how : '', row: null, regions: [] },
+    { kind: 'outcome', head, detail: outcome.status === 'ok' ? how : '', row: null },
   ];
 }
 
@@ -265,7 +250,7 @@ function failureOf(
   switch (failure.type) {
     case 'unreachable':
     case 'timed-out':
-      return { head: t('{name} does not answer', { name }), detail: '', regions: [] };
+      return { head: t('{name} does not answer', { name }), detail: '' };
     case 'EpochNotMatch': {
       const all = failure.currentRegions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
       const more = all.length - REGIONS_SHOWN;
@@ -277,10 +262,6 @@ function failureOf(
       };
     }
     default:
-      return {
-        head: t('{name} rejects it', { name }),
-        detail: capital(regionErrorWords(failure)),
-        regions: [],
-      };
+      return { head: t('{name} rejects it', { name }), detail: capital(regionErrorWords(failure)) };
   }
 }

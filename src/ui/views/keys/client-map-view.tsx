@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
-import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+
 import type { MapKey } from '../../../projections/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -39,7 +39,7 @@ import {
   type PictureProps,
 } from './picture-parts.tsx';
 import { Leads, RegionBox } from './region-parts.tsx';
-import { useSaying, type ViewWords } from '../../state/selection/view-words.ts';
+import { useSaying } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
@@ -52,34 +52,16 @@ function useClient(step: string) {
     clients.find((each) => steps.at(-1)?.highlight.includes(`client:${each}`)),
   );
   const [own, choose] = useChoice<NodeId>(step);
-  return {
-    clients,
-    client: clients.find((each) => each === own) ?? pointed ?? clients[0] ?? 'c1',
-    choose,
-  };
+  const client = clients.find((each) => each === own) ?? pointed ?? clients[0] ?? 'c1';
+  return { clients, client, choose };
 }
 
-function cacheWords({ client, isUp, cache }: ClientMap): ViewWords {
-  const wrong = cache.filter(({ state }) => state !== 'same').length;
-  if (!isUp)
-    return { what: t('{client} is down.', { client }), then: t('Its cache is gone with it.') };
-  if (cache.length === 0)
-    return {
-      what: t('{client} knows no Region yet.', { client }),
-      then: t('It asks PD when it first needs one, and remembers the answer.'),
-    };
-  if (wrong === 0)
-    return {
-      what: t('{client}’s cache is right.', { client }),
-      then: t('It sends requests for these Regions straight to their leaders, without asking PD.'),
-    };
-  return {
-    what: t('{client} is wrong about {wrong, plural, one {# Region} other {# Regions}}.', {
-      client,
-      wrong,
-    }),
-    then: t('Nobody tells a client about a change. It finds out when a request fails.'),
-  };
+function cacheWords({ isUp, cache }: ClientMap): string {
+  if (!isUp) return t('A client keeps its cache only in memory.');
+  if (cache.length === 0) return t('It asks PD when it first needs one, and remembers the answer.');
+  return cache.every(({ state }) => state === 'same')
+    ? t('It sends requests for these Regions straight to their leaders, without asking PD.')
+    : t('Nobody tells a client about a change. It finds out when a request fails.');
 }
 
 /** Each true Region has a row of the grid. The type is the largest at which all rows fit; beyond the smallest, the list scrolls. */
@@ -114,12 +96,14 @@ function cellsOf({
 const rowsOf = (from: number, to = from): CSSProperties => ({ gridRow: `${from + 1} / ${to + 2}` });
 
 export function ClientMapView(props: PictureProps): ReactNode {
-  const { clients, client, choose } = useClient(props.step);
+  const whose = useClient(props.step);
+  const { client } = whose;
   const model = useModel((world) => clientMapOf(world, client), [client]);
   const [picked, pick] = useState<MapKey | null>(null);
   const { sought, regions, calls } = model;
   const { wide, low, type, pitch, least } = measuresOf(props, regions.length);
-  useSaying(cacheWords(model));
+  const verdict = clientMapVerdict(model);
+  useSaying({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const home = sought?.row ?? 0;
   // An outcome stands below the call that it answers.
   const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
@@ -130,6 +114,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   );
   const shows = (from: number, to = from): boolean => sight.shows(from * pitch, (to + 4) * pitch);
   const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
+  const firstKey = regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw' as const, key: 'ann' };
   const numbers = [...calls.keys()];
   const gridTemplateRows = `repeat(${regions.length}, minmax(${pitch}px, auto))`;
   return (
@@ -141,7 +126,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       style={{ fontSize: type }}
     >
       <Directory model={model} />
-      <PictureVerdict verdict={clientMapVerdict(model)} />
+      <PictureVerdict verdict={verdict} />
       <div className="routes-heads">
         <p>
           <strong data-names={`client:${client}`}>{t('{client}’s map', { client })}</strong>{' '}
@@ -193,7 +178,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
                       style={rowsOf(from, to)}
                       aria-hidden="true"
                     >
-                      {entry.state === 'same' ? t('✓ same') : t('≠ different')}
+                      {entry.state === 'same' ? t('✓ same') : t('✕ different')}
                     </p>
                   ),
               )}
@@ -213,15 +198,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       {!wide && (
         <Calls model={model} only={numbers.slice(-3)} aria-label={t('The newest request')} />
       )}
-      {props.tools && (
-        <Tools
-          clients={clients}
-          client={client}
-          choose={choose}
-          pick={pick}
-          picked={picked ?? regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw', key: 'ann' }}
-        />
-      )}
+      {props.tools && <Tools {...whose} pick={pick} picked={picked ?? firstKey} />}
     </div>
   );
 }
@@ -353,7 +330,7 @@ function Calls({
               <strong className="ellipsis" title={head}>
                 {head}
               </strong>
-              {regions.map(({ id, name }) => (
+              {regions?.map(({ id, name }) => (
                 <RegionName key={id} region={id} keys={name} />
               ))}
               {detail !== '' && <p>{detail}</p>}
@@ -372,8 +349,6 @@ interface ToolsProps extends ReturnType<typeof useClient> {
 /** Reading fills the map, and splitting makes it stale. */
 function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   const run = useRunLines();
-  // Half of an escape such as \x6 must stay as it was typed.
-  const [draft, setDraft] = useState('');
   const { key, space } = picked;
   const read = [printWish({ type: 'request', client, request: { type: 'get', key } })];
   const split = [printWish({ type: 'split', key })];
@@ -393,13 +368,9 @@ function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
         ))}
       </select>
       <KeyField
-        style={undefined}
         aria-label={t('Key to find')}
-        value={bytesOfPrintable(draft) === key ? draft : printable(key)}
-        onChange={({ target: { value } }) => {
-          setDraft(value);
-          pick({ space, key: bytesOfPrintable(value) });
-        }}
+        value={key}
+        onType={(typed) => pick({ space, key: typed })}
       />
       <Button look="small" type="submit">
         {t('Read it')}

@@ -39,7 +39,7 @@ describe('a client’s map', () => {
     expect(rejected.cache.at(-1)).toMatchObject({ state: 'out of date', rows: [2, 3], version: 3 });
     expect(rejected.sought).toMatchObject({ key: 'max', row: 2 });
     expect(rejected.calls.map(({ row }) => row)).toEqual([3, 3]);
-    expect(rejected.calls[1]?.regions.map(({ range }) => range)).toEqual([
+    expect(rejected.calls[1]?.regions?.map(({ range }) => range)).toEqual([
       '[joe, pam)',
       '[pam, +∞)',
     ]);

@@ -11,7 +11,7 @@ import { useInScene, useScene, type SceneState } from '../../state/lesson/scene-
 import { useModel } from '../../state/cluster/live.ts';
 import type { PictureProps } from './picture-parts.tsx';
 import { orderedMap } from '../../../projections/pd/ordered-map.ts';
-import type { World } from '../../../projections/state/world.ts';
+
 import type { ViewName } from '../../../projections/views/names.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { Loading } from '../../components/loading.tsx';
@@ -42,33 +42,20 @@ export function KeyPicture({ View, name, width, height, scale, isPresented }: Ke
     <div
       className="keys"
       data-view={name}
-      data-wall={wall || undefined}
+
       style={{ width, height, scale: `${scale}` }}
     >
       {tools && <KeysHead name={name} />}
       <Loading>
-        <View
-          width={width}
-          question={question}
-          tools={tools}
-          wall={wall}
-          step={step}
-          height={height}
-        />
+        <View {...{ width, height, question, step, tools, wall }} />
       </Loading>
     </div>
   );
 }
 
-function countsOf(world: World): { readonly keys: number; readonly regions: number } {
-  const { regions } = orderedMap(world);
-  const keys = regions.reduce((sum, { entries }) => sum + entries.length, 0);
-  return { keys, regions: regions.length };
-}
-
 function KeysHead({ name }: { readonly name: ViewName }) {
   const { phone } = useScreenKind();
-  const { keys, regions } = useModel(countsOf);
+  const { keys, regions } = useModel(orderedMap);
   const choices = keysSwitch(name);
   // The other pictures belong to a lesson, and have no switch.
   if (!choices.some(({ isOn }) => isOn)) return null;
@@ -77,7 +64,9 @@ function KeysHead({ name }: { readonly name: ViewName }) {
   return (
     <PictureHead
       title={t('{keys, plural, =0 {No keys} one {# key} other {# keys}}', { keys })}
-      about={t('in {regions, plural, one {# Region} other {# Regions}}', { regions })}
+      about={t('in {regions, plural, one {# Region} other {# Regions}}', {
+        regions: regions.length,
+      })}
     >
       {control}
     </PictureHead>

@@ -15,12 +15,11 @@ export function regionsAsked({ regions }: OrderedMap, { start, visited }: Walk):
 }
 
 export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
-  const keys = map.regions.reduce((sum, { entries }) => sum + entries.length, 0);
   if (walk === null)
     return verdict(
       rich(
         '{keys, plural, =0 {The map is empty} one {The map holds # key} other {The map holds # keys}}{regions, plural, one {} other {, in # Regions}}.',
-        { keys, regions: map.regions.length },
+        { keys: map.keys, regions: map.regions.length },
       ),
     );
   if (walk.visited.length === 0)

@@ -1,7 +1,7 @@
 // The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
 
-import { useMemo, useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
-import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
+import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { orderedMap, type MapKey, type OrderedMap } from '../../../projections/pd/ordered-map.ts';
 import { rangeName } from '../../../projections/picture/rows.ts';
@@ -21,19 +21,9 @@ import {
   type Row,
   type Walk,
 } from './map-model.ts';
-import {
-  Arrow,
-  Grip,
-  Heading,
-  KeyField,
-  RunButton,
-  ScrollingList,
-  useChoice,
-  useDrag,
-  useSight,
-  type PictureProps,
-  type Sight,
-} from './picture-parts.tsx';
+import { Grip, KeyField, RunButton, ScrollingList, useDrag, useSight } from './picture-parts.tsx';
+import type { PictureProps, Sight } from './picture-parts.tsx';
+import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, RegionBox, ReplicaCard } from './region-parts.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
@@ -55,11 +45,11 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
   // What the rows leave is for the Regions and, in a wide picture, the stores.
-  const rest = { wide: 404, medium: 230, narrow: 136 }[size];
+  const rest = { wide: 404, medium: 230, narrow: 146 }[size];
   const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
   const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
   const [pad, gap] = narrow || height < (tools ? 520 : 700) ? [2, 4] : [4, 10];
-  const lines = map.regions.reduce((sum, { entries }) => sum + entries.length, 1);
+  const lines = map.keys + 1;
   const room = height - head - 20 - map.regions.length * (2 * pad + gap);
   const fitting = Math.floor(room / lines);
   const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
@@ -67,43 +57,20 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   // A short map stands a little above the middle of the workbench's picture.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
-  const storesLeft = width - margin - 164;
-  return {
-    size,
-    margin,
-    left,
-    rowWidth,
-    storesLeft,
-    head,
-    pitch,
-    pad,
-    gap,
-    top,
-    least: map.regions.length === 1 && !narrow ? 132 : 60,
-  } as const;
+  const rowHeight = pitch - (pitch > 34 ? 4 : 2);
+  const least = map.regions.length === 1 && !narrow ? 132 : 60;
+  const columns = { size, width, margin, left, rowWidth } as const;
+  return { ...columns, head, top, rowHeight, pitch, pad, gap, least };
 }
 
-/** The visitor's own cursor, until a client's scan is newer. While a question is ahead, only a scan brings one. */
-function useCursor(map: OrderedMap, { question, step }: PictureProps) {
-  const scan = useModel(newestScan);
-  const [own, setOwn] = useChoice<Cursor>(`${step} ${scan?.op}`);
-  const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
-  const space = first?.space;
-  const key = first?.key;
-  const cursor = useMemo((): Cursor | null => {
-    if (question === 'open' || (question === 'ahead' && scan === null)) return null;
-    if (own !== null) return own;
-    return scan ?? (space === undefined || key === undefined ? null : { space, key, count: 1 });
-  }, [question, scan, own, space, key]);
-  const seek = (to: MapKey, count = 1) => setOwn({ space: to.space, key: to.key, count });
-  return { cursor, seek };
-}
-
-type Seek = ReturnType<typeof useCursor>['seek'];
+type Seek = (to: MapKey, count?: number) => void;
 
 export function MapView(props: PictureProps) {
   const map = useModel(orderedMap);
-  const { cursor, seek } = useCursor(map, props);
+  const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
+  const atFirst = useMemo(() => (first ? { ...first, count: 1 } : null), [first]);
+  const [cursor, choose] = useSeek<Cursor>(props, useModel(newestScan), atFirst);
+  const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
   const at = measuresOf(props, map);
   const { pitch, pad, gap, least } = at;
   const layout = useMemo(
@@ -127,16 +94,8 @@ export function MapView(props: PictureProps) {
         ? t('Each key that you write will appear here, in the order of its bytes.')
         : walkWords(walk),
   });
-  const style = {
-    paddingTop: at.top,
-    '--left': `${at.left}px`,
-    '--row-width': `${at.rowWidth}px`,
-    '--row-height': `${pitch - (pitch > 34 ? 4 : 2)}px`,
-    '--row-type': `${at.size === 'narrow' || pitch < 30 ? 14 : pitch < 38 ? 15 : pitch < 56 ? 17 : 20}px`,
-    '--margin': `${at.margin}px`,
-  } as CSSProperties;
   return (
-    <div className="keys-map" data-size={at.size} data-low={pitch < 38 || undefined} style={style}>
+    <RowsFrame at={at} gap={map.gap}>
       {at.head > 0 && <Headings map={map} at={at} />}
       <ScrollingList
         sight={sight}
@@ -182,53 +141,38 @@ export function MapView(props: PictureProps) {
         )}
       </ScrollingList>
       <PictureVerdict verdict={mapVerdict(map, walk)} />
-      {map.gap !== null && <p className="keys-note">{map.gap}</p>}
+
       <p className="unseen" role="status">
         {walk && walkWords(walk)}
       </p>
-    </div>
+    </RowsFrame>
   );
 }
 
 function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
   const regions = map.regions.length;
   const stores = new Set(map.regions.flatMap((region) => region.stores)).size;
-  const keys = map.regions.reduce((sum, { entries }) => sum + entries.length, 0);
   const isEverywhere = map.regions.every((region) => region.stores.length === stores);
+  const regionsTitle = t('{number} {count, plural, one {Region} other {Regions}}', {
+    number: counted(regions),
+    count: regions,
+  });
+  const storesTitle = t('{number} {count, plural, one {store} other {stores}}', {
+    number: counted(stores),
+    count: stores,
+  });
   return (
     <div className="keys-head" style={{ height: at.head }}>
-      <Heading
-        left={at.left}
-        title={t('One map')}
-        under={
-          map.spaces.length > 1
-            ? t('raw keys, then transactional')
-            : keys > 20
-              ? t('{count, plural, one {# key} other {# keys}}, sorted', { count: keys })
-              : t('sorted by key')
-        }
-      />
-      <Heading
-        left={at.left + at.rowWidth + 36}
-        title={capital(
-          t('{number} {count, plural, one {Region} other {Regions}}', {
-            number: counted(regions),
-            count: regions,
-          }),
-        )}
-        under={regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
-      />
+      <Heading left={at.left} title={t('One map')}>
+        {map.spaces.length > 1 ? t('raw keys, then transactional') : t('sorted by key')}
+      </Heading>
+      <Heading left={at.left + at.rowWidth + 36} title={capital(regionsTitle)}>
+        {regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
+      </Heading>
       {at.size === 'wide' && (
-        <Heading
-          left={at.storesLeft}
-          title={capital(
-            t('{number} {count, plural, one {store} other {stores}}', {
-              number: counted(stores),
-              count: stores,
-            }),
-          )}
-          under={isEverywhere ? t('each keeps a copy') : t('they share the copies')}
-        />
+        <Heading left={at.width - at.margin - 164} title={capital(storesTitle)}>
+          {isEverywhere ? t('each keeps a copy') : t('they share the copies')}
+        </Heading>
       )}
       <p className="keys-columns" aria-hidden="true">
         <span>{t('key')}</span>
@@ -369,10 +313,8 @@ function KeyRow({
   );
 }
 
-// Untranslated: this is the name of an iterator’s method.
-const SEEK = 'Seek';
-// Untranslated: this is the name of an iterator’s method.
-const NEXT = 'Next';
+// Untranslated: these are the names of an iterator’s methods.
+const [SEEK, NEXT] = ['Seek', 'Next'];
 
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
@@ -390,9 +332,6 @@ interface IteratorProps {
 function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean }) {
   const { walk, layout, at, seek, readOnly } = props;
   const { start } = walk;
-  // Half of an escape such as \x6 must stay as it was typed.
-  const [draft, setDraft] = useState('');
-  const text = bytesOfPrintable(draft) === start.key ? draft : printable(start.key);
   const drag = useDrag(({ y }) => {
     const under = layout.rows.findLast((row) => row.y <= y) ?? layout.rows[0];
     if (under !== undefined && under !== start) seek(under);
@@ -415,13 +354,10 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
         {SEEK}
         <KeyField
           aria-description={t('Up and Down move to another key. Enter calls Next.')}
-          value={text}
+          value={start.key}
           readOnly={readOnly}
           onKeyDown={onKeyDown}
-          onChange={({ target: { value } }) => {
-            setDraft(value);
-            seek({ space: start.space, key: bytesOfPrintable(value) });
-          }}
+          onType={(key) => seek({ space: start.space, key })}
         />
       </label>
     </div>
@@ -431,19 +367,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
 /** One arc for each step of the iterator, and the button for the next. */
 function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
   const { start, visited, next } = walk;
-  const half = (at.pitch - (at.pitch > 34 ? 4 : 2)) / 2;
-  const x = at.left - 2;
-  const reach = at.size === 'narrow' ? 20 : 34;
-  const arc = (from: Row, to: Row, tone: 'commit' | 'plain') => (
-    <Arrow
-      key={to.y}
-      x={x}
-      reach={reach}
-      tone={tone}
-      from={from.y + half + 6}
-      to={to.y + half - 3}
-    />
-  );
+  const half = at.rowHeight / 2;
   const steps = visited
     .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))
     .filter(({ from, to }) => from !== to && sight.shows(from.y, to.y));
@@ -457,19 +381,11 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
     below(last.y + at.pitch + half - 8) + 6,
     lastLabel === undefined ? 0 : labelAt(lastLabel.from, lastLabel.to) + 28,
   );
+  const arcs = steps.map(({ from, to }) => ({ from: from.y, to: to.y }));
+  const ahead = next === null || next === last ? [] : [{ from: last.y, to: next.y, isAhead: true }];
   return (
     <>
-      <svg className="keys-arrows" aria-hidden="true">
-        <Arrow
-          x={x}
-          from={start.y + half}
-          to={start.y + half}
-          reach={at.left - at.margin - 60}
-          tone="ink"
-        />
-        {steps.map(({ from, to }) => arc(from, to, 'commit'))}
-        {next !== null && next !== last && arc(last, next, 'plain')}
-      </svg>
+      <SeekArrows at={at} sought={start.y} steps={[...arcs, ...ahead]} />
       {steps.map(({ from, to, isFirst }) => (
         <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">
           <strong>{isFirst ? t('lands on {key}', { key: shown(to.key) }) : NEXT}</strong>

@@ -1,4 +1,4 @@
-// What the pictures of keys share: their props, a list that draws only what is in sight, dragging, fields and arrows.
+// What the pictures of keys share: their props, a list that draws only what is in sight, dragging, and a field for a key.
 
 import {
   useLayoutEffect,
@@ -10,6 +10,8 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
 import { GRIP_PATH } from '../../components/icon.tsx';
@@ -129,58 +131,39 @@ export function useDrag(move: (pull: Pull) => void, value = 0): DOMAttributes<El
   };
 }
 
-/** A field for a key inside a pill, as wide as its text. */
-export const KeyField = (props: ComponentProps<'input'> & { value: string }): ReactNode => (
-  <input
-    className="keys-field"
-    style={{ width: `${Math.max(3, lengthInLetters(props.value)) + 0.5}ch` }}
-    spellCheck={false}
-    autoCapitalize="none"
-    autoComplete="off"
-    onFocus={({ target }) => target.select()}
-    {...props}
-  />
-);
+interface FieldProps extends ComponentProps<'input'> {
+  readonly value: Bytes;
+  readonly onType: (key: Bytes) => void;
+}
+
+/** A field for a key, as wide as its text. */
+export function KeyField({ value, onType, ...rest }: FieldProps): ReactNode {
+  // Half of an escape such as \x6 must stay as it was typed.
+  const [draft, setDraft] = useState('');
+  const text = bytesOfPrintable(draft) === value ? draft : printable(value);
+  return (
+    <input
+      className="keys-field"
+      style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
+      value={text}
+      spellCheck={false}
+      autoCapitalize="none"
+      autoComplete="off"
+      onFocus={({ target }) => target.select()}
+      onChange={({ target }) => {
+        setDraft(target.value);
+        onType(bytesOfPrintable(target.value));
+      }}
+      {...rest}
+    />
+  );
+}
 
 export const Grip = () => (
   <svg className="keys-grip" viewBox="0 0 8 14" aria-hidden="true">
     <path d={GRIP_PATH} />
   </svg>
 );
-
-interface ArrowProps {
-  /** The tip points right, at this x. */
-  readonly x: number;
-  readonly from: number;
-  readonly to: number;
-  /** How far it swings out to the left; where `from` and `to` are equal, its length. */
-  readonly reach: number;
-  readonly tone: 'ink' | 'commit' | 'plain';
-}
-
-export function Arrow({ x, from, to, reach, tone }: ArrowProps) {
-  const out = x - reach * 1.3;
-  const line =
-    from === to
-      ? `M${x - reach} ${to}H${x - 8}`
-      : `M${x} ${from}C${out} ${from} ${out} ${to} ${x - 8} ${to}`;
-  return (
-    <g className="keys-arrow" data-tone={tone}>
-      <path d={line} />
-      <path d={`M${x} ${to}l-9 -4.5v9z`} />
-    </g>
-  );
-}
-
-/** A column's heading, with a line below it. */
-export function Heading(props: { left: number; title: string; under?: string | undefined }) {
-  return (
-    <p className="keys-heading" style={{ left: props.left }}>
-      <strong>{props.title}</strong>
-      {props.under}
-    </p>
-  );
-}
 
 /** Runs console lines, as if they were typed, and lets time run. */
 export function useRunLines(): (lines: readonly string[]) => Promise<void> {

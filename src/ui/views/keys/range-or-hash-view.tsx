@@ -1,11 +1,18 @@
 // Two clusters side by side: the page's own, which places keys by range, and a second one that gets the same requests and
 // places keys by their hash.
 
-import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import {
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type CSSProperties,
+  type ReactNode,
+} from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
+import { placementOf, type Placement, type ScanRange } from '../../../projections/pd/placement.ts';
 import { rowNames } from '../../../projections/picture/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -24,18 +31,11 @@ const placed = (world: World): Placement => placementOf(world);
 const namesOf = (world: World): string[][] =>
   mapRegions(world).map(({ region }) => rowNames(region));
 
-/** A scan's two keys, as they were typed. */
-type Typed = readonly [from: string, to: string];
-
-function trialsOf(live: Placement, typed: Typed | null): Trial[] {
-  const scan =
-    live.scan === null || typed === null
-      ? live.scan
-      : { ...live.scan, from: bytesOfPrintable(typed[0]), to: bytesOfPrintable(typed[1]) };
+function trialsOf(live: Placement, typed: ScanRange | null): Trial[] {
   const trial = {
     borders: live.regions.flatMap(({ from }) => from ?? []),
     keys: live.regions.flatMap(({ keys }) => keys),
-    scan,
+    scan: typed ?? live.scan,
     written: live.written,
   };
   // A typed scan runs on a copy, so that the lesson's own cluster stays as its script left it.
@@ -48,7 +48,7 @@ function trialsOf(live: Placement, typed: Typed | null): Trial[] {
 export function RangeOrHashView({ width, height, question, step, wall }: PictureProps) {
   const live = useModel(placed);
   const ranges = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
-  const [edited, setEdited] = useChoice<Typed>(step);
+  const [edited, setEdited] = useChoice<ScanRange>(step);
   const [pointed, point] = useState<Bytes | null>(null);
   // A phone has room for the scan or for the writes: the writes, until the visitor takes up the scan again.
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
@@ -57,9 +57,10 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   const [[hashed, copy], isBehind] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
   const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
   const byHash = hashed?.ok === true ? hashed.placement : null;
+  const hashes = byHash?.regions.map((_, hash, all) =>
+    all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
+  );
   const narrow = width < 600;
-  const scan =
-    live.scan && (typed ?? ([printable(live.scan.from), printable(live.scan.to)] as const));
   const deepest = Math.max(
     ...[live, byHash].flatMap((side) => side?.regions.map(({ keys }) => keys.length) ?? []),
     3,
@@ -81,8 +82,12 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     '--deepest': deepest,
     '--most': most,
   } as CSSProperties;
+  const resting = t(
+    'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
+    { keys: live.regions.flatMap(({ keys }) => keys).length, regions: live.regions.length },
+  );
   const shared = {
-    scan,
+    scan: typed ?? live.scan,
     narrow,
     pointed,
     point,
@@ -105,28 +110,15 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
       <Side
         by="hash"
         placement={byHash}
-        labels={
-          byHash?.regions.map((_, hash, all) =>
-            all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
-          ) ?? []
-        }
+        labels={hashes ?? []}
         problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
         {...shared}
       />
       {/* From the first scan on, each cluster has a verdict of its own. */}
-      {live.scan === null && <PictureVerdict verdict={restingWords(live)} />}
+      {live.scan === null && <PictureVerdict verdict={resting} />}
     </div>
   );
 }
-
-const restingWords = ({ regions }: Placement): string =>
-  t(
-    'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
-    {
-      keys: regions.reduce((sum, { keys }) => sum + keys.length, 0),
-      regions: regions.length,
-    },
-  );
 
 interface SideProps {
   readonly by: 'range' | 'hash';
@@ -134,19 +126,14 @@ interface SideProps {
   /** Why there is no placement. */
   readonly problem?: string;
   readonly labels: readonly string[];
-  readonly scan: Typed | null;
+  readonly scan: ScanRange | null;
   readonly narrow: boolean;
   readonly prefersScan: boolean;
   readonly onFocus: () => void;
   readonly pointed: Bytes | null;
   readonly point: (key: Bytes | null) => void;
-  readonly onEdit: ((scan: Typed) => void) | null;
+  readonly onEdit: ((scan: ScanRange) => void) | null;
 }
-
-const EXPLAINED = {
-  range: (): string => t('The key’s place in the order picks the Region, as in TiKV.'),
-  hash: (): string => t('A number computed from the key picks the Region.'),
-};
 
 function Side(props: SideProps) {
   const { by, placement, problem, scan, narrow, prefersScan, onEdit, onFocus } = props;
@@ -155,6 +142,16 @@ function Side(props: SideProps) {
   const showsScan = !narrow || !hasWrites || prefersScan;
   const title = by === 'range' ? t('By range') : t('By hash');
   const asked = regions.filter((region) => region.asked).length;
+  const field = (end: 'from' | 'to', name: string): ReactNode =>
+    scan && (
+      <KeyField
+        aria-label={name}
+        value={scan[end]}
+        maxLength={64}
+        readOnly={onEdit === null}
+        onType={(key) => onEdit?.({ ...scan, [end]: key })}
+      />
+    );
   return (
     <section
       className="keys-side"
@@ -164,8 +161,19 @@ function Side(props: SideProps) {
     >
       <header>
         <h2 data-names={`mark:${by}`}>{title}</h2>
-        <p className="keys-explained">{EXPLAINED[by]()}</p>
-        {scan !== null && <ScanField scan={scan} onEdit={onEdit} onFocus={onFocus} />}
+        <p className="keys-explained">
+          {by === 'range'
+            ? t('The key’s place in the order picks the Region, as in TiKV.')
+            : t('A number computed from the key picks the Region.')}
+        </p>
+        {scan !== null && (
+          <p className="keys-pill" data-names="mark:scan" onFocus={onFocus}>
+            {sentence('Scan {from} up to {to}', {
+              from: field('from', t('Scan from')),
+              to: field('to', t('Scan up to')),
+            })}
+          </p>
+        )}
       </header>
       {placement === null && <p className="keys-note">{problem}</p>}
       {placement !== null && showsScan && (
@@ -188,44 +196,27 @@ function Side(props: SideProps) {
   );
 }
 
-function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed }) {
-  const { scan, onEdit, onFocus } = props;
-  const field = (text: string, name: string, withText: (text: string) => Typed) => (
-    <KeyField
-      aria-label={name}
-      value={text}
-      maxLength={64}
-      readOnly={onEdit === null}
-      onChange={({ target }) => onEdit?.(withText(target.value))}
-    />
-  );
-  return (
-    <p className="keys-pill" data-names="mark:scan" onFocus={onFocus}>
-      {sentence('Scan {from} up to {to}', {
-        from: field(scan[0], t('Scan from'), (from) => [from, scan[1]]),
-        to: field(scan[1], t('Scan up to'), (to) => [scan[0], to]),
-      })}
-    </p>
-  );
-}
-
 /** One arrow from the scan to each Region that has served it. */
 function Requests({ placement: { regions } }: { placement: Placement }) {
   const asked = regions.flatMap(({ asked: is }, i) =>
-    is ? [(100 * (i + 0.5)) / regions.length] : [],
+    is ? (100 * (i + 0.5)) / regions.length : [],
   );
   return (
-    <div className="keys-requests" aria-hidden="true">
-      <svg viewBox="0 0 100 10" preserveAspectRatio="none">
-        {asked.map((x) => {
-          const from = Math.abs(x - 50) < 15 && asked.length === 1 ? x : 50 + (x - 50) / 4;
-          return <path key={x} d={`M${from} 0C${from} 6 ${x} 2 ${x} 9`} />;
-        })}
-      </svg>
-      {asked.map((x) => (
-        <i key={x} style={{ left: `${x}%` }} />
-      ))}
-    </div>
+    <svg className="keys-requests" aria-hidden="true">
+      {asked.map((x) => {
+        const from = Math.abs(x - 50) < 15 && asked.length === 1 ? x : 50 + (x - 50) / 4;
+        return (
+          <g key={x}>
+            <svg viewBox="0 0 100 10" preserveAspectRatio="none">
+              <path d={`M${from} 0C${from} 6 ${x} 2 ${x} 9`} />
+            </svg>
+            <svg x={`${x}%`} y="100%" overflow="visible">
+              <polygon points="0 -2 -5 -11 5 -11" />
+            </svg>
+          </g>
+        );
+      })}
+    </svg>
   );
 }
 

@@ -30,6 +30,9 @@ export interface VersionRow {
   readonly from: number;
   readonly to: number | null;
   readonly removed: boolean;
+  /** Of the transaction that wrote it. */
+  readonly startTs: number;
+  readonly commitTs: number;
 }
 
 /** A read of a key, at a position among PD's timestamps. */
@@ -47,7 +50,8 @@ export interface RowsOnDiskModel {
 }
 
 /** A timestamp that is too old to have a position comes before all that have one. */
-const positionOf = (world: World, ts: PlainTs): number => placeOf(world.transactions, ts) ?? 0;
+export const positionOf = (world: World, ts: PlainTs): number =>
+  placeOf(world.transactions, ts) ?? 0;
 
 export function rowsOnDiskModel(world: World): RowsOnDiskModel {
   const { pd, transactions } = world;
@@ -62,40 +66,42 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
 const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
-function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
+/** The rows of one key: its lock, and then its records, newest first. */
+export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
-  const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
-    id: rowId(kind, ts, key),
+  type Stamps = Readonly<Record<'startTs' | 'commitTs', PlainTs>>;
+  const row = (
+    kind: VersionRow['kind'],
+    { startTs, commitTs }: Stamps,
+    value: string,
+  ): VersionRow => ({
+    id: rowId(kind, commitTs, key),
     key,
     kind,
     value,
-    suffix: ` @${tsWord(world, ts)}`,
-    from: positionOf(world, ts),
+    suffix: kind === 'lock' || kind === 'more' ? '' : ` @${tsWord(world, commitTs)}`,
+    from: positionOf(world, commitTs),
     to: null,
     removed: false,
+    startTs: Number(startTs),
+    commitTs: Number(commitTs),
   });
-  const version = (ts: PlainTs, value: Bytes | null) =>
-    value === null ? row('deleted', ts, t('deleted')) : row('value', ts, shown(value));
-  // Untranslated: this is TiKV’s identifier.
-  const put = 'Put';
-  // Untranslated: this is TiKV’s identifier.
-  const rollback = 'Rollback';
+  const version = (stamps: Stamps, value: Bytes | null) =>
+    value === null ? row('deleted', stamps, t('deleted')) : row('value', stamps, shown(value));
+  // Untranslated: these are TiKV’s identifiers.
+  const [put, rollback] = ['Put', 'Rollback'];
   const rows = [
     ...writes.map((write) =>
       isVersion(write)
-        ? version(write.commitTs, write.writeType === put ? valueOf(versions, write) : null)
-        : row(
-            'marker',
-            write.commitTs,
-            write.writeType === rollback ? t('rollback') : t('no change'),
-          ),
+        ? version(write, write.writeType === put ? valueOf(versions, write) : null)
+        : row('marker', write, write.writeType === rollback ? t('rollback') : t('no change')),
     ),
-    ...collected.map(({ commitTs, value }) => ({ ...version(commitTs, value), removed: true })),
+    ...collected.map((gone) => ({ ...version(gone, gone.value), removed: true })),
   ].toSorted((a, b) => b.from - a.from);
   return [
-    ...(lock === null ? [] : [{ ...row('lock', lock.startTs, t('locked')), suffix: '' }]),
+    ...(lock === null ? [] : [row('lock', { ...lock, commitTs: lock.startTs }, t('locked'))]),
     ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
-    ...(dropped === 0 ? [] : [{ ...row('more', 0, t('older: not shown')), suffix: '' }]),
+    ...(dropped === 0 ? [] : [row('more', { startTs: 0, commitTs: 0 }, t('older: not shown'))]),
   ];
 }
 
@@ -132,8 +138,8 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
   const ended = (outcome: Landing['outcome'], label: string, sentence: string): Landing => ({
     outcome,
     label,
-    row: null,
     sentence,
+    row: null,
   });
   if (ts < world.pd.safePoint)
     return ended(
@@ -219,6 +225,8 @@ export function withSought(
     from: at,
     to: null,
     removed: false,
+    startTs: 0,
+    commitTs: 0,
   };
   return { rows: rows.toSpliced(place, 0, sought), place };
 }

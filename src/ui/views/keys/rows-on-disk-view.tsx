@@ -1,26 +1,19 @@
 // The ordered map with one row per version, newest first: where a read's Seek lands, which reads see each row, and what
 // garbage collection has removed.
 
-import { useMemo, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
+import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { freeNames, kindOfKey } from '../../../projections/actions/key-kinds.ts';
-import type { KeyState } from '../../../projections/picture/parts.ts';
+
 import { shortKey } from '../../../projections/picture/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { Slider } from '../../components/slider.tsx';
+
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useModel } from '../../state/cluster/live.ts';
-import {
-  Arrow,
-  Heading,
-  RunButton,
-  ScrollingList,
-  useChoice,
-  useSight,
-  type PictureProps,
-} from './picture-parts.tsx';
+import { RunButton, ScrollingList, useSight, type PictureProps } from './picture-parts.tsx';
+import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
 import {
   hasBar,
   landingOf,
@@ -32,7 +25,6 @@ import {
   type Landing,
   type Reading,
   type VersionRow,
-  type RowsOnDiskModel,
 } from './rows-on-disk-model.ts';
 import {
   Plate,
@@ -42,6 +34,7 @@ import {
   SafeGround,
   SafeWords,
   VersionBar,
+  versionState,
   type ReadProps,
 } from './time-axis.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
@@ -69,20 +62,13 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
   const margin = { wide: 32, medium: 12, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 200, medium: 156, narrow: 132 }[size];
   const rowWidth = { wide: 208, medium: 160, narrow: Math.min(200, width - left - 100) }[size];
-  const head = narrow ? 44 : height >= 700 ? 152 : 104;
-  const fitting = Math.floor((height - head - (narrow ? 42 : 72)) / (rows + 1.5));
+  const head = narrow ? 64 : height >= 700 ? 140 : 108;
+  const fitting = Math.floor((height - head - (narrow ? 28 : 72)) / (rows + 1.5));
   const pitch = fitting < 14 ? 36 : Math.max(wall ? 22 : 28, Math.min(narrow ? 44 : 84, fitting));
   const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
-  const type =
-    narrow || rowHeight < 28
-      ? 14
-      : size === 'medium' || rowHeight < 36
-        ? 15
-        : rowHeight < 54
-          ? 17
-          : 20;
   const [from, to] = span;
-  const start = left + rowWidth + 24;
+  // A narrow picture has no bars, so its ruler takes the whole width.
+  const start = narrow ? margin : left + rowWidth + 24;
   const step = (width - margin - start - 16) / (to - from + 0.6);
   const axis = {
     range: { from, to },
@@ -90,24 +76,18 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
     right: width - margin,
     pitch: step,
     bar: Math.min(40, rowHeight),
-    type: Math.min(17, type),
+    type: Math.min(17, rowType({ size, rowHeight })),
     x: (position: number) => start + 16 + (position - from) * step,
   };
-  return { size, margin, left, rowWidth, head, pitch, rowHeight, type, axis };
-}
-
-/** The visitor's own read, until a client's is newer. While a question is ahead, only a client's read is drawn. */
-function useReading({ rows, newest }: RowsOnDiskModel, { question, step }: PictureProps) {
-  const read = useModel(newestRead);
-  const [own, choose] = useChoice<Reading>(`${step} ${read?.op}`);
-  const hidden = question === 'open' || (question === 'ahead' && read === null);
-  const first = rows[0] && { key: rows[0].key, at: newest };
-  return { reading: hidden || first === undefined ? null : (own ?? read ?? first), choose };
+  return { size, margin, left, rowWidth, head, pitch, rowHeight, axis } as const;
 }
 
 export function RowsOnDiskView(props: PictureProps) {
   const model = useModel(rowsOnDiskModel);
-  const { reading, choose } = useReading(model, props);
+  const { safePoint, newest } = model;
+  const first = model.rows[0] ? { key: model.rows[0].key, at: newest } : null;
+  const read = useModel(newestRead);
+  const [reading, choose] = useSeek<Reading>(props, first && read, first);
   const key = reading?.key ?? null;
   const position = reading?.at ?? 0;
   const landing = useModel(
@@ -125,25 +105,17 @@ export function RowsOnDiskView(props: PictureProps) {
     `${position} ${key}`,
   );
   const height = (tops.at(-1) ?? 0) + at.pitch;
-  const { safePoint, newest } = model;
-  const style = {
-    '--left': `${at.left}px`,
-    '--row-width': `${at.rowWidth}px`,
-    '--row-height': `${at.rowHeight}px`,
-    '--margin': `${at.margin}px`,
-    '--row-type': `${at.type}px`,
-  } as CSSProperties;
   const { axis } = at;
   const bars = at.size !== 'narrow' && rows.length > 0;
-  const { from: first, to: last } = axis.range;
+  const { from, to } = axis.range;
   const line: ReadProps | null = reading && {
     axis,
-    reading: { read: position, first, last },
-    onRead: (to) => choose({ ...reading, at: Math.max(first, Math.min(last, to)) }),
+    reading: { read: position, first: from, last: to },
+    onRead: (wanted) => choose({ ...reading, at: Math.max(from, Math.min(to, wanted)) }),
   };
   const changeKey = (event: KeyboardEvent): void => {
     if (key === null || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
-    // This also keeps the slider from taking these keys for a step in time.
+
     event.preventDefault();
     const row =
       event.key === 'ArrowUp'
@@ -158,15 +130,34 @@ export function RowsOnDiskView(props: PictureProps) {
   });
   const collectTo = Math.min(position, newest);
   return (
-    <div
-      className="keys-versions"
-      data-size={at.size}
-      data-low={at.rowHeight < 36 || undefined}
-      style={style}
-    >
-      <Head at={at} line={line} says={landing?.sentence ?? ''} onKeyDown={changeKey}>
-        {bars && <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />}
-      </Head>
+    <RowsFrame at={at} gap={model.gap}>
+      <div className="keys-head" style={{ height: at.head }}>
+        {at.size !== 'narrow' && (
+          <>
+            <Heading left={at.left} title={t('The same map')}>
+              {t('by key, then newest first')}
+            </Heading>
+            <Heading left={axis.left} title={t('Which reads see each row')}>
+              {at.head > 110 && t('by timestamp')}
+            </Heading>
+            <p className="keys-columns" aria-hidden="true">
+              <span>{t('key @timestamp')}</span>
+              <span>{t('value')}</span>
+            </p>
+          </>
+        )}
+        {rows.length > 0 && (
+          <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />
+        )}
+        {line !== null && (
+          <ReadHandle
+            {...line}
+            aria-description={t('Up and Down pick another key.')}
+            aria-valuetext={landing?.sentence}
+            onKeyDown={changeKey}
+          />
+        )}
+      </div>
       <ScrollingList sight={sight} name={t('Versions, by key and newest first')} style={{ height }}>
         {bars && <SafeGround axis={axis} safePoint={safePoint} />}
         {bars && line !== null && <ReadLine {...line} height={keyEnd} />}
@@ -211,8 +202,7 @@ export function RowsOnDiskView(props: PictureProps) {
         )}
       </div>
       <PictureVerdict verdict={landing?.sentence ?? versionsVerdict(model)} />
-      {model.gap !== null && <p className="keys-note">{model.gap}</p>}
-    </div>
+    </RowsFrame>
   );
 }
 
@@ -225,70 +215,6 @@ function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
 /** A row of another key picks that key. One of the same key moves the read to where it sees that row. */
 const readingOf = ({ key, from }: VersionRow, now: Reading): Reading =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };
-
-interface HeadProps {
-  readonly at: Measures;
-  readonly line: ReadProps | null;
-  readonly says: string;
-  readonly onKeyDown: (event: KeyboardEvent) => void;
-  readonly children: ReactNode;
-}
-
-function Head({ at, line, says, onKeyDown, children }: HeadProps): ReactNode {
-  if (at.size === 'narrow')
-    return (
-      <div className="keys-head keys-slider" style={{ height: at.head }}>
-        <strong>
-          {line === null
-            ? t('By key, then newest first')
-            : t('Read at {at}', { at: line.reading.read })}
-        </strong>
-        {line !== null && (
-          <Slider
-            className="slider"
-            name={t('Read at timestamp')}
-            min={line.reading.first}
-            max={line.reading.last}
-            value={line.reading.read}
-            says={says}
-            onChoose={line.onRead}
-            onKeyDown={onKeyDown}
-          />
-        )}
-      </div>
-    );
-  return (
-    <div className="keys-head" style={{ height: at.head }}>
-      <Heading left={at.left} title={t('The same map')} under={t('by key, then newest first')} />
-      <Heading
-        left={at.axis.left}
-        title={t('Which reads see each row')}
-        under={at.head > 110 ? t('by timestamp') : undefined}
-      />
-      <p className="keys-columns" aria-hidden="true">
-        <span>{t('key @timestamp')}</span>
-        <span>{t('value')}</span>
-      </p>
-      {children}
-      {line !== null && (
-        <ReadHandle
-          {...line}
-          aria-description={t('Up and Down pick another key.')}
-          aria-valuetext={says}
-          onKeyDown={onKeyDown}
-        />
-      )}
-    </div>
-  );
-}
-
-const STATES: Readonly<Record<string, KeyState>> = {
-  value: 'applied',
-  deleted: 'applied',
-  found: 'committed',
-  lock: 'locked',
-  removed: 'not-kept',
-};
 
 interface ItemProps {
   readonly row: VersionRow;
@@ -304,7 +230,7 @@ interface ItemProps {
 function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: ItemProps): ReactNode {
   const { axis } = at;
   const mark = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
-  const state = STATES[mark] ?? 'absent';
+  const state = versionState(row, readAt !== null);
   const stays = stayWords(row, safePoint);
   const bar = at.size !== 'narrow' && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
@@ -338,20 +264,19 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
             span={row}
             plate={plate}
             state={state}
-            value={row.removed ? t('removed') : plate ? '' : row.value}
+            value={plate ? '' : row.value}
           />
           {plate !== null && <Plate axis={axis} plate={plate} tone="commit" />}
         </div>
       )}
-      {stays !== null && (
+      {(stays !== null || row.removed) && (
         <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, axis.right - 64) } : {}}>
-          <strong>{t('Must stay')}</strong>{' '}
+          {row.removed ? t('removed') : <strong>{t('Must stay')}</strong>}{' '}
           <small className={noteRoom < 160 || at.rowHeight < 32 ? 'unseen' : undefined}>
             {stays}
           </small>
         </p>
       )}
-      {row.removed && <span className={bar ? 'unseen' : 'keys-stays'}>{t('removed')}</span>}
     </li>
   );
 }
@@ -369,7 +294,7 @@ interface MarksProps {
 function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
   const sought = rows[place];
   if (sought === undefined) return null;
-  const middle = (i: number) => (tops[i] ?? 0) + at.rowHeight / 2;
+  const topOf = (i = 0): number => tops[i] ?? 0;
   const landed = rows.findIndex(({ id }) => id === landing.row);
   const placesOf = (is: (row: VersionRow, i: number) => boolean) =>
     rows.flatMap((row, i) => (row.key === sought.key && is(row, i) ? [i] : []));
@@ -385,14 +310,14 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       <p
         className="keys-bracket"
         style={{
-          top: tops[places[0] ?? 0],
-          height: middle(places.at(-1) ?? 0) - middle(places[0] ?? 0) + at.rowHeight,
+          top: topOf(places[0]),
+          height: topOf(places.at(-1)) - topOf(places[0]) + at.rowHeight,
         }}
       >
         {words}
       </p>
     );
-  const x = at.left - 2;
+  const steps = landed > place ? [{ from: topOf(place), to: topOf(landed) }] : [];
   return (
     <div aria-hidden="true">
       {bracket(
@@ -403,20 +328,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
         removed,
         at.pitch * removed.length < 56 ? t('Removed') : t('Removed: no read\ncan see them now'),
       )}
-      <svg className="keys-arrows">
-        {!isRejected && (
-          <Arrow x={x} from={middle(place)} to={middle(place)} reach={80} tone="ink" />
-        )}
-        {landed > place && (
-          <Arrow
-            x={x}
-            from={middle(place) + 8}
-            to={middle(landed)}
-            reach={at.size === 'narrow' ? 18 : 32}
-            tone="commit"
-          />
-        )}
-      </svg>
+      <SeekArrows at={at} sought={isRejected ? null : topOf(place)} steps={steps} />
       <div className="keys-seek" style={{ top: tops[place] }}>
         <p className="keys-pill" data-names="mark:seek" data-outcome={landing.outcome}>
           {t('Seek')}{' '}
@@ -426,9 +338,9 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       <p
         className="keys-step keys-landing"
         data-outcome={landing.outcome}
-        style={{ top: middle(place) + Math.max(22, at.pitch - 18) }}
+        style={{ top: topOf(place) + at.rowHeight / 2 + Math.max(22, at.pitch - 18) }}
       >
-        <strong>{landing.label}</strong>
+        <strong>{landing.label.replace(' @', '\u00a0@')}</strong>
       </p>
     </div>
   );

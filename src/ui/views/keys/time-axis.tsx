@@ -1,16 +1,12 @@
 // What Rows on disk and Versions draw along their timestamps: the ruler, the read line, the safe point, and versions as bars.
 
-import {
-  useState,
-  type ComponentProps,
-  type KeyboardEvent,
-  type PointerEvent,
-  type ReactNode,
-} from 'react';
+import { useState, type ComponentProps, type PointerEvent, type ReactNode } from 'react';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
+import type { KeyState } from '../../../projections/picture/parts.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import type { Range } from '../../state/selection/versions-store.ts';
+import type { VersionRow } from './rows-on-disk-model.ts';
 import { Grip, useDrag } from './picture-parts.tsx';
 import {
   clampedX,
@@ -82,22 +78,17 @@ export interface ReadProps {
 const useReadDrag = ({ axis, reading, onRead }: ReadProps): ReturnType<typeof useDrag> =>
   useDrag(({ dx, held }) => onRead(Math.round(held + dx / axis.pitch)), reading.read);
 
-const KEY_STEPS: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowDown: -1,
-  ArrowRight: 1,
-  ArrowUp: 1,
-  PageDown: -10,
-  PageUp: 10,
-};
+const ARROWS = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 };
 
 /** The handle stands above the ruler, and has the keys of a slider unless `onKeyDown` takes them first. */
 export function ReadHandle(props: ReadProps & ComponentProps<'div'>): ReactNode {
   const { axis, reading, onRead, onKeyDown, ...rest } = props;
   const { read, first, last } = reading;
-  const onKey = (event: KeyboardEvent<HTMLDivElement>): void => {
+  const onKey: typeof onKeyDown = (event) => {
     onKeyDown?.(event);
-    const by = { ...KEY_STEPS, Home: first - read, End: last - read }[event.key];
+    const by = { ...ARROWS, PageDown: -10, PageUp: 10, Home: first - read, End: last - read }[
+      event.key
+    ];
     if (by === undefined || event.defaultPrevented) return;
     event.preventDefault();
     onRead(read + by);
@@ -111,7 +102,7 @@ export function ReadHandle(props: ReadProps & ComponentProps<'div'>): ReactNode 
       aria-valuemin={Math.min(first, read)}
       aria-valuemax={Math.max(last, read)}
       aria-valuenow={read}
-      style={{ left: Math.min(clampedX(axis, read), axis.right - 60) }}
+      style={{ left: Math.max(70, Math.min(clampedX(axis, read), axis.right - 60)) }}
       onKeyDown={onKey}
       {...useReadDrag({ axis, reading, onRead })}
       {...rest}
@@ -187,6 +178,12 @@ export function Plate({ axis, plate, tone, ...rest }: PlateProps): ReactNode {
   );
 }
 
+export function versionState({ kind, removed }: VersionRow, isFound: boolean): KeyState {
+  if (removed) return 'not-kept';
+  if (isFound) return 'committed';
+  return kind === 'value' ? 'applied' : kind === 'lock' ? 'locked' : 'absent';
+}
+
 interface BarProps extends ComponentProps<typeof KeyTile> {
   readonly axis: TimeAxis;
   /** The newest version has no end. */
@@ -213,14 +210,13 @@ export function VersionBar({
   const [middle, half] = plate ? [axis.x(plate.at), plateWidth(axis, plate) / 2] : [Infinity, 0];
   const short = valueWidth(axis, value) + 16;
   const whole = short + (lengthInLetters(name ?? '') * 0.6 + 1) * axis.type;
-  const sides = [
-    [left, Math.min(end, middle - half)],
-    [Math.max(left, middle + half), end],
-  ] as const;
-  const side = sides.find(([from, to]) => to - from >= Math.min(short, 72));
-  const [from, to] = side ?? [left, left];
+  const [before, after] = [Math.min(end, middle - half), Math.max(left, middle + half)];
+  // Right after the plate, a value without its name would only repeat the plate.
+  const isAfter = before - left < Math.min(short, 72);
+  const [from, to] = isAfter ? [after, end] : [left, before];
+  const fits = to - from >= (from > left ? whole : Math.min(short, 72));
   const hasName = name !== undefined && to - from >= whole;
-  const paddingInline = side
+  const paddingInline = fits
     ? `${from - left + 7}px ${right - Math.min(to, from + whole) + 5}px`
     : 0;
   return (
@@ -228,7 +224,7 @@ export function VersionBar({
       isRow
       className="keys-bar"
       {...(hasName && { name })}
-      value={side && value}
+      value={fits ? value : undefined}
       style={{ left, width: right - left, height: axis.bar, fontSize: axis.type, paddingInline }}
       {...tile}
     />

@@ -12,9 +12,9 @@ export const HEAD = 88;
 const FOOT = 38;
 
 /** Room for the names of Regions and keys on the left, and for the values of the newest versions on the right. */
-const NAMES = { desk: 232, phone: 84 };
+const NAMES = { desk: 232, phone: 96 };
 const BEFORE = 22;
-const NOW = { desk: 92, phone: 40 };
+const NOW = 92;
 /** So close can timestamps be and have room for a value; so far apart are a few of them. */
 const PITCH_LEAST = 26;
 const PITCH_MOST = 200;
@@ -42,16 +42,21 @@ export interface AxisInput {
 }
 
 export function newAxis({ width, height, phone, keys, all, range, read }: AxisInput): Axis {
-  const look = phone ? 'phone' : 'desk';
-  const left = NAMES[look];
+  const left = phone ? NAMES.phone : NAMES.desk;
   const right = width - (phone ? 8 : 24);
-  const room = Math.max(1, right - left - BEFORE - NOW[look]);
+  const room = Math.max(1, right - left - BEFORE - NOW);
   const shown = phone
     ? { from: read - PHONE_COLUMNS / 2, to: read + PHONE_COLUMNS / 2 }
     : (range ?? { from: Math.max(all.from, all.to - Math.floor(room / PITCH_LEAST)), to: all.to });
+  const span = shown.to - shown.from;
+  // The newest version gets at least the width of one timestamp.
   const pitch = phone
     ? (right - left) / PHONE_COLUMNS
-    : Math.min(range === null ? PITCH_MOST : room, room / Math.max(1, shown.to - shown.from));
+    : Math.min(
+        range === null ? PITCH_MOST : room,
+        room / Math.max(1, span),
+        (room + NOW) / (span + 1),
+      );
   const begin = phone ? left : left + BEFORE;
   const x = (at: number) => begin + (at - shown.from) * pitch;
   const rows = rowsIn(height - HEAD - FOOT, keys, phone);
@@ -59,23 +64,14 @@ export function newAxis({ width, height, phone, keys, all, range, read }: AxisIn
 }
 
 /** All rows at once where they fit, else as many as can be read well. */
-function rowsIn(
-  height: number,
-  keys: number,
-  phone: boolean,
-): Pick<Axis, 'row' | 'bar' | 'height' | 'type' | 'top'> {
+function rowsIn(height: number, keys: number, phone: boolean) {
   const fitting = Math.floor(height / Math.max(1, keys));
   const other = height < LOW ? ROW.least : ROW.usual;
   const row = fitting < ROW.least ? other : Math.min(phone ? 56 : ROW.most, fitting);
   const bar = Math.min(72, row - Math.max(8, Math.round(row * 0.25)));
   const type = phone || bar < 36 ? 14 : bar < 52 ? 17 : 20;
-  return {
-    row,
-    bar,
-    height,
-    type,
-    top: phone ? 0 : Math.max(0, Math.floor((height - keys * row) * 0.4)),
-  };
+  const top = phone ? 0 : Math.max(0, Math.floor((height - keys * row) * 0.4));
+  return { row, bar, height, type, top };
 }
 
 /** The top of a bar, by the number of its row. */

@@ -27,8 +27,8 @@ beforeAll(async () => {
 const row = (key: string, read: number): RowModel => rowModel(world, key, ALL, read);
 const bars = (key: string): string[] =>
   row(key, 25).bars.map(
-    ({ from, to, kind, value }) =>
-      `${from}-${to ?? ''} ${kind === 'value' ? '' : `${kind} `}${value}`,
+    ({ from, to, kind, value, removed }) =>
+      `${from}-${to ?? ''} ${removed ? 'collected ' : kind === 'value' ? '' : `${kind} `}${value}`,
   );
 
 describe('the versions', () => {

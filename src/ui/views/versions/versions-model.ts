@@ -11,7 +11,6 @@ import {
   isVersion,
   placeOf,
   timestampAt,
-  valueOf,
   type KeyVersions,
   type Transaction,
 } from '../../../projections/state/mvcc.ts';
@@ -21,6 +20,7 @@ import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';
+import { hasBar, positionOf, rowsOf, type VersionRow } from '../keys/rows-on-disk-model.ts';
 import type { Range } from '../../state/selection/versions-store.ts';
 
 export interface VersionsShape {
@@ -55,18 +55,8 @@ export function versionsShape(world: World): VersionsShape {
   };
 }
 
-/** One version of a key: what every read from `from` up to `to` finds. */
-interface BarModel {
-  readonly commitTs: number;
-  readonly startTs: number;
-  readonly from: number;
-  /** Null: it is the newest. */
-  readonly to: number | null;
-  /** `collected`: garbage collection has deleted it. */
-  readonly kind: 'value' | 'deleted' | 'collected';
-  /** As in “ann @7”. */
-  readonly name: string;
-  readonly value: string;
+/** One version of a key, with the words of its tooltip. */
+interface BarModel extends VersionRow {
   readonly says: string;
 }
 
@@ -106,14 +96,15 @@ const noRow = perLanguage((): RowModel => ({
 export function rowModel(world: World, key: Bytes, range: Range, at: number): RowModel {
   const versions = versionsOfKey(world, key);
   if (versions === null) return noRow();
-  const { transactions } = world;
-  const place = (ts: PlainTs) => placeOf(transactions, ts) ?? -Infinity;
-  const bars = [...collectedBars(world, versions), ...keptBars(world, versions)];
+  const place = (ts: PlainTs): number => positionOf(world, ts);
   const isInSight = ({ from, to }: { from: number; to: number | null }) =>
     from <= range.to && (to ?? Infinity) >= range.from;
   const { lock } = versions;
   return {
-    bars: bars.filter(isInSight),
+    bars: rowsOf(world, versions)
+      .filter((row) => hasBar(row) && isInSight(row))
+      .map((row) => ({ ...row, says: barWords(world, row) }))
+      .toReversed(),
     locked: versions.writes
       .filter(isVersion)
       .map(({ startTs, commitTs }) => ({ from: place(startTs), to: place(commitTs) }))
@@ -131,49 +122,10 @@ export function rowModel(world: World, key: Bytes, range: Range, at: number): Ro
   };
 }
 
-function keptBars(world: World, versions: KeyVersions): BarModel[] {
-  const kept = versions.writes.filter(isVersion).toReversed();
-  const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
-  return kept.map((write, i) => {
-    const next = kept[i + 1];
-    const by =
-      txnOf(world, write.startTs)?.name ??
-      t('transaction {ts}', { ts: tsWord(world, write.startTs) });
-    // Untranslated: this is TiKV’s identifier.
-    const isPut = write.writeType === 'Put';
-    const value = isPut ? valueOf(versions, write) : null;
-    const word = value === null ? t('deleted') : shown(value);
-    return {
-      commitTs: Number(write.commitTs),
-      startTs: Number(write.startTs),
-      from: place(write.commitTs),
-      to: next === undefined ? null : place(next.commitTs),
-      kind: isPut ? 'value' : 'deleted',
-      name: `${shown(versions.key)} @${tsWord(world, write.commitTs)}`,
-      value: word,
-      says: t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, write.commitTs), by }),
-    };
-  });
-}
-
-/** Versions that garbage collection has removed. */
-function collectedBars(world: World, { key, writes, collected }: KeyVersions): BarModel[] {
-  const oldest = writes.findLast(isVersion);
-  const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
-  const gone = collected.toReversed();
-  return gone.map(({ startTs, commitTs, value }, i) => {
-    const word = value === null ? t('deleted') : shown(value);
-    return {
-      commitTs: Number(commitTs),
-      startTs: Number(startTs),
-      from: place(commitTs),
-      to: place(gone[i + 1]?.commitTs ?? oldest?.commitTs ?? world.pd.safePoint),
-      kind: 'collected',
-      name: `${shown(key)} @${tsWord(world, commitTs)}`,
-      value: word,
-      says: t('{word}, deleted by garbage collection', { word }),
-    };
-  });
+function barWords(world: World, { value: word, removed, startTs, commitTs }: VersionRow): string {
+  if (removed) return t('{word}, deleted by garbage collection', { word });
+  const by = txnOf(world, startTs)?.name ?? t('transaction {ts}', { ts: tsWord(world, startTs) });
+  return t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, commitTs), by });
 }
 
 function readOf(

@@ -7,6 +7,7 @@ import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
 import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { Icon } from '../../components/icon.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { versionsShape } from './versions-model.ts';
 import { readingOf } from './versions-layout.ts';
@@ -85,15 +86,16 @@ function Findings() {
   );
 }
 
-const SIGNS: Readonly<Record<Finding['kind'], string>> = {
-  conflict: 'M4 4l8 8M12 4l-8 8',
-  skew: 'M2.5 3l11 10M2.5 13l11 -10M9.8 13h3.7v-3.5M9.8 3h3.7v3.5',
-  lock: 'M8 2.5L13.5 8L8 13.5L2.5 8Z',
-  collected: 'M3.5 4h9a1 1 0 0 1 1 1v6a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1z',
-};
+const SIGNS = {
+  conflict: ['close', 'fault'],
+  skew: ['branch', 'ink'],
+  lock: ['lock', 'lock'],
+  collected: ['trash', 'muted'],
+} as const;
 
 function Entry({ finding }: { finding: Finding }) {
   const { kind, title, text, at, key } = finding;
+  const [icon, tone] = SIGNS[kind];
   return (
     <li>
       <button
@@ -101,9 +103,9 @@ function Entry({ finding }: { finding: Finding }) {
         className="chronicle-finding"
         onClick={() => setVersions({ sought: { at, key } })}
       >
-        <svg className="glyph" viewBox="0 0 16 16" data-kind={kind} aria-hidden="true">
-          <path d={SIGNS[kind]} />
-        </svg>
+        <span data-tone={tone}>
+          <Icon name={icon} />
+        </span>
         <span>
           <strong>{title}</strong>
           {text}

@@ -9,7 +9,7 @@ import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import type { Range } from '../../state/selection/versions-store.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
-import { Plate, VersionBar } from '../keys/time-axis.tsx';
+import { Plate, VersionBar, versionState } from '../keys/time-axis.tsx';
 import { clampedX } from '../keys/time-scale.ts';
 import type { Axis } from './versions-layout.ts';
 import { rowModel } from './versions-model.ts';
@@ -25,7 +25,6 @@ interface RowProps {
   readonly conflicts: readonly ConflictMark[];
 }
 
-const STATES = { value: 'applied', deleted: 'absent', collected: 'not-kept' } as const;
 const TONES = { value: 'commit', ask: 'lock', nothing: 'cloth', forgotten: 'cloth' } as const;
 
 export const VersionsRow = memo(function VersionsRow(props: RowProps): ReactNode {
@@ -74,9 +73,9 @@ export const VersionsRow = memo(function VersionsRow(props: RowProps): ReactNode
             key={bar.commitTs}
             axis={axis}
             span={bar}
-            name={bar.name}
+            name={shown(name) + bar.suffix}
             value={bar.value}
-            state={bar.commitTs === picked ? 'committed' : STATES[bar.kind]}
+            state={versionState(bar, bar.commitTs === picked)}
             plate={plate}
             until={Math.min(...covers.filter(({ to }) => to > bar.from).map(({ from }) => from))}
             title={bar.says}

@@ -109,25 +109,19 @@ function lockFinding(world: World, { key, lock, txn }: HeldKey): Finding {
   const by = txnName(world, lock.startTs);
   const isCommitted = txn !== null && txnState(txn) === 'committed';
   const died = txn?.phase === 'abandoned';
+  const primary = shown(lock.primary);
+  const ts = isCommitted ? tsWord(world, txn.commitTs ?? 0) : '';
   const before = isCommitted
     ? died
-      ? t('{by} committed {primary} at {ts}, then its client died.', {
-          by,
-          primary: shown(lock.primary),
-          ts: tsWord(world, txn.commitTs ?? 0),
-        })
-      : t('{by} committed {primary} at {ts}.', {
-          by,
-          primary: shown(lock.primary),
-          ts: tsWord(world, txn.commitTs ?? 0),
-        })
+      ? t('{by} committed {primary} at {ts}, then its client died.', { by, primary, ts })
+      : t('{by} committed {primary} at {ts}.', { by, primary, ts })
     : died
       ? t('The client of {by} died before the commit.', { by })
       : t('{by} has not committed in time.', { by });
   const then = isCommitted
     ? t('The next read of {key} asks {primary} and finishes {by}.', {
         key: shown(key),
-        primary: shown(lock.primary),
+        primary,
         by,
       })
     : t('A client that meets the lock after it expires rolls {by} back.', { by });

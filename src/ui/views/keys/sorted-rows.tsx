@@ -1,0 +1,96 @@
+// What Sorted keys and Rows on disk share: a column of rows under headings, with a Seek and its arrows on the left.
+
+import type { CSSProperties, ReactNode } from 'react';
+import { useChoice, type PictureProps } from './picture-parts.tsx';
+
+export interface RowMeasures {
+  readonly size: 'wide' | 'medium' | 'narrow';
+  readonly margin: number;
+  readonly left: number;
+  readonly rowWidth: number;
+  readonly rowHeight: number;
+  /** The room above the headings. */
+  readonly top?: number;
+}
+
+export function rowType({ size, rowHeight }: Pick<RowMeasures, 'size' | 'rowHeight'>): number {
+  if (size === 'narrow' || rowHeight < 28) return 14;
+  return size === 'medium' || rowHeight < 34 ? 15 : rowHeight < 52 ? 17 : 20;
+}
+
+interface FrameProps {
+  readonly at: RowMeasures;
+  /** It says why rows may be missing. */
+  readonly gap: string | null;
+  readonly children: ReactNode;
+}
+
+export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
+  const style = {
+    paddingTop: at.top,
+    '--left': `${at.left}px`,
+    '--row-width': `${at.rowWidth}px`,
+    '--row-height': `${at.rowHeight}px`,
+    '--row-type': `${rowType(at)}px`,
+    '--margin': `${at.margin}px`,
+  } as CSSProperties;
+  return (
+    <div
+      className="keys-map"
+      data-size={at.size}
+      data-low={at.rowHeight < 34 || undefined}
+      style={style}
+    >
+      {children}
+      {gap !== null && <p className="keys-note">{gap}</p>}
+    </div>
+  );
+}
+
+/** The visitor's own Seek, until a client's is newer. While a question is ahead, only a client's is drawn. */
+export function useSeek<T>(
+  { question, step }: PictureProps,
+  client: (T & { readonly op: number }) | null,
+  first: T | null,
+): [T | null, (seek: T) => void] {
+  const [own, choose] = useChoice<T>(`${step} ${client?.op}`);
+  const isHidden = question === 'open' || (question === 'ahead' && client === null);
+  return [isHidden ? null : (own ?? client ?? first), choose];
+}
+
+interface ArrowsProps {
+  readonly at: RowMeasures;
+  /** The top of the row that was sought; null: the Seek was rejected. */
+  readonly sought: number | null;
+  /** An arc joins the tops of two rows. A step that is still to come is dashed. */
+  readonly steps: readonly { from: number; to: number; isAhead?: boolean }[];
+}
+
+export function SeekArrows({ at, sought, steps }: ArrowsProps): ReactNode {
+  const out = at.size === 'narrow' ? -26 : -44;
+  const arrow = (line: string, y: number, tone: string): ReactNode => (
+    <g key={line} className="keys-arrow" data-tone={tone}>
+      <path d={line} />
+      <path d={`M0 ${y}l-9 -4.5v9z`} />
+    </g>
+  );
+  return (
+    <svg className="keys-arrows" aria-hidden="true">
+      {sought !== null && arrow(`M${60 + at.margin - at.left} ${sought}H-8`, sought, 'ink')}
+      {steps.map(({ from, to, isAhead }) =>
+        arrow(
+          `M0 ${from + 6}C${out} ${from + 6} ${out} ${to - 3} -8 ${to - 3}`,
+          to - 3,
+          isAhead ? 'plain' : 'commit',
+        ),
+      )}
+    </svg>
+  );
+}
+
+export const Heading = (props: { left: number; title: string; children: ReactNode }): ReactNode => (
+  <p className="keys-heading" style={{ left: props.left }}>
+    <strong>{props.title}</strong>
+    {props.children}
+  </p>
+);
