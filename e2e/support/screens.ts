@@ -68,7 +68,7 @@ const teachersPage = (name: string): State => ({
     await button(reader, 'For teachers').click();
     await button(reader, name).click();
   },
-  shows: '.teach, .desk-split',
+  shows: '.desk-split',
 });
 
 const ROAD: readonly State[] = [

@@ -27,7 +27,7 @@ import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useOwnExercises } from '../../state/library/own-exercises.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
-import { TeachBar } from '../bars/teach-bar.tsx';
+import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import {
   keepAssignment,
   openAssignmentFiles,
@@ -77,10 +77,11 @@ export function Assignments() {
   const isStored = all.some(({ id }) => id === draft.id);
   const findings = useFindings(draft);
   return (
-    <div className="desk-page">
-      <TeachBar page="assignments" />
-      <main className="desk-split">
-        <section className="desk-words" aria-label={t('The assignment')}>
+    <DeskPage
+      bar={<TeachBar page="assignments" />}
+      label={t('The assignment')}
+      words={
+        <>
           <h1 className="lesson-head">{t('Set homework for your class.')}</h1>
           <Fields draft={draft} change={change} />
           {draft.tasks.length === 0 ? (
@@ -88,48 +89,49 @@ export function Assignments() {
           ) : (
             <CheckedHandOut assignment={titled(draft)} findings={findings} />
           )}
-        </section>
-        <section className="desk-sheet" aria-label={t('Tasks')}>
-          <div className="teach-line">
-            <select
-              className="input"
-              aria-label={t('Assignment')}
-              value={isStored ? draft.id : ''}
-              onChange={({ target }) =>
-                setDraft(all.find(({ id }) => id === target.value) ?? blank())
-              }
+        </>
+      }
+    >
+      <section className="desk-sheet" aria-label={t('Tasks')}>
+        <div className="teach-line">
+          <select
+            className="input"
+            aria-label={t('Assignment')}
+            value={isStored ? draft.id : ''}
+            onChange={({ target }) =>
+              setDraft(all.find(({ id }) => id === target.value) ?? blank())
+            }
+          >
+            {all.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {inLanguage(title)}
+              </option>
+            ))}
+            <option value="">{t('A new assignment')}</option>
+          </select>
+          <FileButton className="button" onFiles={(files) => void open(files)}>
+            <Icon name="upload" />
+            {t('Open a file')}
+          </FileButton>
+          {isStored && (
+            <Button
+              look="plain"
+              icon="trash"
+              onClick={() => {
+                removeAssignment(all.find(({ id }) => id === draft.id) ?? draft);
+                setDraft(blank());
+              }}
             >
-              {all.map(({ id, title }) => (
-                <option key={id} value={id}>
-                  {inLanguage(title)}
-                </option>
-              ))}
-              <option value="">{t('A new assignment')}</option>
-            </select>
-            <FileButton className="button" onFiles={(files) => void open(files)}>
-              <Icon name="upload" />
-              {t('Open a file')}
-            </FileButton>
-            {isStored && (
-              <Button
-                look="plain"
-                icon="trash"
-                onClick={() => {
-                  removeAssignment(all.find(({ id }) => id === draft.id) ?? draft);
-                  setDraft(blank());
-                }}
-              >
-                {t('Remove')}
-              </Button>
-            )}
-          </div>
-          <p className="desk-note" role="status">
-            {[said, ...unreadable].join(' ').trim()}
-          </p>
-          <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
-        </section>
-      </main>
-    </div>
+              {t('Remove')}
+            </Button>
+          )}
+        </div>
+        <p className="desk-note" role="status">
+          {[said, ...unreadable].join(' ').trim()}
+        </p>
+        <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
+      </section>
+    </DeskPage>
   );
 }
 

@@ -25,7 +25,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
-import { TeachBar } from '../bars/teach-bar.tsx';
+import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
 import {
   adoptCarried,
@@ -63,10 +63,11 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
     [chosen, assignment, entries, people, decisions],
   );
   return (
-    <div className="desk-page">
-      <TeachBar page="gradebook" />
-      <main className="desk-split">
-        <section className="desk-words" aria-label={t('What needs a look')}>
+    <DeskPage
+      bar={<TeachBar page="gradebook" />}
+      label={t('What needs a look')}
+      words={
+        <>
           <WhatToGrade chosen={chosen?.id ?? SINGLE} entries={entries} />
           {chosen !== null && (
             <Words
@@ -78,19 +79,20 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
           {chosen === null && !isBusy && <SingleWords book={book} />}
           {isBusy && <Progress />}
           <Inbox />
+        </>
+      }
+    >
+      {chosen === null ? (
+        <HandInList book={book} />
+      ) : (
+        <section className="desk-sheet book" aria-label={t('Students by tasks')}>
+          {!isBusy && <Legend book={book} />}
+          <MarksTable book={book} phone={phone} />
+          <Waiting book={book} />
         </section>
-        {chosen === null ? (
-          <HandInList book={book} />
-        ) : (
-          <section className="desk-sheet book" aria-label={t('Students by tasks')}>
-            {!isBusy && <Legend book={book} />}
-            <MarksTable book={book} phone={phone} />
-            <Waiting book={book} />
-          </section>
-        )}
-      </main>
+      )}
       <GradebookDialog book={book} />
-    </div>
+    </DeskPage>
   );
 }
 
@@ -263,7 +265,7 @@ function saveTable(book: Book): void {
   const count = handInsIn(book.waiting);
   if (count > 0)
     showNotice({
-      tone: 'waiting',
+      tone: 'replication',
       text: t(
         '{count, plural, one {# hand-in still counts for nobody. Pick its student} other {# hand-ins still count for nobody. Pick their students}} below the table, and save again.',
         { count },

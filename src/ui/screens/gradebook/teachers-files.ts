@@ -31,7 +31,7 @@ export async function withoutAssignment(sources: readonly Dropped[]): Promise<re
     const opened = await openAssignmentFiles(own);
     // A form's table or a mail may only quote an assignment.
     if (!opened.ok && !/\.(ya?ml|json|html?)$/i.test(file.name)) continue;
-    if (!opened.ok) showNotice({ tone: 'waiting', text: opened.reason });
+    if (!opened.ok) showNotice({ tone: 'replication', text: opened.reason });
     else if (routeNow().screen === 'teachers')
       replaceRoute({ screen: 'teachers', page: 'gradebook' });
     return sources.filter((source) => !own.some((each) => each === source.file));

@@ -7,7 +7,8 @@ import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
-import { TeachBar } from '../bars/teach-bar.tsx';
+import { teachersPageName } from '../../navigation/page-names.ts';
+import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { useKnownGroups } from '../../state/library/known-scenes.ts';
 import { isOwn } from '../../state/library/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
@@ -40,12 +41,13 @@ export function Handouts() {
   const made = useHandouts(scenes);
   const ready = scenes.every(({ id }) => made[id] !== undefined);
   return (
-    <div className="teach-page handouts">
-      <TeachBar page="handouts" />
-      <main className="teach">
-        <div className="teach-line handout-choice">
-          <label>
-            {t('Lesson')}{' '}
+    <DeskPage
+      bar={<TeachBar page="handouts" />}
+      label={teachersPageName('handouts')}
+      words={
+        <>
+          <label className="desk-field">
+            {t('Lesson')}
             <select
               className="input"
               value={chosen}
@@ -86,8 +88,16 @@ export function Handouts() {
           <Button look="primary" icon="print" disabled={!ready} onClick={printPage}>
             {t('Print')}
           </Button>
-        </div>
-        <LinkAdvice link={addressOf('')} />
+          <LinkAdvice link={addressOf('')} />
+        </>
+      }
+    >
+      <div
+        className="desk-sheet handouts"
+        tabIndex={0}
+        role="group"
+        aria-label={teachersPageName('handouts')}
+      >
         {scenes.map((scene) => (
           <Sheet
             key={scene.id}
@@ -97,8 +107,8 @@ export function Handouts() {
             apart={apart}
           />
         ))}
-      </main>
-    </div>
+      </div>
+    </DeskPage>
   );
 }
 

@@ -20,6 +20,7 @@ import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
 import { saveHandIn } from '../../actions/save-hand-in.ts';
+import { DeskPage } from '../bars/desk-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { report, useHomework } from './homework-store.ts';
 import { AskName, ChangeName } from './name-forms.tsx';
@@ -30,33 +31,35 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
   const { assignment, sheet, platform, body: loaded } = useHomework();
   if (assignment === null || loaded !== body) return null;
   return (
-    <div className="desk-page">
-      <LearnBar
-        back={platform === null ? { words: t('Course'), go: openList } : null}
-        group={t('Assignment')}
-        title={assignmentTitle(assignment)}
-      />
-      <main className="desk-split">
-        <section className="desk-words" aria-label={t('Your hand-in')}>
-          {sheet === null ? (
-            <AskName assignment={assignment} />
-          ) : (
-            <Words assignment={assignment} sheet={sheet} />
-          )}
-        </section>
-        <ol className="desk-sheet tasks" aria-label={t('Tasks')}>
-          {assignment.tasks.map((task) => (
-            <TaskRow
-              key={keyOf(task)}
-              task={task}
-              points={pointsWords(assignment, task)}
-              sheet={sheet}
-              locked={platform === 'finished'}
-            />
-          ))}
-        </ol>
-      </main>
-    </div>
+    <DeskPage
+      bar={
+        <LearnBar
+          back={platform === null ? { words: t('Course'), go: openList } : null}
+          group={t('Assignment')}
+          title={assignmentTitle(assignment)}
+        />
+      }
+      label={t('Your hand-in')}
+      words={
+        sheet === null ? (
+          <AskName assignment={assignment} />
+        ) : (
+          <Words assignment={assignment} sheet={sheet} />
+        )
+      }
+    >
+      <ol className="desk-sheet tasks" aria-label={t('Tasks')}>
+        {assignment.tasks.map((task) => (
+          <TaskRow
+            key={keyOf(task)}
+            task={task}
+            points={pointsWords(assignment, task)}
+            sheet={sheet}
+            locked={platform === 'finished'}
+          />
+        ))}
+      </ol>
+    </DeskPage>
   );
 }
 

@@ -6,7 +6,8 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { forClass } from '../../../scenes/for-students.ts';
 import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
-import { TeachBar } from '../bars/teach-bar.tsx';
+import { teachersPageName } from '../../navigation/page-names.ts';
+import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { useKnownGroups } from '../../state/library/known-scenes.ts';
 import { saveScene } from '../../actions/lesson/scene-file.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
@@ -34,16 +35,22 @@ export function ClassLinks() {
     setQuestion(0);
   };
   return (
-    <div className="teach-page">
-      <TeachBar page="links" />
-      <main className="teach class-links">
-        <h1>{t('Open a lesson at any question.')}</h1>
-        <p>
-          {t(
-            'Everybody who opens the link sees the same cluster, paused, with your sentence beside it.',
-          )}
-        </p>
-        <label>
+    <DeskPage
+      bar={<TeachBar page="links" />}
+      label={teachersPageName('links')}
+      words={
+        <>
+          <h1 className="lesson-head">{t('Open a lesson at any question.')}</h1>
+          <p className="lesson-say">
+            {t(
+              'Everybody who opens the link sees the same cluster, paused, with your sentence beside it.',
+            )}
+          </p>
+        </>
+      }
+    >
+      <div className="desk-sheet class-links">
+        <label className="desk-field">
           {t('Lesson or challenge')}
           <select
             className="input"
@@ -61,7 +68,7 @@ export function ClassLinks() {
             ))}
           </select>
         </label>
-        <label>
+        <label className="desk-field">
           {t('Begins')}
           <select
             className="input"
@@ -72,7 +79,7 @@ export function ClassLinks() {
             <Questions scene={chosen} />
           </select>
         </label>
-        <label>
+        <label className="desk-field">
           {t('Your sentence')}
           <input
             className="input"
@@ -83,8 +90,8 @@ export function ClassLinks() {
           />
         </label>
         <TheLink scene={chosen} place={place} />
-      </main>
-    </div>
+      </div>
+    </DeskPage>
   );
 }
 
@@ -101,7 +108,7 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
   return (
     <>
       {!(made.ok && linksLeadNowhere()) && (
-        <label>
+        <label className="desk-field">
           {t('The link')}
           <textarea
             className="input"
