@@ -40,7 +40,7 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
   majority: 'replication',
   snapshot: 'replication',
   apply: 'replication',
-  disk: 'disk',
+  disk: 'replication',
 };
 
 interface AnySpan extends DrawnSpan<AnySpan> {}
@@ -52,10 +52,10 @@ const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);
 
 /** Retries have the color of what they first waited for. */
-function colorOf(span: AnySpan): string | undefined {
+function colorKeyOf(span: AnySpan): SpanKind | Cost {
   const { kind } = span;
-  if (kind !== 'wait' && kind !== 'retries') return COLORS[kind];
-  return COLORS[waitsIn(span)[0] ?? kind];
+  if (kind !== 'wait' && kind !== 'retries') return kind;
+  return waitsIn(span)[0] ?? kind;
 }
 
 const percent = (share: number): string => `${100 * share}%`;
@@ -147,7 +147,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             <b
               key={i}
               className={lane === null ? 'unseen' : undefined}
-              data-color={tone}
+              data-tone={tone}
               style={{ '--left': left, '--lane': lane } as CSSProperties}
             >
               {words}
@@ -169,7 +169,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               aria-expanded={row.isUnfolded}
               aria-selected={props.onSelect && row.id === selected}
               data-kind={row.span.kind}
-              data-color={row.span.tone}
+              data-tone={row.span.tone}
               data-aside={!row.span.isDeciding || undefined}
               style={{ '--depth': row.depth } as CSSProperties}
               tabIndex={row === tabbed ? 0 : -1}
@@ -202,7 +202,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
             ))}
             {props.Playhead && <props.Playhead domain={domain} />}
             {placed.map(({ at, tone }, i) => (
-              <i key={`mark${i}`} data-color={tone} style={{ left: percent(place(at)) }} />
+              <i key={`mark${i}`} data-tone={tone} style={{ left: percent(place(at)) }} />
             ))}
           </div>
         </div>
@@ -227,7 +227,8 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
       {isDrawn && (
         <i
           className="span-bar"
-          data-color={colorOf(span)}
+          data-tone={COLORS[colorKeyOf(span)]}
+          data-disk={colorKeyOf(span) === 'disk' || undefined}
           data-wait={kind === 'wait' || kind === 'retries' || undefined}
           data-open={isOpen || to > domain[1] || undefined}
           style={{ width: percent(place(to) - place(from)) }}
@@ -246,7 +247,8 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
   if (trace.to === trace.from) return null;
   const looks = parts.map(({ cost }) => ({
     className: 'span-bar',
-    'data-color': COLORS[cost],
+    'data-tone': COLORS[cost],
+    'data-disk': cost === 'disk' || undefined,
     'data-wait': isWait(cost) || undefined,
   }));
   return (

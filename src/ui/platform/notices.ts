@@ -23,7 +23,7 @@ export interface Notice {
   readonly head?: string;
   readonly icon?: IconName;
   /** It colors the icon. */
-  readonly tone?: 'done' | 'fault' | 'waiting' | 'unknown';
+  readonly tone?: 'commit' | 'fault' | 'replication' | 'lock';
   /** Its tooltip. */
   readonly title?: string;
   readonly buttons?: readonly NoticeButton[];

@@ -102,7 +102,7 @@ function PowerCut(): null {
 function Replays() {
   const session = useSession();
   const { phase, linking } = useSessionState();
-  const waiting = { icon: 'slow', tone: 'waiting', cannotClose: true } as const;
+  const waiting = { icon: 'slow', tone: 'replication', cannotClose: true } as const;
   const skip: NoticeButton = {
     label: t('Skip the history'),
     hint: t(

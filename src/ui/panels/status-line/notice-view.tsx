@@ -29,7 +29,7 @@ export function NoticeView({ notice, isLive, alwaysCloses = false, children }: P
   const buttons: NoticeButton[] = [...(undoing ? [undoing] : []), ...(notice?.buttons ?? [])];
   const closes = notice !== undefined && !notice.cannotClose && (alwaysCloses || notice.topic);
   return (
-    <div className="notice" data-icon-tone={tone}>
+    <div className="notice" data-tone={tone}>
       <div className="notice-words">
         {notice !== undefined && <Icon name={icon} />}
         <p role={isLive ? 'status' : undefined} title={title}>

@@ -36,9 +36,9 @@ export function StatusLine() {
 }
 
 const ENDINGS = {
-  ok: { icon: 'check', tone: 'done' },
+  ok: { icon: 'check', tone: 'commit' },
   failed: { icon: 'close', tone: 'fault' },
-  unknown: { icon: 'help', tone: 'unknown' },
+  unknown: { icon: 'help', tone: 'lock' },
 } as const;
 
 /** Every attempt has the same sentence, so that a screen reader says it once. */
@@ -54,7 +54,7 @@ function newsOf(world: World, op: number): Pick<Notice, 'text' | 'icon' | 'tone'
   const asked = requestWords(found.request);
   if (status.kind !== 'abandoned') {
     const text = t('{client} is waiting to {operation}.', { client, operation: asked });
-    return { text, icon: 'slow', tone: 'waiting' };
+    return { text, icon: 'slow', tone: 'replication' };
   }
   const text = t('Outcome unknown: {client} lost power while it tried to {operation}.', {
     client,

@@ -59,7 +59,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
         <Lasting
           topic="waiting"
           icon="slow"
-          tone="waiting"
+          tone="replication"
           head={t('Loom is waiting for its database {name}.', { name: waitingFor })}
           text={t('Another tab may be holding it. If Loom is open in other tabs, close them.')}
           cannotClose

@@ -7,6 +7,8 @@ import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { PinnedBand, PinnedTimeline } from './pinned-bands.ts';
 
+const TONES = { value: 'cloth', changed: 'commit', locked: 'lock', expired: 'lock' };
+
 interface PinnedProps {
   readonly timeline: PinnedTimeline;
   readonly layout: TimelineLayout;
@@ -84,7 +86,7 @@ function Band({ band, layout, y, height, next }: BandProps) {
   };
   useFrameAndLayout(() => grow(band.to ?? source.liveAt()));
   return (
-    <g className="pinned-band" data-kind={band.kind}>
+    <g className="pinned-band" data-kind={band.kind} data-tone={TONES[band.kind]}>
       <title>{band.text}</title>
       <rect ref={box} x={from} y={y} height={height} />
       {height >= 12 && (

@@ -52,7 +52,7 @@ function Bar({ bar, layout }: { bar: TxnBar; layout: TimelineLayout }): ReactNod
     <span
       ref={box}
       className="span-bar"
-      {...(bar.isWait && { 'data-wait': true, 'data-color': 'lock' })}
+      {...(bar.isWait && { 'data-wait': true, 'data-tone': 'lock' })}
     >
       <span className="ellipsis">{bar.words}</span>
     </span>

@@ -239,6 +239,8 @@ interface QuestionProps extends RowProps {
   readonly place: QuestionPlace;
 }
 
+const TONES = { waiting: 'replication', done: 'replication', failed: 'fault', unknown: 'lock' };
+
 function Question({ bar, place: { left, width }, rows, phone }: QuestionProps) {
   const live = useLive();
   const style: CSSProperties = { left: px(left), top: px(rows.writes), width: px(width) };
@@ -247,7 +249,7 @@ function Question({ bar, place: { left, width }, rows, phone }: QuestionProps) {
       type="button"
       className="write-question"
       aria-label={phone ? questionOf(bar) : undefined}
-      data-ending={bar.ending}
+      data-tone={TONES[bar.ending]}
       style={style}
       onClick={() => ask(live, bar.op)}
     >

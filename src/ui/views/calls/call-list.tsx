@@ -194,7 +194,7 @@ function reveal(row: Element | null): void {
   const above = rows.slice(0, rows.indexOf(row)).slice(-CAUSE_WITHIN);
   const cause = row.matches(':focus')
     ? undefined
-    : above.find((each) => each.matches('[data-color]'));
+    : above.find((each) => each.matches('[data-tone]'));
   for (const each of [cause, row]) each?.scrollIntoView({ block: 'nearest' });
 }
 
