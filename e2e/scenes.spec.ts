@@ -82,6 +82,30 @@ test('Back is the earlier moment exactly, and a remote turns the pages', async (
   expect(await hash(page)).toBe(third);
 });
 
+test('one button switches between the figure and the cluster, and keeps an open question’s answer', async ({
+  page,
+}) => {
+  const toggle = (name: string) => page.locator('.learn-parts').getByRole('button', { name });
+  const candidate = page.locator('.replica-card[data-mark=candidate]');
+  await openLesson(page, 'elect', 5);
+  await standing(page, 5);
+  await asFastAsItGoes(page);
+  const fifth = await hash(page);
+  await toggle('Cluster').click();
+  await expect(page.locator('.figure')).toBeHidden();
+  await expect(candidate).toContainText('needs 1 vote');
+  expect(await hash(page)).toBe(fifth);
+
+  await next(page).click();
+  await expect(page.locator('.lesson')).toContainText('How many more does it need?');
+  await expect(candidate).toBeVisible();
+  await expect(candidate).not.toContainText('needs');
+  await expect(page.locator('.picture-verdict')).toHaveText('');
+
+  await toggle('Figure').click();
+  await expect(page.locator('.figure')).toBeVisible();
+});
+
 test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
   await openLesson(page, 'split-vote');
   await standing(page, 1);

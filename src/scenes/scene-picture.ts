@@ -2,11 +2,27 @@
 
 import type { FigureAsk } from '../projections/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
-import { named, type Picture } from '../projections/views/names.ts';
+import { figureOf, named, replacesCluster, type Picture } from '../projections/views/names.ts';
 import type { Scene, Step } from './scene-format.ts';
 
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
   step?.picture ?? scene.picture;
+
+/** This step if it has a figure, or else the nearest one that has. Of two that are equally near, the earlier wins. */
+export function figureStepFor(scene: Scene, step: Step | undefined): Step | undefined {
+  const hasFigure = (each: Step | undefined): boolean => replacesCluster(pictureOf(scene, each));
+  if (step !== undefined && hasFigure(step)) return step;
+  const distance = (each: Step): number =>
+    Math.abs(scene.script.indexOf(each) - scene.script.findIndex((it) => it === step));
+  return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
+}
+
+/** The picture of the cluster that stands in for a step's figure. Without a name, the cluster shows its logs and terms. */
+export function clusterFor(scene: Scene, step: Step | undefined): Picture | null {
+  const picture = pictureOf(scene, step);
+  if (!replacesCluster(picture)) return picture;
+  return figureOf(picture) === 'logs' ? null : 'regions';
+}
 
 /** A step with a picture of its own does not take the parts of the scene's picture. */
 export function partsOf(scene: Scene, step: Step | undefined): readonly string[] {

@@ -131,6 +131,8 @@ export interface CardOptions {
   readonly marksNews?: boolean;
   /** A question is still to come, and a write that is marked as doomed would answer it. */
   readonly hidesDoom?: boolean;
+  /** A question is open that was written for another picture, so a card shows its state and draws no conclusion. */
+  readonly isBare?: boolean;
 }
 
 export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
@@ -169,8 +171,10 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
   return { rows, cards };
 }
 
-function tonedDown(tile: Tile, { marksNews = true, hidesDoom }: CardOptions): Tile {
+function tonedDown(tile: Tile, options: CardOptions): Tile {
+  const { marksNews = true, hidesDoom, isBare } = options;
   const { state, fate, lock } = tile;
+  if (isBare) return { ...tile, fate: null, news: [], role: [], isNextRead: false };
   if (hidesDoom && fate === 'doomed' && !lock) return { ...tile, fate: null };
   if (marksNews) return tile;
   if (state === 'committed') return { ...tile, state: 'applied' };
@@ -251,7 +255,7 @@ function lackWords(
 function faceOf(
   world: World,
   replica: Replica,
-  { cells, detail, hidesDoom }: CardOptions,
+  { cells, detail, hidesDoom, isBare }: CardOptions,
 ): Omit<Card, keyof Bounds | 'parts'> {
   const { store, region, arriving, installing, initialized } = replica;
   const isUp = isAlive(world, store);
@@ -274,15 +278,17 @@ function faceOf(
     region,
     status,
     role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
-    notes: !initialized
-      ? []
-      : [...fate, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
+    notes:
+      !initialized || isBare
+        ? []
+        : [...fate, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
     received: isUp ? arrived : null,
     log,
-    gap: detail === 'numbers' && initialized && !isGone ? gapWords(world, replica) : null,
+    gap:
+      detail === 'numbers' && initialized && !isGone && !isBare ? gapWords(world, replica) : null,
   };
 }
 

@@ -44,6 +44,7 @@ const HistoriesMenu = later(
 );
 const LessonBar = later(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
+const PictureToggle = later(() => import('../lesson/picture-toggle.tsx'), 'PictureToggle');
 const RefereeChip = later(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
 const ActivityList = later(
   () => import('../../panels/what-happened/activity-list.tsx'),
@@ -279,6 +280,11 @@ function Parts() {
   const events = useViewer((viewer) => viewer.panelOpen);
   return (
     <div className="learn-parts">
+      {scene && (
+        <Loading withScreen failed={leaveOut}>
+          <PictureToggle />
+        </Loading>
+      )}
       <Button
         look="plain"
         icon="clock"

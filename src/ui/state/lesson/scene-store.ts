@@ -5,7 +5,7 @@ import { NONE } from '../../../base/lists.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import type { Actor } from '../../../projections/wording/voice.ts';
 import type { Scene, Step, Try } from '../../../scenes/scene-format.ts';
-import { pictureOf } from '../../../scenes/scene-picture.ts';
+import { clusterFor, figureStepFor, pictureOf } from '../../../scenes/scene-picture.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import type { Move, Tried } from '../../../scenes/scene-try.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -70,6 +70,8 @@ export interface SceneState {
   readonly answers: Readonly<Record<string, string | null>>;
   /** The world in which this answer to the last question is right is shown in place of what happened. */
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
+  /** The visitor has asked for this kind of picture in every step. With null, each step has its own. */
+  readonly shows: 'figure' | 'cluster' | null;
   /** What the visitor has done with the step's handles. */
   readonly moves: readonly Move[];
   /** The figure draws the run of these moves in place of the scene's own. They catch up with `moves`. */
@@ -98,6 +100,7 @@ export const NO_SCENE: SceneState = {
   heard: null,
   answers: {},
   world: null,
+  shows: null,
   ...NO_MOVES,
 };
 
@@ -119,8 +122,17 @@ export function stepShown({ scene, steps, phase, world }: SceneState): Step | un
   return other?.picture === undefined && other?.show === undefined ? asked : other;
 }
 
-export const pictureShown = (state: SceneState): Picture | null =>
-  state.scene && pictureOf(state.scene, stepShown(state));
+export function pictureShown(state: SceneState): Picture | null {
+  const { scene, shows } = state;
+  if (scene === null) return null;
+  const step = stepShown(state);
+  if (shows === 'cluster') return clusterFor(scene, step);
+  return pictureOf(scene, (shows === 'figure' && figureStepFor(scene, step)) || step);
+}
+
+/** The visitor has left the picture for which the step was written. */
+export const isSwitched = (state: SceneState): boolean =>
+  state.scene !== null && pictureShown(state) !== pictureOf(state.scene, stepShown(state));
 
 /** A question is on the screen, or its answer is still being played. */
 export const isQuestionOpen = ({

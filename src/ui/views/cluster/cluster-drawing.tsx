@@ -49,7 +49,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   );
   const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
-  const remarks = { ...overview.remarks, ...costs.regions };
+  const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
   const [drag, beginDrag] = useDrag();
   const clicks = useClick((event) => click(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);

@@ -98,12 +98,13 @@ export const ClusterPicture = memo(function ClusterPicture(
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
   // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
-  const { marksNews = detail !== 'plain', hidesDoom = false } = props;
+  const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
   const options = {
     ...shared,
     tiles,
     marksNews,
     hidesDoom,
+    isBare,
     open,
     detail,
     inUse,

@@ -39,6 +39,8 @@ export interface PictureOptions {
   /** If it is false, a log without room for its entries' names is left out. */
   readonly hasLogMarks?: boolean;
   readonly hidesDoom?: boolean;
+  /** The cards and rows show their state, without the notes that say what follows from it. */
+  readonly isBare?: boolean;
   readonly tags?: Tags;
   /** It takes the place of `tags` where they depend on the cards that are drawn. */
   readonly tagsOf?: (cards: readonly Card[]) => Tags;

@@ -18,6 +18,9 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import {
   highlightShown,
+  isPremisePlaying,
+  isQuestionOpen,
+  isSwitched,
   pictureShown,
   type SceneState,
   useScene,
@@ -51,17 +54,21 @@ export function useLessonOptions(): Partial<PictureOptions> {
     const asking = state.asking && (!isTalk || isQuestionShown(state));
     const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));
     const arrows = isPlain ? refusalOf(live, state) : NONE;
+    // The author has checked only the step's own picture for what it gives away.
+    const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
+      isBare,
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
       hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),
       hidesDoom: hasQuestionAhead(state),
       tags,
       arrows,
-      hasMessages: arrows.length === 0,
+      hasMessages: arrows.length === 0 && !isBare,
       isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
       // The writes that fill many Regions are only the lesson's setting.
-      marksNews: !isPlain && (!hasMany || state.scene.cluster.accounts.length > 0),
+      marksNews:
+        !isPlain && !isSwitched(state) && (!hasMany || state.scene.cluster.accounts.length > 0),
       onNode(node) {
         const isAnswer = asking && node in tags;
         if (isAnswer) (isTalk ? choose : answer)(node);

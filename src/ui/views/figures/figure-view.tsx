@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
-import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
+import { askOf, figureStepFor, partsOf } from '../../../scenes/scene-picture.ts';
 import { figureOf, named, type FigureName } from '../../../projections/views/names.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
@@ -45,7 +45,7 @@ function useAsk(name: FigureName): FigureAsk {
   const { scene, steps, world } = state;
   const isOwn = scene !== null && figureOf(pictureShown(state)) === name;
   const demo = useViewer(demoViewOf);
-  const step = stepShown(state);
+  const step = scene === null ? undefined : figureStepFor(scene, stepShown(state));
   const highlight = (world?.step ?? steps.at(-1))?.highlight;
   return useMemo(
     () => askOf(named(demo).parts ?? (isOwn ? partsOf(scene, step) : []), highlight ?? [], region),

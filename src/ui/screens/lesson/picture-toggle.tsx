@@ -1,0 +1,33 @@
+// The button that switches a lesson between its figure and the cluster, at the same moment.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { replacesCluster } from '../../../projections/views/names.ts';
+import { figureStepFor, pictureOf } from '../../../scenes/scene-picture.ts';
+import { Button } from '../../components/button.tsx';
+import { setScene, stepShown, useScene } from '../../state/lesson/scene-store.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
+import { useView } from '../../state/view/use-view.ts';
+
+export function PictureToggle(): ReactNode {
+  const state = useScene();
+  const isFigure = replacesCluster(useView());
+  const { scene } = state;
+  if (scene === null || figureStepFor(scene, undefined) === undefined) return null;
+  const toggle = (): void => {
+    const isOwn = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
+    // Back at the step's own picture, the next steps choose theirs again.
+    setScene({ shows: isOwn ? null : isFigure ? 'cluster' : 'figure' });
+    setViewer({ view: null });
+  };
+  return (
+    <Button
+      look="plain"
+      icon={isFigure ? 'stage' : 'versions'}
+      title={isFigure ? t('Show this moment in the cluster') : t('Show this moment in the figure')}
+      onClick={toggle}
+    >
+      {isFigure ? t('Cluster') : t('Figure')}
+    </Button>
+  );
+}
