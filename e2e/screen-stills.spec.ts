@@ -45,7 +45,7 @@ test('selecting a store moves nothing, and a double-click inspects it', async ({
   await store.dblclick();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Store 3, Region 1' })).toBeVisible();
-  await expect(inspector.getByText('persisted')).toBeVisible();
+  await expect(inspector.getByText('election timeout')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(inspector).toBeHidden();
 });

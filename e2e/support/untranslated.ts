@@ -79,7 +79,7 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^keys-(?:pill|step)$/, /^(?:Seek|Next)$/],
   // TiKV's names for the fields of a lock and of a peer, and PD's for the states of a store.
   [/^locks-record$/, /^(?:primary|secondaries)$/],
-  [/^field-pair$/, /^(?:term|vote|log|applied|persisted|tick)$/],
+  [/^field-pair$/, /^(?:term|applied|tick)$/],
   [/^inspector-table$/, /^(?:Up|Disconnected|Down|Offline|Tombstone)$/],
   // The lines that pd-ctl takes.
   [/^input/, /^(?:store|operator|scheduler)\b/],

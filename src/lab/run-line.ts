@@ -4,6 +4,7 @@ import { t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
 import { mapRegions } from '../projections/cluster/region-map.ts';
 import { figureText } from '../projections/figures/figure-text.ts';
+import { insideOf, insideText } from '../projections/inside/inside.ts';
 import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { traced, tracedText, type TraceSubject } from '../projections/why/traced.ts';
@@ -12,6 +13,7 @@ import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/histories.ts';
+import { lookInside } from './look-inside.ts';
 import { runWish } from './run-wish.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
@@ -64,6 +66,8 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       return trace(lab, action.subject);
     case 'figure':
       return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
+    case 'inside':
+      return inside(lab, action);
     case 'compare':
       return compare(lab, action.transfer);
     case 'what-if':
@@ -142,6 +146,14 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
 function figureAnswer(lab: LabCore, { name, region }: Action & { type: 'figure' }): string {
   const ask = { region: region ?? mapRegions(lab.world)[0]?.id ?? 1, show: [], highlight: [] };
   return figureText(name, lab.figureRun(), ask, false).join('\n');
+}
+
+async function inside(lab: LabCore, action: Action & { type: 'inside' }): Promise<RunAnswer> {
+  const { world } = lab;
+  const held = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
+  const look = { ...action, region: action.region ?? held?.id ?? 1 };
+  const text = insideText(insideOf(world, await lookInside(lab, look)));
+  return { ok: true, kind: 'text', text, look, at: lab.now() };
 }
 
 async function compare(lab: LabCore, transfer: TransferToCompare): Promise<RunAnswer> {

@@ -1,6 +1,15 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
 import { figureText } from '../projections/figures/figure-text.ts';
+import type { LabCore } from '../lab/lab-core.ts';
+import { lookInside } from '../lab/look-inside.ts';
+import {
+  insideOf,
+  insideSections,
+  replicaHighlighted,
+  storeToOpen,
+  type InsideSection,
+} from '../projections/inside/inside.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Trace } from '../projections/trace/trace.ts';
 import { newestSubject } from '../projections/trace/newest-subject.ts';
@@ -31,12 +40,20 @@ export interface HandoutQuestion {
   readonly figure: readonly string[] | null;
   /** If the picture is `trace`, the trace that it shows then. */
   readonly trace: Trace | null;
+  /** If the picture is `inside`, what it shows then. */
+  readonly inside: readonly InsideSection[] | null;
 }
 
 export interface Handout {
   readonly questions: readonly HandoutQuestion[];
   /** After the last question. */
   readonly end: readonly string[];
+}
+
+async function insideAt(lab: LabCore, highlight: readonly string[]): Promise<InsideSection[]> {
+  const { store, region } = replicaHighlighted(lab.world, highlight, 1);
+  const asked = { store: store ?? storeToOpen(lab.world, region), region };
+  return insideSections(insideOf(lab.world, await lookInside(lab, asked)));
 }
 
 /** The lesson is played once for each question: a world goes on changing as time passes. */
@@ -73,6 +90,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       picture,
       figure: figure && figureText(figure, lab.figureRun(), asked, true),
       trace: subject && (traced(moment, subject)?.trace ?? null),
+      inside: picture === 'inside' ? await insideAt(lab, before.highlight) : null,
     });
     narration = [];
   }

@@ -167,6 +167,11 @@ export class NodeLoop {
     return this.#options.wrap === undefined ? made : this.#options.wrap(made);
   }
 
+  /** The inspector reads the writes that are not durable yet. */
+  get disk(): Readonly<DiskState> {
+    return this.#state.disk;
+  }
+
   /** Answers at once over a disk that answers at once. */
   run(request: RunRequest): RunResult | Promise<RunResult> {
     this.#run = newRun();

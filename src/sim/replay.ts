@@ -140,7 +140,7 @@ export async function replayTo(
   return conductor;
 }
 
-/** The same on a conductor that has already replayed a part of what comes before that instant. */
+/** The same on a conductor that has already replayed a part of what comes before that moment. */
 export async function replayOnTo(
   conductor: Conductor,
   recording: Recording,
@@ -149,7 +149,9 @@ export async function replayOnTo(
 ): Promise<void> {
   await replayBefore(conductor, recording, records === null ? at + 1 : at, options);
   if (records !== null) {
-    const then = recording.commands.filter((timed) => timed.at === at);
+    const then = recording.commands
+      .slice(conductor.commands.length)
+      .filter((timed) => timed.at === at);
     while (conductor.records < records && (await oneMore(conductor, then, at)));
   }
   conductor.moveTo(at);

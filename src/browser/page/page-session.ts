@@ -289,6 +289,7 @@ export class PageSession implements Session {
   readonly clusters: Clusters;
   readonly histories: Session['histories'];
   readonly playground: Session['playground'];
+  readonly inside: Session['inside'] = (asked, cut) => this.#caller.call.inside(asked, cut);
   readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
   readonly openLink: Session['openLink'] = async (link) => {
     const { playing } = this.#own;

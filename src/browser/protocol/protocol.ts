@@ -5,6 +5,7 @@ import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../projections/inside/replica-disk.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { Asked } from '../../lab/client/answer.ts';
@@ -136,6 +137,7 @@ export interface ConductorCalls
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
+  inside(asked: ReplicaAsked, cut: Cut): ReplicaDisk | null;
   nodes(): readonly NodePlace[];
   /** Ends a node's worker without notice. False if the node has no worker. */
   terminate(node: NodeId): boolean;
@@ -175,6 +177,7 @@ export function answersOfEnded(reason: string) {
     history: refused,
     removeHistory: refused,
     fence: undefined,
+    inside: null,
     'histories.list': [],
     'histories.prepare': undefined,
     'histories.actAt': { answer: { ...refused, from: null, to: null, at: 0 }, switched: null },

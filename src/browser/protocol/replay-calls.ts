@@ -64,7 +64,7 @@ const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0))
 const BUSY_MS = 40;
 
 /** Breathes only after a while of work, because each breath waits for a timer. */
-function rareBreaths(): () => Promise<void> {
+export function rareBreaths(): () => Promise<void> {
   let breathed = performance.now();
   return async () => {
     if (performance.now() - breathed < BUSY_MS) return;

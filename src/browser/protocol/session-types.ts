@@ -18,6 +18,7 @@ import type { Command } from '../../sim/command.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../projections/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
 
 /** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
@@ -341,6 +342,9 @@ export interface Session {
   skipRerun(): void;
   /** Lets the conductor's thread fetch the console's code now, so that the first line need not wait for it. */
   loadRest(): void;
+
+  /** What a replica has on its disk at a moment, synced or not. Null if no cluster runs. */
+  inside(asked: ReplicaAsked, cut: Cut): Promise<ReplicaDisk | null>;
 
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;

@@ -131,7 +131,7 @@ class ConductorService {
   /** Loads the code that a call needs. Null if it is there. Saving never waits for a download. */
   prepare(call: string): Promise<void> | null {
     if (call === 'export') return null;
-    const isLater = call === 'run' || call === 'histories.actAt' || !(call in this.calls);
+    const isLater = ['run', 'inside', 'histories.actAt'].includes(call) || !(call in this.calls);
     if (isLater && this.#later === null) return this.#loadRest();
     const { running, soon } = this.#cluster;
     const isSoon = NEEDS_SOON_CODE.test(call) || running?.judging.needsJudges === true;
@@ -208,6 +208,8 @@ class ConductorService {
       dump: () => this.#inTurn(() => switcher.dump()),
       ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
       fence: () => switcher.histories?.fence(),
+      inside: (asked, cut) =>
+        cluster.running && must(this.#later, 'the inspector').inside(cluster.running, asked, cut),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
     };
@@ -224,7 +226,7 @@ class ConductorService {
         this.#onLab(({ lab }) => ask(lab, request, client), noCluster().ask),
       run: (line) =>
         this.#onLab(
-          ({ lab }) => must(this.#later, 'the console').runLine(lab, line),
+          (running) => must(this.#later, 'the console').runOn(running, line),
           noCluster().run,
         ),
       until: (expression, options) =>

@@ -42,6 +42,19 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
     },
   },
   {
+    usage: 'inside STORE [REGION]',
+    what: () =>
+      t(
+        'Shows a replica’s memory, log and rows, and what is not synced yet. The workbench also draws it.',
+      ),
+    example: 'inside s1',
+    read: (args) => ({
+      type: 'inside',
+      store: args.node(['store']),
+      region: args.done ? null : args.region(),
+    }),
+  },
+  {
     usage: 'rules [RULE]',
     what: () => t('Lists the rules that nodes follow, and which of them you have broken.'),
     example: 'rules raft/vote-log',

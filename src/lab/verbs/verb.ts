@@ -25,6 +25,13 @@ interface FigureLook {
   readonly region: RegionId | null;
 }
 
+interface InsideLook {
+  readonly type: 'inside';
+  readonly store: NodeId;
+  /** Without a Region, it is the store's first one. */
+  readonly region: RegionId | null;
+}
+
 /** What was looked at, for callers that can show it better than as text. */
 export type Look =
   | { readonly type: 'versions'; readonly key: Bytes }
@@ -34,6 +41,7 @@ export type Look =
   | { readonly type: 'why'; readonly answer: WhyAnswer }
   | ({ readonly type: 'trace'; readonly subject: TraceSubject } & Traced)
   | FigureLook
+  | (InsideLook & { readonly region: RegionId })
   /** Null: all words. */
   | { readonly type: 'help'; readonly word: string | null };
 
@@ -83,6 +91,7 @@ export type Action =
   | { readonly type: 'why'; readonly subject: WhySubject }
   | { readonly type: 'trace'; readonly subject: TraceSubject }
   | FigureLook
+  | InsideLook
   /** Null asks for the list of commands. */
   | { readonly type: 'what-if'; readonly change: Change | null }
   /** The transfer runs in separate clusters and does not affect this one. */

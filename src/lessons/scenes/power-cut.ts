@@ -88,13 +88,15 @@ export const powerCut = defineScene({
         "stores().every(s => s.incarnation == 2 && peer(s.id).role == 'follower') && count('raftstore/store-started') == 6",
       within: '5s',
       expect: [
+        'peer($leader).vote == $leader && peer($leader).applied < $safe',
         'stores().every(s => s.up && s.incarnation == 2)',
         "stores().every(s => peer(s.id).role == 'follower' && peer(s.id).lastIndex == $safe)",
         'stores().every(s => peer(s.id).term == $term)',
       ],
-      highlight: ['log:s1', 'log:s2', 'log:s3'],
+      picture: 'inside',
+      highlight: ['store:{{$leader}}', 'mark:vote', 'entry:{{$safe}}'],
       title: 'The stores restart from their disks.',
-      say: 'The power is back. Each store reads its term, its vote and [its log](log:s1), which ends at entry {{$safe}}. All three are followers, because a disk never records who leads.',
+      say: '[{{$leader}}](store:{{$leader}}) reads its log, its term and [its vote for itself](mark:vote). It is a follower, because no disk records who leads. The cut took ann’s unsynced row, but [entry {{$safe}}](entry:{{$safe}}) will write it again. TiKV keeps such rows in RocksDB, a sorted map on disk.',
     },
     {
       id: 'elected',

@@ -65,9 +65,10 @@ export const txnTwoKeys = defineScene({
       until: "txn('A').committed",
       within: '5s',
       expect: ["versions('ann').at(0).value == '70'", "versions('bob').at(0).value == '100'"],
-      highlight: ['mark:primary'],
+      picture: 'inside',
+      highlight: ['lock:bob', 'mark:primary'],
       title: 'Once ann is committed.',
-      say: 'One key decides for all: the [primary](mark:primary), which here is ann. The lock on bob says “ask ann”, so from now on bob can only follow.',
+      say: 'One key decides for all: the [primary](mark:primary), which here is ann. [The lock on bob](lock:bob) is a row that says “ask ann”, so bob can only follow. TiKV keeps such rows in RocksDB, a sorted map on each store’s disk.',
     },
     {
       id: 'told',

@@ -1,19 +1,11 @@
-// The versions of a key, its lock, and what a read finds: for the console, and for screen readers in the inspector.
+// The versions of a key, its lock, and what a read finds, as the console prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { paragraph, t } from '../../language/translate.ts';
-import { tsOf } from '../../tikv/mvcc/timestamp.ts';
+import { t } from '../../language/translate.ts';
 import { valueIn } from './unseen.ts';
-import {
-  isBare,
-  valueOf,
-  versionsOn,
-  type KeyVersions,
-  type LockRow,
-  type TxnPhase,
-} from '../state/mvcc.ts';
+import { isBare, valueOf, versionsOn, type LockRow, type TxnPhase } from '../state/mvcc.ts';
 import { storeOfKey, versionsNow } from '../transactions/key-home.ts';
-import { readAt, settledRead, skipsPrimary } from '../transactions/read-at.ts';
+import { settledRead } from '../transactions/read-at.ts';
 import { expiryOf } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
 import { duration, nodeName, series, shown } from '../state/format.ts';
@@ -28,7 +20,7 @@ export function lifeLeft(world: World, lock: LockRow): string | null {
 }
 
 /** For a key that no transaction has written. If it is a raw key, the answer gives the line that reads it. */
-export function noVersionsWords(world: World, key: Bytes): string {
+function noVersionsWords(world: World, key: Bytes): string {
   const raw = valueIn(world, 'raw', key);
   if (raw === null) return t('{key} has no versions.', { key: shown(key) });
   return t(
@@ -151,104 +143,4 @@ export function snapshotText(world: World, readTs: number): string {
     count: rows.length,
   });
   return [head, ...rows].join('\n');
-}
-
-export interface ReadWords {
-  /** The commit timestamp of the version that the read picks, if it picks one. */
-  readonly picked: number | null;
-  readonly blocked: boolean;
-  /** `A read at 410 finds 50.` */
-  readonly answer: string;
-  /** Why it finds this value. Null means that it finds none. */
-  readonly reason: string | null;
-  /** Why the read passes the key's lock, if there is one. */
-  readonly lock: string | null;
-}
-
-/** The timestamp of a read, and how the reader knows it. */
-interface ReadTime {
-  readonly ts: number;
-  readonly label: string;
-}
-
-/** What a read of the key finds at a timestamp, and why. */
-export function readWords(world: World, versions: KeyVersions, time: ReadTime): ReadWords {
-  const { result, lock: verdict } = readAt(versions, time.ts, { broken: world.broken });
-  const ts = time.label;
-  const row = versions.lock;
-  if (result.type === 'locked') {
-    const { startTs, primary, useAsyncCommit } = result.lock;
-    const isSkipped = row !== null && skipsPrimary(world, versions.key, row);
-    const answer = paragraph([
-      t('A read at {ts} has to resolve lock {lock} first.', { ts, lock: tsWord(world, startTs) }),
-      isSkipped
-        ? t('With a rule off, it rolls back the expired lock without asking the primary.')
-        : askingWords(shown(primary), useAsyncCommit),
-    ]);
-    return { picked: null, blocked: true, answer, reason: null, lock: null };
-  }
-  const lock =
-    row === null || verdict === null
-      ? null
-      : passedLockWords(ts, tsWord(world, row.startTs), verdict.facts['passed']);
-  if (result.type !== 'found') {
-    const answer = nothingWords(world, versions, time);
-    return { picked: null, blocked: false, answer, reason: null, lock };
-  }
-  return {
-    picked: result.commitTs,
-    blocked: false,
-    answer: t('A read at {ts} finds {value}.', { ts, value: shown(result.value) }),
-    reason: t(
-      'The newest commit up to {ts} is {commitTs}, by the transaction that started at {startTs}.',
-      {
-        ts,
-        commitTs: tsWord(world, result.commitTs ?? 'max'),
-        startTs: tsWord(world, result.startTs),
-      },
-    ),
-    lock,
-  };
-}
-
-const askingWords = (primary: string, isAsync: boolean): string =>
-  isAsync
-    ? t('It asks the primary, {primary}, whose lock lists the other keys to check.', { primary })
-    : t('It asks the primary, {primary}.', { primary });
-
-function nothingWords(world: World, all: KeyVersions, time: ReadTime): string {
-  const key = shown(all.key);
-  const ts = time.label;
-  const versions = all.writes.filter(({ writeType }) => ['Put', 'Delete'].includes(writeType));
-  const below = versions.find(({ commitTs }) => tsOf(commitTs) <= time.ts);
-  if (below !== undefined)
-    return t('A read at {ts} finds nothing: {key} was deleted at {commitTs}.', {
-      ts,
-      key,
-      commitTs: tsWord(world, below.commitTs),
-    });
-  if (all.dropped > 0) return t('The versions at {ts} are no longer kept here.', { ts });
-  const first = versions.at(-1);
-  return first === undefined
-    ? t('A read at {ts} finds nothing: {key} has no committed version.', { ts, key })
-    : t('A read at {ts} finds nothing: the first version is from {commitTs}.', {
-        ts,
-        commitTs: tsWord(world, first.commitTs),
-      });
-}
-
-/** `passed` is the reason in the rule's verdict. */
-function passedLockWords(ts: string, lock: string, passed: unknown): string {
-  if (passed === 'later-transaction')
-    return t('Lock {lock} is newer than {ts}, so it does not block.', { lock, ts });
-  if (passed === 'changes-no-data')
-    return t('Lock {lock} changes no data, so it does not block.', { lock });
-  if (passed === 'commits-later')
-    return t('Lock {lock} must commit after {ts}, because a reader pushed it. It does not block.', {
-      lock,
-      ts,
-    });
-  if (passed === null)
-    return t('Lock {lock} should block this read, but reads ignore locks now.', { lock });
-  return t('Lock {lock} does not block.', { lock });
 }

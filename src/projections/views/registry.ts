@@ -148,6 +148,19 @@ export const VIEWS = {
       },
     },
   },
+  inside: {
+    family: 'cluster',
+    namedIn: 'lessons',
+    address: 'inside',
+    manual: 'views.md#inside-a-store',
+    about: () => t('one replica’s memory, log and rows'),
+    marks: {
+      memory: () => t('what is in memory'),
+      vote: () => t('the saved term and vote'),
+      rows: () => t('the column families'),
+      primary: () => t('the words that name a lock’s primary'),
+    },
+  },
   map: {
     ...OF_KEYS,
     about: () => t('all keys in order'),

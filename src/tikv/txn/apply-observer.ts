@@ -15,7 +15,7 @@ import type { RegionTxnEvent } from './message.ts';
 /** Reports what transactional entries changed, on every replica that applies them. */
 export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserver {
   return {
-    describe,
+    describe: describeEntry,
     onApplied: (region, ops) => {
       for (const event of sharedEvents(ops)) emit({ region, ...event });
       const range = deletedRange(ops);
@@ -34,7 +34,7 @@ function sharedEvents(ops: WriteBatch): readonly MvccEvent[] {
   return events;
 }
 
-const describe = onceForEntry((entry): DescribedEntry => ({
+export const describeEntry = onceForEntry((entry): DescribedEntry => ({
   index: entry.index,
   term: entry.term,
   digest: entryDigest(entry),

@@ -15,9 +15,9 @@ import { secondWords } from '../state/selection/speed.ts';
 import { showSnapshot } from '../state/selection/versions-store.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
 import { openTrace } from './open-trace.ts';
+import { lookAtRows, lookInside } from './open-inside.ts';
 import { logGiven, logLine } from './command-log.ts';
 import {
-  select,
   setViewer,
   showAnswer,
   showStatus,
@@ -27,7 +27,6 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { lengthInLetters } from '../../language/text-width.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
-import { showSide } from '../state/selection/panels.ts';
 import { addressOf } from '../platform/public-address.ts';
 
 /** The visitor's own voice, which must still keep a true story's secret. */
@@ -91,10 +90,8 @@ async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer
 
 /** What the page can show better than as text. */
 function showLook(look: Look): void {
-  if (look.type === 'versions') {
-    select({ type: 'key', key: look.key });
-    if (isOnBench(routeNow())) showSide('details');
-  }
+  if (look.type === 'versions' && isOnBench(routeNow())) lookAtRows({ type: 'key', key: look.key });
+  if (look.type === 'inside') lookInside({ store: look.store, region: look.region });
   if (look.type === 'figure' && isOnBench(routeNow()))
     setViewer({ view: look.name, ...(look.region !== null && { region: look.region }) });
   if (look.type === 'snapshot') showSnapshot(look.timestamp);

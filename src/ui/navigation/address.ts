@@ -10,6 +10,7 @@ import {
   type Modes,
   type Place,
   type Route,
+  type RouteTo,
 } from './route.ts';
 
 const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
@@ -19,7 +20,7 @@ const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
   ...'course operators teachers run scene step question say rule answer experiment task'.split(' '),
-  ...'bench bank odds watch tools present trace why what-if help'.split(' '),
+  ...'bench replica bank odds watch tools present trace why what-if help'.split(' '),
 ]);
 
 /** The `name=value` pairs of a query, as they were written. */
@@ -57,7 +58,7 @@ function linkedScreen(search: string, link: string): Route | null {
         return { screen: 'odds', outcome: query.get('odds') || undefined, link };
       if (query.has('challenge')) return { screen: 'hand-in', query: handIn.join('&'), link };
       return query.has('bench') || query.has('bank')
-        ? { screen: 'bench', view: viewOf(query), moment: link }
+        ? { ...benchOf(query), moment: link }
         : { screen: 'first', moment: link };
     default:
       return null;
@@ -78,7 +79,7 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
   if (query.has('odds')) return { screen: 'odds', outcome: query.get('odds') || undefined };
   if (query.has('bank')) return { screen: 'bank' };
-  return query.has('bench') ? { screen: 'bench', view: viewOf(query) } : { screen: 'first' };
+  return query.has('bench') ? benchOf(query) : { screen: 'first' };
 }
 
 function teachersScreen(query: URLSearchParams): Route {
@@ -90,7 +91,14 @@ function teachersScreen(query: URLSearchParams): Route {
     : { screen: 'teachers', page };
 }
 
-const viewOf = (query: URLSearchParams) => addressOfView(viewAt(query.get('bench')));
+function benchOf(query: URLSearchParams): RouteTo<'bench'> {
+  const view = addressOfView(viewAt(query.get('bench')));
+  return {
+    screen: 'bench',
+    view,
+    replica: (view === 'inside' && query.get('replica')) || undefined,
+  };
+}
 
 function placeOf(query: URLSearchParams): Place {
   const counted = (name: string): Place => {
@@ -138,8 +146,10 @@ function written(route: Route): Written {
   switch (route.screen) {
     case 'first':
       return { link: route.moment };
-    case 'bench':
-      return { parameters: { bench: route.view ?? true }, link: route.moment };
+    case 'bench': {
+      const replica = route.view === 'inside' && route.replica;
+      return { parameters: { bench: route.view ?? true, replica }, link: route.moment };
+    }
     case 'course':
       return { parameters: { course: route.fold ?? true } };
     case 'bank':

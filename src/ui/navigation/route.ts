@@ -29,6 +29,8 @@ export type ClusterScreen =
   | {
       readonly screen: 'bench';
       readonly view?: ViewAddress | undefined;
+      /** The view `inside` looks into this replica, such as `s4-r1`. */
+      readonly replica?: string | undefined;
       readonly moment?: string | undefined;
     }
   | { readonly screen: 'bank' };

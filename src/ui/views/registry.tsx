@@ -9,6 +9,7 @@ import { ClusterText } from './cluster/cluster-text.tsx';
 import { ClusterView } from './cluster/cluster-view.tsx';
 import { FigureText } from './figures/figure-text.tsx';
 import type { DrawingProps } from './figures/kit/drawing.ts';
+import { InsideText } from './inside/inside-text.tsx';
 import { KeyPicture } from './keys/key-picture.tsx';
 import { ClientMapText, MapText, RowsOnDiskText } from './keys/keys-text.tsx';
 import { TraceText } from './trace/trace-text.tsx';
@@ -61,6 +62,10 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
   // The workbench opens with one of these two, so they load with it.
   ring: plain(ClusterView),
   weave: plain(ClusterView),
+  inside: plain(
+    later(() => import('./inside/inside-view.tsx'), 'InsideView'),
+    { Text: InsideText },
+  ),
   map: ofKeys(
     MapText,
     later(() => import('./keys/map-view.tsx'), 'MapView'),

@@ -22,6 +22,7 @@ import {
 } from '../key-requests.ts';
 import { openForm } from '../touch.ts';
 import type { Action } from './action.ts';
+import { lookAtRows } from '../open-inside.ts';
 import {
   inMore,
   ON_BAR,
@@ -70,6 +71,14 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
       },
     }),
     ...whyAndDetails(thing, thingName(world, thing)),
+    ...section(thing, inMore('details'), {
+      inside: {
+        label: t('Look inside'),
+        title: t('Look at the rows of {name} inside a store', { name }),
+        icon: 'disk',
+        run: () => lookAtRows(thing),
+      },
+    }),
   ];
   if (space === 'raw') return actions;
   return [

@@ -16,6 +16,7 @@ import { lossOf, SKEW, toolKind } from '../tool-work.ts';
 import { takeTool } from '../touch.ts';
 import type { Action } from './action.ts';
 import { clientEntries } from './client-actions.ts';
+import { lookInside } from '../open-inside.ts';
 import { moveEntries, recoveryEntries, replicaEntries } from './replica-actions.ts';
 import {
   byTool,
@@ -76,7 +77,7 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
       ...links,
     ];
   return [
-    ...section(thing, ON_BAR, first),
+    ...section(thing, ON_BAR, { ...first, inside: insideEntry(subject) }),
     ...whyAndDetails(thing, name),
     ...section(thing, inMore('role'), {
       'what-if': isUp ? null : whatIfEntry(subject),
@@ -113,6 +114,30 @@ function stopEntries({ world, thing, state, name }: Subject): Entries {
         ? { label: t('Resume'), title: t('Resume {name}', { name }), icon: 'play', hint: undefined }
         : { title: t('Pause {name}', { name }), keywords: ['freeze'] },
     ),
+  };
+}
+
+/** It opens the replica of the Region that is meant, or else the first one that the store has. */
+function insideEntry({
+  world,
+  thing: { node, region },
+  state,
+  name,
+  ifGone,
+}: Subject): Entry | null {
+  if (state.kind !== 'store') return null;
+  const held = world.replicas[node] ?? {};
+  return {
+    label: t('Look inside'),
+    title: t('Look inside {name}', { name }),
+    icon: 'disk',
+    hint: t('Shows its memory, its log and its rows.'),
+    unavailable: ifGone,
+    run: () =>
+      lookInside({
+        store: node,
+        region: (held[region] ?? Object.values(held)[0])?.region ?? region,
+      }),
   };
 }
 

@@ -149,7 +149,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       expect([...onBar, ...inMore]).toEqual(actions);
       expect(inMore.filter(({ choiceOf }) => choiceOf !== undefined)).toEqual([]);
       expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(
-        thing.type === 'key' ? 6 : 4,
+        thing.type === 'key' ? 6 : thing.type === 'node' ? 5 : 4,
       );
       expect([onBar.at(-1)?.label, inMore[0]?.label]).toEqual(['Why?', 'Details']);
       expect(repeated(actions.map(({ label }) => label))).toEqual([]);

@@ -44,11 +44,12 @@ const written = (text: string, cursor = text.length): LineState => ({
   recalled: null,
 });
 
-/** Whether the answer has to be read in the palette. The picture shows a snapshot, a comparison and a trace itself. */
+/** Whether the answer has to be read in the palette. The picture shows a snapshot, a comparison, a trace and a store's inside itself. */
 export function needsReading(answer: RunAnswer): boolean {
   if (!answer.ok || answer.kind === 'link') return true;
   return (
-    answer.kind === 'text' && !['snapshot', 'comparison', 'trace'].includes(answer.look?.type ?? '')
+    answer.kind === 'text' &&
+    !['snapshot', 'comparison', 'trace', 'inside'].includes(answer.look?.type ?? '')
   );
 }
 

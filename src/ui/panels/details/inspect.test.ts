@@ -14,16 +14,10 @@ const values = (found: ReturnType<typeof inspect>) =>
   Object.fromEntries(found?.fields.map((field) => [field.name, field.value]) ?? []);
 
 describe('the inspector', () => {
-  test('a store, under TiKV’s names', () => {
+  test('a store’s timers, with their values in TiKV', () => {
     const found = inspect(world, 1, { type: 'node', node: 's2' }, now);
     expect(found?.title).toBe('Store 2, Region 1');
     expect(values(found)).toEqual({
-      term: '7',
-      vote: 'S2',
-      log: '6 to 12',
-      commit: '11',
-      applied: '11',
-      persisted: '12',
       'election timeout': '1.1\u00a0s',
       tick: '100\u00a0ms',
     });

@@ -6,12 +6,13 @@ import { flightById } from '../../../projections/state/flights.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { contentWords, entryStateWords } from '../../../projections/raft/entry-words.ts';
 import {
+  capital,
   clock,
-  commas,
   duration,
   longName,
   nodeName,
   nodeNames,
+  shown,
 } from '../../../projections/state/format.ts';
 import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import { standingWord } from '../../../projections/raft/replica-words.ts';
@@ -26,17 +27,18 @@ import {
   termSpans,
   type Lease,
 } from '../../../projections/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { progressCells } from '../../drawing/progress-words.ts';
 import { entryLabel } from '../../../projections/picture/entry-label.ts';
 import { isCut } from '../../state/cluster/readings.ts';
-import type { Selection } from '../../state/selection/viewer-store.ts';
+import type { KeyThing, Selection } from '../../state/selection/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
-import { inspectRawKey } from './inspect-raw-key.ts';
 import { inspectTxn } from './inspect-txn.ts';
 import {
   inspectClient,
@@ -47,7 +49,6 @@ import {
 } from './inspect-cluster.ts';
 import {
   field,
-  fieldsOf,
   NOTHING,
   realOf,
   type Field,
@@ -83,9 +84,9 @@ export function inspect(
       return inspectLink(world, selection.from, selection.to);
     case 'transaction':
       return inspectTxn(world, selection.startTs);
-    // Transactional keys and dying clients have inspectors of their own, and events have none.
     case 'key':
-      return selection.space === 'raw' ? inspectRawKey(world, selection.key, now) : null;
+      return inspectKey(world, selection);
+    // A dying client has a panel of its own, and an event has none.
     case 'dying':
     case 'event':
       return null;
@@ -106,9 +107,7 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
     ...base,
     title: t('{store}, Region {region}', { store: longName(id), region }),
     under: node.status === 'up' ? roleWords(world, replica) : statusWords(world, node, now),
-    fields: isAlive(world, id)
-      ? [...replicaFields(replica), ...timingFields(world, replica, now)]
-      : diskFields(replica),
+    fields: isAlive(world, id) ? timingFields(world, replica, now) : [],
     ways: waysOf(world, replica),
     tables: isAlive(world, id) && replica.role === 'leader' ? [progressTable(world, replica)] : [],
     remark: storeRemark(world, node, replica),
@@ -144,34 +143,6 @@ function roleWords(world: World, replica: Replica): string {
     });
   }
   return t('follower since {since}, without a leader', { since });
-}
-
-const ofReplica = () => ({
-  term: t(
-    'Terms count elections. A store ignores messages from an older term, so an old leader cannot interfere.',
-  ),
-  vote: t('The store it voted for. It has one vote per term, so only one candidate can win.'),
-  log: t('first_index to last_index: the entries that are still in its log.'),
-  commit: t(
-    'Entries up to here are committed: a majority has them on disk, so no election can lose them.',
-  ),
-  applied: t('applied_index: entries up to here have changed its data.'),
-  persisted: t('Entries up to here are on its disk, so they survive a power loss.'),
-});
-
-function replicaFields({ term, votedFor, log, commit, applied, persistedIndex }: Replica): Field[] {
-  const entries = t('{first, number} to {last, number}', {
-    first: log.firstIndex,
-    last: log.lastIndex,
-  });
-  return fieldsOf(ofReplica(), {
-    term: commas(term),
-    vote: votedFor === null ? t('nobody') : nodeName(votedFor),
-    log: log.lastIndex < log.firstIndex ? t('empty') : entries,
-    commit: commas(commit),
-    applied: commas(applied),
-    persisted: commas(persistedIndex),
-  });
 }
 
 /** Timers and leases, with the values of a real TiKV. */
@@ -244,19 +215,6 @@ function waysOf(world: World, replica: Replica): Way[] {
   return ways;
 }
 
-const onDisk = () => ({
-  term: t('The term on its disk: hard_state.term.'),
-  vote: t('The vote on its disk: hard_state.vote.'),
-  last_index: t('The newest entry on its disk.'),
-});
-
-const diskFields = ({ disk: { term, vote, lastIndex } }: Replica): Field[] =>
-  fieldsOf(onDisk(), {
-    term: commas(term),
-    vote: vote === 0 ? t('nobody') : t('peer {id}', { id: vote }),
-    last_index: commas(lastIndex),
-  });
-
 function progressTable(world: World, leader: Replica): InspectedTable {
   return {
     title: t('Progress: what {store} knows about its followers', { store: nodeName(leader.store) }),
@@ -319,11 +277,17 @@ function runningRemark(world: World, node: NodeState, replica: Replica): string 
     : null;
 }
 
-const ofEntry = () => ({
-  index: t('Its position in the log.'),
-  term: t('The term of the leader that appended it.'),
-  data: t('What stores do when they apply it.'),
-});
+function inspectKey(world: World, { key, space }: KeyThing): Inspected | null {
+  const region = regionAt(mapRegions(world), boundOf(space ?? 'txn', key));
+  if (region === null) return null;
+  const name = shown(key);
+  return {
+    ...NOTHING,
+    title: space === 'raw' ? capital(t('raw key {name}', { name })) : t('Key {name}', { name }),
+    under: t('Each replica of Region {region} keeps its rows.', { region }),
+    ways: [{ words: t('Region {region}', { region }), to: { type: 'region', region } }],
+  };
+}
 
 function inspectEntry(world: World, region: RegionId, index: number): Inspected | null {
   const replicas = replicasOf(world, region);
@@ -338,11 +302,6 @@ function inspectEntry(world: World, region: RegionId, index: number): Inspected 
         entry.content.type === 'admin'
           ? entryLabel(entry.content)
           : contentWords(world, entry.content),
-    }),
-    fields: fieldsOf(ofEntry(), {
-      index: commas(index),
-      term: commas(entry.term),
-      data: entryLabel(entry.content, 40),
     }),
     tables: [
       {

@@ -11,9 +11,8 @@ import { WhyButton } from '../why/why-button.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
 import { quorumModel } from '../../views/logs/quorum-model.ts';
 import { QuorumRow } from '../../views/logs/quorum-row.tsx';
-import { EntryKeys } from '../key-inspector/entry-keys.tsx';
-import { MvccInspector } from '../key-inspector/mvcc-inspector.tsx';
-import { useModel } from '../../state/cluster/live.ts';
+import { lookAtRows, lookInside } from '../../actions/open-inside.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import { select, type Selection } from '../../state/selection/viewer-store.ts';
 import { inspect } from './inspect.ts';
 import { NOTHING, type Field, type Inspected, type InspectedTable, type Way } from './inspected.ts';
@@ -57,16 +56,24 @@ export function Inspector({ selection, buttons }: InspectorProps) {
     <div className="inspector-actions">
       {buttons ?? why}
       {hasTrace && <TraceButton of={selection} />}
+      <InsideButton of={selection} />
     </div>
   );
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
-  if (selection.type === 'key' && selection.space !== 'raw')
-    return (
-      <MvccInspector key={selection.key} name={selection.key}>
-        {row}
-      </MvccInspector>
-    );
   return <ThingInspector selection={selection} buttons={row} />;
+}
+
+/** The view `inside` has a store's term, vote and log, and a key's rows. */
+function InsideButton({ of }: { readonly of: Selection }): ReactNode {
+  const { source } = useLive();
+  const isStore = of.type === 'node' && source.world.nodes[of.node]?.kind === 'store';
+  if (of.type !== 'key' && !isStore) return null;
+  const open = (): void => (of.type === 'key' ? lookAtRows(of) : lookInside({ store: of.node }));
+  return (
+    <Button look="small" icon="disk" onClick={open}>
+      {t('Look inside')}
+    </Button>
+  );
 }
 
 function ThingInspector({ selection, buttons }: InspectorProps) {
@@ -92,7 +99,6 @@ function ThingInspector({ selection, buttons }: InspectorProps) {
         <Table key={table.title} table={table} />
       ))}
       {selection.type === 'transaction' && <CompareButton startTs={selection.startTs} />}
-      {inspected.entry !== null && <EntryKeys index={inspected.entry} />}
       {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
     </section>
   );

@@ -7,7 +7,7 @@ import { brokenName } from '../../../projections/rules/mutation-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type RegionId } from '../../../tikv/ids.ts';
-import { familyOf, type ViewName } from '../../../projections/views/names.ts';
+import type { ViewName } from '../../../projections/views/names.ts';
 
 export interface ListedFault extends FaultWords {
   readonly key: string;
@@ -22,7 +22,7 @@ export interface Seen {
 
 /** Only the two pictures of the cluster show faults, and only those of whole nodes and of cut links. */
 function isInPicture(world: World, fault: Fault, { view, region }: Seen): boolean {
-  if (familyOf(view) !== 'cluster') return false;
+  if (view !== 'ring' && view !== 'weave') return false;
   const isOutside = (node: string): boolean =>
     view === 'ring' && parseNodeId(node)?.kind === 'store' && !world.replicas[node]?.[region];
   if (fault.type === 'cut') {

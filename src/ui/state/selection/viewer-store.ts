@@ -72,6 +72,13 @@ export interface Opened {
   readonly at?: { readonly x: number; readonly y: number };
 }
 
+/** What the view `inside` should look at. */
+export interface InsideWanted {
+  readonly store?: NodeId;
+  /** The view opens the first row of this encoded key. */
+  readonly key?: Bytes | undefined;
+}
+
 /** The last console line, and what came of it. */
 export interface SaidLine {
   readonly line: string;
@@ -88,6 +95,7 @@ export interface ViewerState {
   readonly region: RegionId | null;
   /** With null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
+  readonly inside: InsideWanted | null;
   /** The name by which a demo asked for the view. It counts until another view is chosen. */
   readonly demoView: DemoView | null;
   /** Transactional keys that stay in the picture, and are added up as accounts. */
@@ -132,6 +140,7 @@ const viewerStore = create<ViewerState>()(() => ({
   selection: null,
   region: null,
   view: null,
+  inside: null,
   demoView: null,
   pinned: [],
   draft: null,

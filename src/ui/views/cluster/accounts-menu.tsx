@@ -6,7 +6,8 @@ import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { shown, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { txnKeys } from '../transactions/mvcc-model.ts';
+import { isBare, newestValue } from '../../../projections/state/mvcc.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
@@ -14,7 +15,11 @@ import { leaveBankAction } from '../../actions/table/picture-actions.ts';
 
 const KEYS_SHOWN = 16;
 
-const makeKeys = (world: World) => txnKeys(world).slice(0, KEYS_SHOWN);
+const makeKeys = (world: World) =>
+  versionsNow(world)
+    .filter((versions) => !isBare(versions))
+    .slice(0, KEYS_SHOWN)
+    .map((versions) => ({ key: versions.key, value: newestValue(versions) }));
 
 export function AccountsMenu() {
   const pinned = useViewer((viewer) => viewer.pinned);
@@ -44,7 +49,7 @@ export function AccountsMenu() {
             <MenuItem
               key={key}
               icon={on ? 'check' : 'add'}
-              aside={value}
+              aside={value === null ? null : shown(value)}
               disabled={!on && full}
               onSelect={() => setViewer(on ? withoutPin(key) : withPins(key))}
             >

@@ -1,0 +1,154 @@
+// Reads a node's disk at any moment of a recording: what is durable, and what is not synced yet. Unsynced writes have no
+// event, so the inspector replays the recording in memory and reads the copy. The running cluster is never asked.
+// (architecture.md#looking-inside-a-store)
+
+import { clonePlain, type Plain } from '../base/plain.ts';
+import type { DiskImage, DiskOp } from '../tikv/disk.ts';
+import type { Micros, NodeId } from '../tikv/ids.ts';
+import { Conductor } from './conductor.ts';
+import type { DiskState } from './disk.ts';
+import type { Hosts } from './host.ts';
+import { MemoryDisk } from './memory-disk.ts';
+import { NodeLoop } from './node-loop.ts';
+import { planOf, type Recording } from './recording.ts';
+import { replayOn, replayOnTo, type Cut } from './replay.ts';
+
+export interface InspectedDisk {
+  /** A power cut at this moment leaves exactly this. */
+  readonly durable: DiskImage;
+  /** The node reads this, because it sees its own writes before they are synced. */
+  readonly written: DiskImage;
+}
+
+/** A replay can go on from such a state. */
+export interface StartingPoint {
+  readonly at: Micros;
+  readonly records: number;
+  readonly commands: number;
+  readonly conductor: Plain;
+  readonly disks: NonNullable<Recording['base']>;
+}
+
+export interface InspectorOptions {
+  /** The running cluster's newest starting point before an instant, if it keeps any. */
+  readonly pointBefore?: (at: Micros) => StartingPoint | null;
+  /** A long replay calls this now and then, and may yield the thread. */
+  readonly onProgress?: () => Promise<void>;
+}
+
+/** The inspector keeps a few starting points of its own, so that a step back replays only a short stretch. */
+const POINT_EVERY = 4000;
+const POINTS_MAX = 12;
+
+class InspectedHosts implements Hosts {
+  readonly disks: Map<NodeId, MemoryDisk>;
+  readonly loops = new Map<NodeId, NodeLoop>();
+
+  constructor(images: StartingPoint['disks']) {
+    this.disks = new Map(images.map(([node, image]) => [node, new MemoryDisk(image)]));
+  }
+
+  readonly start: Hosts['start'] = (boot, saved) => {
+    const disk = this.disks.get(boot.node) ?? new MemoryDisk();
+    const loop =
+      saved === undefined ? new NodeLoop(boot, disk) : NodeLoop.resumeFrom(boot, disk, saved);
+    this.disks.set(boot.node, disk);
+    this.loops.set(boot.node, loop);
+    return { run: (request) => loop.run(request), stop: () => void this.loops.delete(boot.node) };
+  };
+
+  wipe(node: NodeId): void {
+    this.disks.delete(node);
+  }
+}
+
+/** What a lying disk holds back is older than all that still waits. The two queues never write the same row. */
+const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
+  [unflushed, ...Object.values(pending).map(({ writes, first }) => writes.slice(first))]
+    .flat()
+    .flatMap(({ write }) => write.ops);
+
+interface Copy {
+  readonly conductor: Conductor;
+  readonly hosts: InspectedHosts;
+  /** The moment that it was last asked for. */
+  readonly cut: Cut;
+}
+
+/** One inspector serves one history, whose recording may grow between two calls. */
+export class DiskInspector {
+  readonly #options: InspectorOptions;
+  #copy: Copy | null = null;
+  #points: readonly StartingPoint[] = [];
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(options: InspectorOptions = {}) {
+    this.#options = options;
+  }
+
+  /** Without a cut, the moment is the recording's end. A node without a disk has two empty images. */
+  inspect(recording: Recording, cut: Cut | null, node: NodeId): Promise<InspectedDisk> {
+    const turn = this.#turn.then(async () => {
+      const { disks, loops } = await this.#replay(recording, cut);
+      const durable = disks.get(node)?.load() ?? {};
+      const loop = loops.get(node);
+      const ops = loop === undefined ? [] : unsyncedOps(loop.disk);
+      if (ops.length === 0) return { durable, written: durable };
+      const written = new MemoryDisk(durable);
+      written.commit(ops);
+      return { durable, written: written.load() };
+    });
+    this.#turn = turn.catch(() => undefined);
+    return turn;
+  }
+
+  async #replay(recording: Recording, past: Cut | null): Promise<InspectedHosts> {
+    const cut = past ?? { at: recording.end?.at ?? 0, records: null };
+    const { conductor, hosts } = await this.#copyBefore(recording, cut);
+    // A replay that throws leaves its copy at an unknown moment.
+    this.#copy = null;
+    if (past === null) await replayOn(conductor, recording, this.#options);
+    else await replayOnTo(conductor, recording, past, this.#options);
+    this.#copy = { conductor, hosts, cut };
+    return hosts;
+  }
+
+  /** The copy goes on if it has not passed the cut and no starting point is closer. */
+  async #copyBefore(recording: Recording, cut: Cut): Promise<Omit<Copy, 'cut'>> {
+    const point = [...this.#points, this.#options.pointBefore?.(cut.at) ?? []]
+      .flat()
+      .filter(({ at }) => at < cut.at)
+      .toSorted((a, b) => b.records - a.records)[0];
+    const copy = this.#copy;
+    if (copy !== null && !hasPassed(copy, cut) && copy.conductor.records >= (point?.records ?? 0))
+      return copy;
+    const hosts = new InspectedHosts(point?.disks ?? recording.base ?? []);
+    let savedAt = point?.records ?? 0;
+    const betweenWindows = (conductor: Conductor): Promise<void> | null => {
+      if (conductor.records < savedAt + POINT_EVERY) return null;
+      savedAt = conductor.records;
+      return this.#keepPoint(conductor, hosts);
+    };
+    const options = { ...planOf(recording), hosts, betweenWindows };
+    if (point === undefined) return { hosts, conductor: await Conductor.start(options) };
+    const commands = recording.commands.slice(0, point.commands);
+    return {
+      hosts,
+      conductor: await Conductor.load(options, clonePlain(point.conductor), commands),
+    };
+  }
+
+  async #keepPoint(conductor: Conductor, hosts: InspectedHosts): Promise<void> {
+    const point: StartingPoint = {
+      at: conductor.now,
+      records: conductor.records,
+      commands: conductor.commands.length,
+      conductor: clonePlain(await conductor.save()),
+      disks: [...hosts.disks].map(([node, disk]) => [node, disk.load()] as const),
+    };
+    this.#points = [...this.#points, point].slice(-POINTS_MAX);
+  }
+}
+
+const hasPassed = ({ conductor, cut: last }: Copy, { at, records }: Cut): boolean =>
+  last.at > at || (last.at === at && (last.records ?? conductor.records) > (records ?? Infinity));

@@ -1,0 +1,160 @@
+// The cluster's third depth: one replica's memory, and below it what its store has on disk.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { replicasOf } from '../../../projections/cluster/questions.ts';
+import { insideOf, type Inside } from '../../../projections/inside/inside.ts';
+import { timeLeft } from '../../../projections/picture/cards.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
+import { give } from '../../actions/touch.ts';
+import { Button } from '../../components/button.tsx';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { RegionName } from '../../drawing/region-name.tsx';
+import { StoreCard } from '../../drawing/store-card.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { useLive, useModel, useStageModel } from '../../state/cluster/live.ts';
+import { OnDisk } from './on-disk.tsx';
+import { useReplica, useReplicaDisk } from './use-replica.ts';
+
+export function InsideView({ width, height, scale }: ViewProps): ReactNode {
+  const { asked, choose, isLessons } = useReplica();
+  const disk = useReplicaDisk(asked);
+  const inside = useModel((world) => disk && insideOf(world, disk), [disk]);
+  const { store, region } = asked;
+  const title = t('Inside {name}', { name: nodeName(store) });
+  const crumbs = [
+    [t('Cluster'), showWholeCluster],
+    [t('Region {region}', { region }), () => showRegion(region)],
+  ] as const;
+  const path = crumbs.flatMap(([words, open]) => [
+    <button key={words} type="button" className="cluster-crumb" onClick={open}>
+      {words}
+    </button>,
+    <span key={`${words}›`} className="crumb-arrow" aria-hidden="true">
+      ›
+    </span>,
+  ]);
+  return (
+    <section
+      className="inside"
+      aria-label={title}
+      aria-busy={inside === null}
+      data-narrow={width < 620 || undefined}
+      data-room={
+        height < 560 || width < 620 ? 'tight' : height > 720 && width > 900 ? 'ample' : 'usual'
+      }
+      style={{ width: width * scale, height: height * scale }}
+    >
+      {!isLessons && (
+        <PictureHead
+          title={
+            <span className="region-title">
+              {path}
+              {title}
+            </span>
+          }
+        />
+      )}
+      {inside !== null && (
+        <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
+          <Head inside={inside} choose={choose} />
+          {inside.nothing === null ? (
+            <>
+              <Memory inside={inside} />
+              <OnDisk
+                key={[inside.store, inside.region, disk?.around].join()}
+                inside={inside}
+                sought={disk?.around}
+                width={width}
+              />
+            </>
+          ) : (
+            <p className="inside-nothing">{inside.nothing}</p>
+          )}
+        </StoreCard>
+      )}
+    </section>
+  );
+}
+
+function Head({
+  inside,
+  choose,
+}: {
+  readonly inside: Inside;
+  readonly choose: (store: NodeId) => void;
+}): ReactNode {
+  const { store, region, keys, isDown, nothing } = inside;
+  const stores = useModel((world) => replicasOf(world, region).map((each) => each.store), [region]);
+  const live = useLive();
+  const hasPower = useRoute(isOnBench) && nothing === null;
+  const name = nodeName(store);
+  return (
+    <div className="store-card-head inside-head">
+      <strong data-names={`store:${store}`}>{name}</strong>
+      {keys !== null && <RegionName keys={keys} region={region} data-names={`region:r${region}`} />}
+      {hasPower && (
+        <Button
+          look="small"
+          icon={isDown ? 'restart' : 'kill'}
+          onClick={() => give(live, [{ type: isDown ? 'restart' : 'kill', node: store }])}
+        >
+          {isDown ? t('Restart {name}', { name }) : t('Cut {name}’s power', { name })}
+        </Button>
+      )}
+      <span role="group" aria-label={t('Stores')}>
+        {stores.map((each) => (
+          <Button
+            key={each}
+            look="small"
+            aria-pressed={each === store}
+            onClick={() => choose(each)}
+          >
+            {nodeName(each)}
+          </Button>
+        ))}
+      </span>
+    </div>
+  );
+}
+
+function Memory({ inside }: { readonly inside: Inside }): ReactNode {
+  return (
+    <div className="inside-box inside-memory" data-names="mark:memory">
+      <h3>
+        {t('In memory')} <span>{t('gone after a power cut')}</span>
+      </h3>
+      <p>
+        <b>{inside.role}</b>
+        <Timer inside={inside} />
+        <span>{inside.waiting}</span>
+      </p>
+    </div>
+  );
+}
+
+function Timer({ inside: { store, region } }: { readonly inside: Inside }): ReactNode {
+  const time = useStageModel(
+    (world, now) => {
+      const replica = world.replicas[store]?.[region];
+      const left = replica && timeLeft(world, replica, now, true);
+      return left && { isLease: left.kind === 'lease', percent: Math.round(left.share * 100) };
+    },
+    [store, region],
+  );
+  if (!time) return null;
+  return (
+    <span
+      className="inside-timer"
+      data-tone={time.isLease ? 'commit' : 'election'}
+      data-names={`timer:${store}`}
+    >
+      {time.isLease ? t('Lease') : t('Election timer')}
+      <i style={{ backgroundSize: `${time.percent}% 100%` }} />
+    </span>
+  );
+}

@@ -1,0 +1,53 @@
+// The lines from a log entry to its rows. They are measured in the page, because both ends scroll.
+// Untranslated file: its strings are selectors and SVG paths.
+
+/** A line runs down this far to the left of its rows, so that it crosses none of them. */
+const GUTTER = 14;
+/** A padlock reaches this far above its row. */
+const PADLOCK = 12;
+
+export function drawLinks(root: HTMLElement | null): void {
+  const label = root?.querySelector<HTMLElement>('.inside-link > span');
+  const strip = root?.querySelector('.inside-log')?.getBoundingClientRect();
+  const cell = root?.querySelector('.inside-log [data-linked]')?.getBoundingClientRect();
+  const path = root?.querySelector('.inside-lines path');
+  if (!root || !path) return;
+  if (!label || !strip || !cell) return path.removeAttribute('d');
+  const { left, top, width } = root.getBoundingClientRect();
+  const words = label.getBoundingClientRect();
+  const from = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2)) - left;
+  const level = words.top + words.height / 2 - top;
+  const ends = [...root.querySelectorAll('.inside-rows [data-linked]')].flatMap((tile) => {
+    const row = tile.getBoundingClientRect();
+    const list = tile.closest('.inside-rows')?.getBoundingClientRect() ?? row;
+    const middle = row.top + row.height / 2;
+    return middle < list.top || middle > list.bottom
+      ? []
+      : [{ x: row.left - left, y: middle - top }];
+  });
+  const lines = ends.map(
+    ({ x, y }) => `M${from} ${level}H${x - GUTTER}V${y}H${x - 2}m-5 -5l5 5l-5 5`,
+  );
+  path.setAttribute('d', `M${from} ${cell.bottom - top}V${level}${lines.join('')}`);
+  const middle = (from + (ends[0]?.x ?? from)) / 2;
+  label.style.left = `${Math.max(0, Math.min(width - words.width, middle - words.width / 2))}px`;
+}
+
+/** Scrolls only the log and the lists, and never the page. */
+export function revealLinked(root: HTMLElement | null, followsNewest: boolean): void {
+  const log = root?.querySelector('.inside-log');
+  if (!root || !log) return;
+  const cell = log.querySelector('[data-linked]')?.getBoundingClientRect();
+  const strip = log.getBoundingClientRect();
+  if (followsNewest) log.scrollLeft = log.scrollWidth;
+  else if (cell) log.scrollLeft += beyond(cell.left - strip.left, cell.right - strip.right);
+  for (const rows of root.querySelectorAll('.inside-rows')) {
+    const tile = rows.querySelector('[aria-pressed=true]') ?? rows.querySelector('[data-linked]');
+    const row = tile?.parentElement?.getBoundingClientRect();
+    const list = rows.getBoundingClientRect();
+    if (row) rows.scrollTop += beyond(row.top - list.top - PADLOCK, row.bottom - list.bottom);
+  }
+}
+
+/** How far to scroll so that a thing shows. If it is too large, its start shows. */
+const beyond = (start: number, end: number): number => Math.min(start, Math.max(0, end));

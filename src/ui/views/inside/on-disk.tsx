@@ -1,0 +1,193 @@
+// A replica's disk: its log, its three column families, and the lines from an entry to the rows that it wrote.
+
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { InsideRow } from '../../../projections/inside/inside-rows.ts';
+import {
+  durabilityWords,
+  entryCaption,
+  linkWords,
+  rowlessWords,
+  unlistedWords,
+  type Inside,
+} from '../../../projections/inside/inside.ts';
+import { focusByArrows } from '../../components/arrow-focus.ts';
+import { KeyTile } from '../../drawing/key-tile.tsx';
+import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
+import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
+import { drawLinks, revealLinked } from './links.ts';
+
+/** An entry by its index, or a row by its id. */
+type Picked = number | string | null;
+
+interface Props {
+  readonly inside: Inside;
+  /** The first row of this encoded key starts open. */
+  readonly sought: Bytes | undefined;
+  readonly width: number;
+}
+
+export function OnDisk({ inside, sought, width }: Props): ReactNode {
+  const { store, log, before, families } = inside;
+  const rows = families.flatMap((family) => family.rows);
+  const [picked, setPicked] = useState<Picked>(
+    rows.find(({ bound }) => bound === sought)?.id ?? null,
+  );
+  const pick = (thing: Picked): void => setPicked(thing === picked ? null : thing);
+  const open = rows.find(({ id }) => id === picked);
+  const named = useScene((state) => highlightShown(state).find((ref) => ref.startsWith('entry:')));
+  // Until something is selected, the lines follow the entry that a lesson names, or else the newest that wrote a row.
+  const selected = log.find(({ index }) => index === picked);
+  const usual = named
+    ? Number(named.split(':')[1])
+    : Math.max(...rows.map(({ entry }) => entry ?? 0));
+  const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : usual));
+  const linked = rows.filter((row) => row.entry === entry?.index);
+  const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
+  const root = useRef<HTMLDivElement>(null);
+  const revealed = useRef('');
+  useLayoutEffect(() => {
+    // Between such changes, the lists stay where you scrolled them.
+    const occasion = [entry?.index, picked, log.at(-1)?.index, width].join();
+    if (occasion !== revealed.current) revealLinked(root.current, picked === null);
+    revealed.current = occasion;
+    drawLinks(root.current);
+  });
+  return (
+    <div className="inside-disk" ref={root} onScrollCapture={() => drawLinks(root.current)}>
+      <h3>
+        {t('On disk')}{' '}
+        <span>{t('Raft Engine and RocksDB in TiKV. Dashed means not synced yet.')}</span>
+      </h3>
+      <div className="inside-box" data-names={`log:${store}`}>
+        <h3>
+          {t('Raft log')}
+          <span
+            className="inside-vote"
+            data-names="mark:vote"
+            data-unsynced={!inside.isVoteSynced || undefined}
+          >
+            {inside.vote}
+          </span>
+          <em data-tone="commit">{inside.progress}</em>
+        </h3>
+        <div
+          className="inside-log"
+          role="group"
+          aria-label={t('Raft log')}
+          onKeyDown={focusByArrows('button')}
+        >
+          <LogStrip density="large">
+            {before && (
+              <LogCell
+                state="compacted"
+                caption={t('up to {index}', { index: before.index })}
+                note={before.label}
+              />
+            )}
+            {log.map((each) => (
+              <LogCell
+                key={each.index}
+                state={each.state}
+                tone={
+                  each === entry && each.state !== 'memory' && tone === 'lock' ? tone : undefined
+                }
+                caption={entryCaption(each)}
+                label={each.label}
+                note={each.stateWord}
+                isSelected={each === entry && picked !== null}
+                tabIndex={each === (entry ?? log.at(-1)) ? 0 : -1}
+                data-linked={each === entry || undefined}
+                data-names={`entry:${each.index}`}
+                onClick={() => pick(each.index)}
+              />
+            ))}
+            {log.length === 0 && !before && <LogCell state="missing" note={t('empty')} />}
+          </LogStrip>
+        </div>
+      </div>
+      <p className="inside-link" data-tone={tone} role="status">
+        {entry && linked.length > 0 && <span>{linkWords(entry.index, linked)}</span>}
+        {entry && linked.length === 0 && <span>{rowlessWords(entry)}</span>}
+        {open && !entry && <span>{t('no entry shown here wrote this row')}</span>}
+      </p>
+      <div className="inside-box inside-map" data-names="mark:rows">
+        <h3>
+          {t('Sorted map')} <span>{t('three column families')}</span>
+        </h3>
+        {families.map(({ cf, about, rows: own, unlisted }) => (
+          <div key={cf} className="inside-family" role="group" aria-label={cf} data-cf={cf}>
+            <h4>
+              <code>{cf}</code> <span>{about}</span>
+            </h4>
+            <div className="inside-rows" onKeyDown={focusByArrows('button')}>
+              {own.map((row, i) => (
+                <Row
+                  key={row.id}
+                  row={row}
+                  open={own.find((each) => each === open)}
+                  isLinked={linked.includes(row)}
+                  isFirst={i === 0}
+                  pick={pick}
+                />
+              ))}
+              <p>{unlistedWords(own.length, unlisted)}</p>
+            </div>
+          </div>
+        ))}
+      </div>
+      <svg className="inside-lines" data-tone={tone} aria-hidden="true">
+        <path />
+      </svg>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: InsideRow;
+  /** The open row of this column family. The other versions of its key show their bytes too, for comparison. */
+  readonly open: InsideRow | undefined;
+  readonly isLinked: boolean;
+  readonly isFirst: boolean;
+  readonly pick: (id: string) => void;
+}
+
+function Row({ row, open, isLinked, isFirst, pick }: RowProps): ReactNode {
+  const { id, name, says, lock, durability, userKey, stored, parts } = row;
+  const isOpen = row === open;
+  const unsynced = durabilityWords(row);
+  return (
+    <div className="inside-row" data-durability={durability} data-stored={stored.join(' ')}>
+      <KeyTile
+        isRow
+        isButton
+        name={name}
+        value={says}
+        title={says}
+        state={durability === 'unsynced' ? 'memory' : lock ? 'locked' : 'applied'}
+        lock={lock && { ...lock, isLogged: durability === 'unsynced' }}
+        data-tone={lock && 'lock'}
+        data-linked={isLinked || undefined}
+        data-names={`${lock ? 'lock' : 'key'}:${userKey}`}
+        aria-pressed={isOpen}
+        tabIndex={isFirst || isOpen ? 0 : -1}
+        onClick={() => pick(id)}
+      />
+      {unsynced && <p>{unsynced}</p>}
+      {(isOpen || (lock && durability !== 'removed')) && (
+        <p data-names={lock && 'mark:primary'}>{row.note}</p>
+      )}
+      {open?.bound === row.bound && (
+        <dl aria-label={t('Encoded key')}>
+          {(isOpen ? parts : parts.slice(2)).map(([hex, means]) => (
+            <div key={means}>
+              <dt>{hex.replace(/..(?=.)/g, '$& ')}</dt>
+              {isOpen && <dd>{means}</dd>}
+            </div>
+          ))}
+        </dl>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+// Which replica the view looks into, and its disk at the moment that is drawn.
+
+import { useEffect, useState } from 'react';
+import { equalPlain } from '../../../base/plain.ts';
+import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
+import { replicaHighlighted, storeToOpen } from '../../../projections/inside/inside.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../../projections/inside/replica-disk.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { lookInside } from '../../actions/open-inside.ts';
+import { replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { highlightShown, pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+
+interface Chosen {
+  readonly asked: ReplicaAsked;
+  readonly choose: (store: NodeId) => void;
+  /** A lesson's step has chosen this picture, so the other depths are not offered. */
+  readonly isLessons: boolean;
+}
+
+/** A lesson's step names the replica with its highlights. Elsewhere the address does, or else the action that opened the view. */
+export function useReplica(): Chosen {
+  const highlight = useScene(highlightShown).join(' ');
+  const isOfStep = useScene(pictureShown) === 'inside';
+  const isLessons = useRoute(({ tools }) => tools !== true) && isOfStep;
+  const address = useRoute((route) => (route.screen === 'bench' ? route.replica : undefined));
+  const wanted = useViewer((viewer) => viewer.inside);
+  const [switched, setSwitched] = useState({ highlight: '', store: '' });
+  const around = isLessons ? undefined : wanted?.key;
+  const asked = useModel(
+    (world, _now, focus): ReplicaAsked => {
+      const [, store = wanted?.store, named] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
+      const home = store === undefined && around ? regionAt(mapRegions(world), around) : null;
+      const step = replicaHighlighted(world, highlight.split(' '), focus);
+      const region = isLessons ? step.region : Number(named ?? home ?? focus);
+      const ofStep = (switched.highlight === highlight && switched.store) || step.store;
+      return { store: (isLessons ? ofStep : store) ?? storeToOpen(world, region), region, around };
+    },
+    [address, wanted, highlight, isLessons, switched],
+  );
+  // The choice is kept, so that the view stays with a leader that dies.
+  useEffect(() => {
+    const { store, region } = asked;
+    if (isLessons) return;
+    setViewer({ region, inside: { store, key: around } });
+    const route = routeNow();
+    if (route.screen === 'bench') replaceRoute({ ...route, replica: `${store}-r${region}` });
+  }, [asked, around, isLessons]);
+  const choose = (store: NodeId): void =>
+    isLessons
+      ? setSwitched({ highlight, store })
+      : lookInside({ store, region: asked.region, key: around });
+  return { asked, choose, isLessons };
+}
+
+/** Between two looks, the conductor's thread gets twice as long as the last one took, within these limits. */
+const REST_MS = { least: 30, most: 1000 };
+
+/** Null until the first answer. A new answer replaces the last one, so the picture never goes blank. */
+export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
+  const { session, source } = useLive();
+  const [disk, setDisk] = useState<ReplicaDisk | null>(null);
+  const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
+  useEffect(() => {
+    let isBusy = false;
+    let isOver = false;
+    let last = '';
+    const look = async (): Promise<void> => {
+      const { history, world } = source;
+      const cut = { at: Math.max(world.at, Math.floor(source.shownAt())), records: world.records };
+      const moment = [history, cut.at, cut.records].join();
+      if (isBusy || isOver || moment === last) return;
+      [isBusy, last] = [true, moment];
+      const started = performance.now();
+      const found = await session.inside(asked, cut);
+      if (!isOver && found !== null && history === source.history)
+        setDisk((before) => (equalPlain(before, found) ? before : found));
+      const rest = Math.min(
+        REST_MS.most,
+        Math.max(REST_MS.least, 2 * (performance.now() - started)),
+      );
+      await new Promise((go) => setTimeout(go, rest));
+      isBusy = false;
+      follow();
+    };
+    const follow = (): void => void look().catch((error: unknown) => setCaught({ error }));
+    follow();
+    const stop = source.subscribe(follow);
+    return () => {
+      isOver = true;
+      stop();
+    };
+  }, [session, source, asked]);
+  // The boundary around the view offers Try again only for what is thrown while React renders.
+  if (caught !== null) throw caught.error;
+  return disk;
+}
