@@ -1,7 +1,6 @@
 // Turns boxes into styles, and names into attributes.
 
 import type { CSSProperties } from 'react';
-import { textWidth } from '../../../../language/text-width.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';
 
 /** `origin` is the corner of the positioned element around it. */
@@ -15,7 +14,3 @@ export const styleOf = ({ x, y, width, height }: Box, origin?: Point): CSSProper
 /** The value of `data-names`, by which a lesson points at a thing. A name with a space would be read as two. */
 export const namesOf = (...names: readonly (string | false)[]): string =>
   names.filter((name) => name !== false && !/\s/.test(name)).join(' ');
-
-/** The first of several wordings that fits in bold type, or else the last. */
-export const fitting = (wordings: readonly string[], size: number, room: number): string =>
-  wordings.find((words) => textWidth(words, size, true) <= room) ?? wordings.at(-1) ?? '';

@@ -3,7 +3,7 @@
 import { memo, type ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { equalPlain } from '../../../../base/plain.ts';
-import { textWidth } from '../../../../language/text-width.ts';
+import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Card } from '../../../../projections/picture/cards.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
@@ -13,7 +13,7 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { ReplicaLog } from './replica-log.tsx';
-import { fitting, styleOf } from './place.ts';
+import { styleOf } from './place.ts';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 

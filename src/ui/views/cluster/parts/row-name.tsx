@@ -1,6 +1,7 @@
 // The name of an open row: its keys, which open the Region, then its id, its state, and the count of the keys without a tile.
 
 import type { ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
@@ -11,7 +12,7 @@ import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
 import { RegionName } from '../../../drawing/region-name.tsx';
 import { setViewer, useViewer } from '../../../state/selection/viewer-store.ts';
-import { fitting, styleOf } from './place.ts';
+import { styleOf } from './place.ts';
 import { Meter, RemarkWords } from './remark.tsx';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useRoute } from '../../../navigation/navigate.ts';

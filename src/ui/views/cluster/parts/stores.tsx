@@ -2,7 +2,7 @@
 
 import { max, mean, range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
-import { textWidth } from '../../../../language/text-width.ts';
+import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
 import { duration, nodeName, series } from '../../../../projections/state/format.ts';
@@ -18,7 +18,7 @@ import { around } from '../layout/glide.ts';
 import { boxIn, CAPTION, isNarrow } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
-import { fitting, styleOf } from './place.ts';
+import { styleOf } from './place.ts';
 import { hasSign, Meter, RemarkWords } from './remark.tsx';
 
 export const useSelectedNode = (): NodeId | null =>

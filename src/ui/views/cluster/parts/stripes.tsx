@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
+import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
 import { borderText, type Row, rowNames } from '../../../../projections/picture/rows.ts';
@@ -11,7 +12,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
-import { fitting, styleOf } from './place.ts';
+import { styleOf } from './place.ts';
 
 export interface ClosedRow {
   readonly row: Row;

@@ -1,12 +1,12 @@
 // A replica's election timer or lease: a bar along its card's edge, and the time that is left in words.
 
 import { useRef, type ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { timeLeft, type Card, type TimeLeft } from '../../../../projections/picture/cards.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
 import { keepSmooth } from '../../../state/cluster/frame-loop.ts';
 import { useShown } from '../../../state/cluster/live.ts';
-import { fitting } from './place.ts';
 
 interface Props {
   readonly card: Card;

@@ -13,7 +13,7 @@ import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
@@ -21,7 +21,7 @@ import type { Named } from '../kit/name-card.tsx';
 import { BLINK, clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
 
 /** A handle, and the instant that each of its values stands for. */
-export interface Grip {
+interface Grip {
   readonly held: Held;
   readonly store: NodeId;
   /** The timer whose end it is. A handle for a store's return has none. */
@@ -30,7 +30,7 @@ export interface Grip {
 }
 
 /** Where a timer that has not run out would do so. */
-export interface Deadline {
+interface Deadline {
   readonly store: NodeId;
   readonly from: Micros;
   readonly at: Micros;
@@ -40,14 +40,14 @@ export interface ElectionLayout {
   readonly height: number;
   /** Null if the title has no room. */
   readonly titleY: number | null;
-  readonly lanesTop: number;
   readonly lanes: LanesLayout;
   /** The tile with each store's term, beside its card. */
   readonly termWidth: number;
-  readonly axisY: number;
   /** The instant that the axis counts from. */
   readonly zero: Micros;
-  readonly grips: readonly Grip[];
+  readonly grips: readonly (Grip & { readonly spot: (value: HandleValue) => Point })[];
+  /** The stretches in which a store was cut off. */
+  readonly cuts: readonly Box[];
   readonly deadlines: readonly Deadline[];
   /** The room for the opened rounds. */
   readonly stacks: Box;
@@ -58,7 +58,7 @@ export const hasListBeside = ({ facts, room }: ElectionProps, { candidacies }: R
   candidacies.length === 1 && room.width / facts.opened.length >= 400;
 
 /** The height of the row below a lane in which the handle for a store's return moves. */
-export const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
+const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
 /** Without a drag the axis would have to grow when a store returns and an election follows. */
 const AFTER_RETURN: Micros = 2_600_000;
@@ -184,7 +184,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const { lane, gap, title, total } = heights;
   const spare = Math.max(0, room.height - 2 - title - total);
   const lanesTop = title + heights.head + spare * 0.35;
-  const termWidth = facts.show.includes('store-terms') ? (narrow ? 50 : 84) : 0;
+  const termWidth = facts.show.includes('store-terms') ? (narrow ? 54 : 96) : 0;
   const lanes = facts.stores.map((elector): Lane => {
     const named = namedOf(elector, props);
     return {
@@ -221,11 +221,12 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     lanes,
     nameWidth: (narrow ? 70 : 112) + termWidth,
   });
+  const { x } = placed;
+  const middleOf = (store: NodeId): number => placed.lanes.find(({ key }) => key === store)?.y ?? 0;
   const stacksTop = placed.bottom + AXIS + heights.funnel;
   return {
     height: Math.max(room.height, Math.ceil(title + total)),
     titleY: title === 0 ? null : title / 2 - 2 + spare * 0.35,
-    lanesTop,
     lanes: {
       ...placed,
       lanes: placed.lanes.map((each) => ({
@@ -234,9 +235,16 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       })),
     },
     termWidth,
-    axisY: placed.bottom,
     zero: zeroOf(props),
-    grips,
+    grips: grips.map((grip) => {
+      const below = grip.held.place === 'heal' ? (lane + returnRow(narrow)) / 2 + 4 : 0;
+      const y = middleOf(grip.store) + below;
+      return { ...grip, spot: (value) => ({ x: x(grip.at(value)), y }) };
+    }),
+    cuts: facts.cuts.map(({ store, from, to }) => {
+      const width = Math.max(4, x(to ?? facts.to) - x(from));
+      return { x: x(from), y: middleOf(store) - lane / 2 - 2, width, height: lane + 4 };
+    }),
     deadlines,
     stacks: { x: 4, y: stacksTop, width: room.width - 8, height: heights.stacks },
   };

@@ -3,7 +3,7 @@
 
 import { range } from 'd3';
 import type { ReactNode } from 'react';
-import { textWidth } from '../../../../language/text-width.ts';
+import { fitted, fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import {
   ballotsOf,
@@ -25,7 +25,7 @@ import type {
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
-import { Ballot, Label, Thing } from '../kit/sheet.tsx';
+import { Ballot, Label, Line, Thing } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { hasListBeside, type ElectionLayout } from './election-layout.ts';
 
@@ -44,17 +44,6 @@ const VOTES = {
 
 const WIDEST_COLUMN = 340;
 
-/** The longest wording that fits the width, in the largest type that it allows. */
-function fitted<Text>(
-  texts: readonly Text[],
-  sizes: readonly number[],
-  fits: (text: Text, size: number) => boolean,
-) {
-  return texts
-    .flatMap((text) => sizes.map((size) => ({ text, size })))
-    .find(({ text, size }) => fits(text, size));
-}
-
 interface StackProps extends PanelProps {
   readonly candidacy: Candidacy;
   /** The granted votes pile up from this box's top, and the others are listed from the top of `list` down. */
@@ -72,7 +61,7 @@ function Stack(props: StackProps): ReactNode {
   const votes = ballotsOf(facts, round, candidacy);
   const granted = votes.filter(isGranted);
   const height = Math.min(0.84 * slot, foot.width / 2);
-  const sizes = [24, 20, 17, 14, small].filter((size) => size <= Math.max(small, height / 2));
+  const largest = Math.max(small, Math.min(24, height / 2));
   const piled = (k: number): Box => ({
     ...foot,
     height,
@@ -81,31 +70,18 @@ function Stack(props: StackProps): ReactNode {
   const ballot = (vote: Vote, box: Box): ReactNode => {
     const [state, name] = VOTES[vote.state];
     const mark = round === facts.opened.at(-1) || state === 'refused' ? name : null;
-    const words = fitted(
-      ballotWords(vote, round),
-      sizes,
-      (text, size) => height + size / 2 + textWidth(text, size, true) <= box.width,
-    );
-    const drawn = (
-      <Ballot
-        key={vote.voter}
-        {...box}
-        state={state}
-        size={words?.size ?? small}
-        isMarked={mark !== null && isMarked(mark)}
-      >
-        {words?.text ?? nodeName(vote.voter)}
-      </Ballot>
-    );
-    return mark === null ? (
-      drawn
-    ) : (
-      <Thing key={vote.voter} refs={[mark]}>
-        {drawn}
+    const room = box.width - height - largest / 2;
+    const wordings = ballotWords(vote, round);
+    const { size } = fitted(wordings, [small, largest], room);
+    return (
+      <Thing key={vote.voter} refs={mark === null ? [] : [mark]}>
+        <Ballot {...box} state={state} size={size} isMarked={mark !== null && isMarked(mark)}>
+          {fitting(wordings, small, room)}
+        </Ballot>
       </Thing>
     );
   };
-  const name = t('for {store}', { store: nodeName(candidacy.store) });
+  const store = nodeName(candidacy.store);
   const size = Math.min(20, foot.height - 8);
   return (
     <>
@@ -113,14 +89,14 @@ function Stack(props: StackProps): ReactNode {
       {range(granted.length, needed).map((k) => (
         <Ballot key={k} {...piled(k)} width={height} state="missing" size={small} />
       ))}
-      <path className="election-base" d={`M${foot.x} ${foot.y}h${foot.width}`} />
+      <Line from={foot} to={{ ...foot, x: foot.x + foot.width }} kind="strong" />
       <Label
         x={foot.x}
         y={foot.y + foot.height / 2}
         size={size}
         weight={candidacy.outcome === 'won' ? 700 : 500}
       >
-        {textWidth(name, size, true) <= foot.width ? name : nodeName(candidacy.store)}
+        {fitting([t('for {store}', { store }), store], size, foot.width)}
       </Label>
       {votes
         .slice(granted.length)
@@ -132,34 +108,16 @@ function Stack(props: StackProps): ReactNode {
 /** The line that a stack must reach ends in its own words. */
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
   const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
-  const sizes = [box.height - 4, leastType(narrow)];
-  const words = fitted(
-    majorityWords(round.needed ?? 0),
-    sizes,
-    (text, size) => textWidth(text, size, true) + 20 <= box.width,
-  );
-  const y = box.y + box.height / 2;
-  const length = box.width - (words ? textWidth(words.text, words.size, true) + 6 : 0);
+  const wordings = majorityWords(round.needed ?? 0);
+  const { text, size } = fitted(wordings, [leastType(narrow), box.height - 4], box.width - 20);
+  const [x, y] = [box.x + box.width, box.y + box.height / 2];
+  const to = { x: x - textWidth(text, size, true) - 6, y };
   return (
     <Thing refs={['mark:majority']}>
-      <path
-        className="election-majority"
-        data-marked={isPointed || undefined}
-        d={`M${box.x} ${y}h${length}`}
-      />
-      {words && (
-        <Label
-          x={box.x + box.width}
-          y={y}
-          size={words.size}
-          weight={600}
-          anchor="end"
-          hue="election"
-          ink="hue"
-        >
-          {words.text}
-        </Label>
-      )}
+      <Line from={{ x: box.x, y }} to={to} kind={isPointed ? 'heavy' : 'dashed'} />
+      <Label x={x} y={y} size={size} weight={600} anchor="end" hue="election" ink="hue">
+        {text}
+      </Label>
     </Thing>
   );
 }
@@ -180,16 +138,14 @@ function Panel(props: PanelProps): ReactNode {
   const isBeside = hasListBeside(props, round) && below > 0;
   const rows = isBeside ? Math.max(above, below) : above + below;
   const free = box.height - head - foot - line - pad / 3;
-  const slot = Math.min(facts.opened.length > 1 ? 46 : 70, free / Math.max(1, rows));
+  const slot = Math.min(narrow || facts.opened.length > 1 ? 46 : 70, free / Math.max(1, rows));
   const floor = box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
   const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
   const column = (width + gap) / (candidacies.length + Number(isBeside)) - gap;
-  const title = fitted(
-    roundTitles(round, facts),
-    [...(isMarked(term) ? [28] : []), 24, 20, small + 2, small],
-    (parts, size) =>
-      size <= head - 8 && textWidth(parts.map(({ text }) => text).join(''), size, true) <= width,
-  );
+  const titles = roundTitles(round, facts);
+  const wordings = titles.map((parts) => parts.map(({ text }) => text).join(''));
+  const title = fitted(wordings, [small, Math.min(head - 8, isMarked(term) ? 28 : 24)], width);
+  const isNewest = round === facts.opened.at(-1);
   const x = box.x + pad;
   return (
     <>
@@ -198,15 +154,10 @@ function Panel(props: PanelProps): ReactNode {
           className="figure-label election-result"
           x={x}
           y={box.y + head / 2}
-          fontSize={title?.size}
+          fontSize={title.size}
         >
-          {title?.text.map(({ text, tone }, i) => (
-            <tspan
-              key={i}
-              data-violet={
-                (tone === 'strong' ? round === facts.opened.at(-1) : isMarked(term)) || undefined
-              }
-            >
+          {titles.at(wordings.indexOf(title.text))?.map(({ text, tone }, i) => (
+            <tspan key={i} data-violet={(tone ? isNewest : isMarked(term)) || undefined}>
               {text}
             </tspan>
           ))}
@@ -244,7 +195,7 @@ function Panel(props: PanelProps): ReactNode {
 /** The rounds lie below the lanes. A lone panel is no wider than its stacks need, and stays near its band. */
 export function Rounds(props: Props): ReactNode {
   const { facts, room, narrow, isSecret, layout } = props;
-  const { stacks: all, lanes, lanesTop, axisY } = layout;
+  const { stacks: all, lanes } = layout;
   const small = leastType(narrow);
   const [gap, reach] = narrow ? [8, 6] : [24, 14];
   const share = (all.width + gap) / facts.opened.length - gap;
@@ -259,7 +210,7 @@ export function Rounds(props: Props): ReactNode {
     const start = all.x + (facts.opened.length - 1 - age) * (share + gap);
     const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
     const box = { ...all, x, width };
-    const neck = Math.min(axisY + 26, box.y);
+    const neck = Math.min(lanes.bottom + 26, box.y);
     const caption = roundCaption(round, facts);
     const half = textWidth(caption, small, true) / 2;
     const middle = Math.min((left + right) / 2, room.width - half);
@@ -269,14 +220,14 @@ export function Rounds(props: Props): ReactNode {
       <g key={age}>
         <g className="election-round" data-newest={age === 0 || undefined}>
           <path
-            d={`M${left} ${lanesTop - 3}H${right}V${neck}L${x + width - 10} ${box.y + 0.5}H${x + 10}L${left} ${neck}Z`}
+            d={`M${left} ${lanes.top - 3}H${right}V${neck}L${x + width - 10} ${box.y + 0.5}H${x + 10}L${left} ${neck}Z`}
           />
           <rect {...box} rx={10} />
         </g>
         {hasCaption && (
           <Label
             x={middle}
-            y={lanesTop - small / 2 - 5}
+            y={lanes.top - small / 2 - 5}
             size={small}
             weight={600}
             anchor="middle"

@@ -13,7 +13,7 @@ import { HtmlThing } from '../kit/sheet.tsx';
 type Props = DrawingProps<MajorityFacts>;
 
 export const stacksHeight = ({ room, narrow }: Props): number =>
-  Math.max(narrow ? 160 : 210, Math.min(330, Math.round(0.44 * room.height)));
+  Math.max(narrow ? 150 : 210, Math.min(330, Math.round(0.44 * room.height)));
 
 export function Stacks(props: Props): ReactNode {
   const { facts, room, narrow, isMarked, handles } = props;
@@ -26,7 +26,8 @@ export function Stacks(props: Props): ReactNode {
   const held = handles.find(({ place }) => place === 'replicas');
   const style = {
     height: stacksHeight(props),
-    gridTemplateColumns: `${names}px repeat(${sizes.length}, ${column}px)`,
+    gridTemplateColumns: `${names}px`,
+    gridAutoColumns: column,
     fontSize: leastType(narrow) + (narrow ? 0 : 1),
   };
   return (
@@ -65,7 +66,7 @@ export function Stacks(props: Props): ReactNode {
             <b data-tone={spareOf(replicas) > 0 ? 'commit' : 'cloth'}>{spareOf(replicas)}</b>
           </HtmlThing>
         ))}
-        {held && <hr style={{ marginInline: column / 2 }} />}
+        {held && <hr style={{ margin: `0 ${column / 2}px`, width: column * (sizes.length - 1) }} />}
         {sizes.map((each) => (
           <span
             key={each}
@@ -111,7 +112,7 @@ function Slider({
   // A pill that would cover the next stop has only the number.
   const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
   return (
-    <svg width={width} height={TRACK} role="presentation">
+    <svg style={{ width, maxWidth: 'none' }} height={TRACK} role="presentation">
       <Handle
         held={{ ...held, value, label: fits ? held.label : String, move }}
         spot={(each) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 })}

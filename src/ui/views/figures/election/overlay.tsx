@@ -1,36 +1,18 @@
 // What lies on the lanes of the figure Election, and the words that have room beside it.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
-import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { around, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import { around, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { beside } from '../../../drawing/placer.ts';
-import { leastType, type Held } from '../kit/drawing.ts';
+import { leastType } from '../kit/drawing.ts';
 import { handleBox } from '../kit/handle.tsx';
 import { labelLanes, type PlacedLane } from '../kit/lanes-layout.ts';
-import type { Note, Wish } from '../kit/notes.tsx';
+import { Notes, type Wish } from '../kit/notes.tsx';
+import { Arrow, Badge, Line, Thing } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
-import { returnRow, type ElectionLayout } from './election-layout.ts';
-
-interface Pill {
-  readonly held: Held;
-  readonly store: NodeId;
-  readonly spot: (value: HandleValue) => Point;
-}
-
-export interface Overlay {
-  readonly radius: number;
-  /** The timers that ran out. */
-  readonly clocks: readonly Point[];
-  /** The dotted rest of each timer. It ends in a hollow clock unless a handle is there. */
-  readonly rests: readonly (Segment & { store: NodeId; hasClock: boolean })[];
-  readonly requests: readonly (Segment & { isDashed: boolean })[];
-  readonly beats: readonly Segment[];
-  readonly cuts: readonly Box[];
-  readonly pills: readonly Pill[];
-  readonly notes: readonly Note[];
-}
+import type { ElectionLayout } from './election-layout.ts';
 
 const laneOf = ({ lanes }: ElectionLayout, store: NodeId): PlacedLane | undefined =>
   lanes.lanes.find(({ key }) => key === store);
@@ -41,7 +23,10 @@ function between(from: PlacedLane, to: PlacedLane, [x1, x2]: readonly [number, n
   return { from: { x: x1, y: from.y + edge }, to: { x: x2, y: to.y - edge } };
 }
 
-function requestsOf({ facts }: ElectionProps, layout: ElectionLayout): Overlay['requests'] {
+function requestsOf(
+  { facts }: ElectionProps,
+  layout: ElectionLayout,
+): (Segment & { isDashed: boolean })[] {
   const { x } = layout.lanes;
   const round = facts.rounds.at(-1);
   const [candidacy, rival] = round?.candidacies ?? [];
@@ -76,25 +61,6 @@ function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   });
 }
 
-function cutsOf({ facts }: ElectionProps, layout: ElectionLayout): Box[] {
-  const { x } = layout.lanes;
-  return facts.cuts.flatMap(({ store, from, to }) => {
-    const lane = laneOf(layout, store);
-    if (lane === undefined) return [];
-    const width = Math.max(4, x(to ?? facts.to) - x(from));
-    return [{ x: x(from), y: lane.card.y - 2, width, height: lane.height + 4 }];
-  });
-}
-
-function pillsOf({ narrow }: ElectionProps, layout: ElectionLayout): Pill[] {
-  return layout.grips.flatMap(({ held, store, at }) => {
-    const lane = laneOf(layout, store);
-    if (lane === undefined) return [];
-    const y = lane.y + (held.place === 'heal' ? (lane.height + returnRow(narrow)) / 2 + 4 : 0);
-    return [{ held, store, spot: (value: HandleValue) => ({ x: layout.lanes.x(at(value)), y }) }];
-  });
-}
-
 /** Beside the timer that ran out first, a note says by how much it won. */
 function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly Box[]): Wish[] {
   const { facts, narrow, isMarked } = props;
@@ -119,11 +85,10 @@ function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly 
   return [{ texts: [lines.join('\n')], sizes: [leastType(narrow) + 1], hue: 'election', spots }];
 }
 
-export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Overlay {
-  const { facts, room, narrow } = props;
+export function Overlay(props: ElectionProps & { layout: ElectionLayout }): ReactNode {
+  const { facts, room, narrow, isMarked, layout } = props;
   const { x } = layout.lanes;
   const radius = narrow ? 9 : 15;
-  const pills = pillsOf(props, layout);
   const isHeld = (span: unknown) => layout.grips.some(({ wait }) => wait === span);
   const clocks = facts.stores.flatMap(({ store, spans }) =>
     spans
@@ -132,14 +97,14 @@ export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Ove
   );
   const rests = layout.deadlines.map(({ store, from, at }) => {
     const y = laneOf(layout, store)?.y ?? 0;
-    return { store, from: { x: x(from), y }, to: { x: x(at), y }, hasClock: pills.length === 0 };
+    return { store, from: { x: x(from), y }, to: { x: x(at), y } };
   });
   const requests = requestsOf(props, layout);
   const beats = beatsOf(props, layout);
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
     ...rests.map(({ to }) => around(to, radius)),
-    ...pills.map(({ held, spot }) => {
+    ...layout.grips.map(({ held, spot }) => {
       const value = held.value ?? held.values[0] ?? '';
       return handleBox(held.label(value), spot(value), narrow, room.width);
     }),
@@ -150,10 +115,9 @@ export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Ove
       height: Math.abs(to.y - from.y),
     })),
   ];
-  const cuts = cutsOf(props, layout);
   const wishes = [
     ...leadWish(props, layout, boxes),
-    ...cuts.map((box): Wish => ({
+    ...layout.cuts.map((box): Wish => ({
       texts: [t('cut off')],
       sizes: [leastType(narrow)],
       hue: 'fault',
@@ -161,6 +125,28 @@ export function layOutOverlay(props: ElectionProps, layout: ElectionLayout): Ove
       spots: () => [{ x: box.x, y: box.y + box.height }],
     })),
   ];
-  const notes = labelLanes(layout.lanes, { boxes, lines: rests, wishes });
-  return { radius, clocks, rests, requests, beats, cuts, pills, notes };
+  const weight = isMarked('mark:heartbeats') && !narrow ? 3 : 1.5;
+  // The dotted rest of a timer ends in a hollow clock, unless a handle is there.
+  return (
+    <>
+      {rests.map(({ store, from, to }) => (
+        <Thing key={store} refs={[`timer:${store}`, 'mark:timers']}>
+          <Line from={from} to={to} kind="dotted" />
+          {layout.grips.length === 0 && <Badge {...to} icon="clock" hue="cloth" radius={radius} />}
+        </Thing>
+      ))}
+      {requests.map((request) => (
+        <Arrow key={request.to.y} {...request} hue="election" />
+      ))}
+      <Thing refs={['mark:heartbeats']}>
+        {beats.map((beat, i) => (
+          <Arrow key={i} {...beat} hue="replication" weight={weight} />
+        ))}
+      </Thing>
+      {clocks.map((at, i) => (
+        <Badge key={i} {...at} icon="clock" hue="election" radius={radius} />
+      ))}
+      <Notes notes={labelLanes(layout.lanes, { boxes, lines: rests, wishes })} />
+    </>
+  );
 }
