@@ -157,7 +157,10 @@ function Panel(props: PanelProps): ReactNode {
           fontSize={title.size}
         >
           {titles.at(wordings.indexOf(title.text))?.map(({ text, tone }, i) => (
-            <tspan key={i} data-violet={(tone ? isNewest : isMarked(term)) || undefined}>
+            <tspan
+              key={i}
+              data-violet={(tone === 'strong' ? isNewest : isMarked(term)) || undefined}
+            >
               {text}
             </tspan>
           ))}

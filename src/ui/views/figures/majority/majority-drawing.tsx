@@ -2,6 +2,7 @@
 // doing, and the stacks.
 
 import type { CSSProperties, ReactNode } from 'react';
+import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import {
   shows,
@@ -119,6 +120,7 @@ function Actor(props: Props & { name: string; of: string; remark: Remark | null 
     <HtmlThing
       refs={[of]}
       className="majority-actor"
+      style={{ width: `${textWidth(remark?.text ?? '', 1.1, true) + 4.5}em` }}
       aria-hidden="true"
       data-marked={isMarked(of) || undefined}
     >
