@@ -56,5 +56,5 @@ export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind]
 const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 
 /** The oldest term is the palest, so a second and a third term leave the others as they are. */
-export const termHue = ({ terms }: LogsFacts, term: number): Hue =>
+export const termHue = ({ terms }: Pick<LogsFacts, 'terms'>, term: number): Hue =>
   TERM_HUES[terms.indexOf(term)] ?? 'cloth';

@@ -222,7 +222,6 @@ function Quorum({ index }: { index: number }) {
   return (
     <div className="inspector-quorum">
       <p className="job-answer">{model.head}</p>
-      <p className="job-note">{model.text}</p>
       <QuorumRow model={model} />
     </div>
   );

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
+import { termHue } from '../../../projections/figures/logs/logs-labels.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
 import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';
@@ -28,7 +29,6 @@ const names = (): Readonly<Record<LogPicture, Names>> => ({
 });
 
 const ON_A_PHONE = 4;
-const TERM_TONES = ['cloth', 'term1', 'term2'];
 
 export function TwoLogs({ picture, facts, set, children }: PictureProps & { picture: LogPicture }) {
   const [logs, setLogs] = useState(() => logsOf(picture, facts));
@@ -74,6 +74,8 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   const tags = [end, under].map(
     (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
   );
+  const used = [logs.theirs, logs.mine].flatMap((log) => log.terms.slice(0, log.last + 1));
+  const violets = [...new Set(used)].toSorted((a, b) => a - b).slice(-3);
   const isSent = picture === 'append' && side === 'theirs';
   return (
     <Card
@@ -91,7 +93,7 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
               {column <= last ? (
                 <LogCell
                   state="disk"
-                  tone={TERM_TONES[term - logs.lowestTerm] ?? 'term3'}
+                  tone={termHue({ terms: violets }, term)}
                   label={t('term {term}', { term })}
                   data-marked={column === marked || undefined}
                   aria-label={t('term {term}, entry {index}. Change the term', { term, index })}

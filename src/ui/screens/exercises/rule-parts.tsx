@@ -56,7 +56,7 @@ const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]
   terms: [t('Follow me?'), t('Accept'), t('Refuse')],
   append: [t('Do they fit?'), t('Take'), t('Refuse')],
   copies: [t('I have it'), t('Commit (context: verb)'), t('Wait')],
-  tail: [t('Entries'), 'Delete', t('Keep')],
+  tail: [t('Entries'), t('Delete'), t('Keep')],
   acks: [t('You lead'), t('Answer (context: verb)'), t('Wait')],
   transactions: [t('Conflict?'), t('Abort'), t('Write (context: verb)')],
   lock: [t('Locked'), t('Stop (context: at a lock)'), t('Pass (context: a lock)')],

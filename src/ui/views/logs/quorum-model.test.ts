@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { quorumModel } from './quorum-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the commit rule', () => {
   test('nobody leads: nobody counts', () => {
-    expect(quorumModel(worldOf(ringFixture()), 1, null)).toBeNull();
+    expect(quorumModel(worldOf(ringFixture()), 1, 6)).toBeNull();
   });
 
   test('the second highest of three decides', () => {
@@ -26,15 +25,7 @@ describe('the commit rule', () => {
     expect(model?.head).toBe('Entry 6 is not committed.');
   });
 
-  test('a committed entry is explained with what the leader knows now, not with the least it needed', async () => {
-    const lab = await labOf(4, { stores: 5 });
-    await runAll(lab, ['put ann 1', 'wait 4s']);
-    expect(quorumModel(lab.world, 1, null)?.text).toMatch(
-      /five of five disks.* knows that it is on five disks, and three are a majority\./,
-    );
-  });
-
-  test('entries of an older term are not counted, and another entry at their place is another entry', () => {
+  test('entries of an older term are not counted', () => {
     const fixture = new HandJournal();
     fixture.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
     fixture.store('s1', [6, 5, 'a=1']);
@@ -45,7 +36,6 @@ describe('the commit rule', () => {
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
     fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
     const model = quorumModel(worldOf(fixture), 1, 6);
-    expect(model?.text).toMatch(/^It is on two of three disks: S1 and S2\. .* from term 5/);
     expect(model?.sets[0]?.rule).toBe(
       'A majority (2 of 3) has entry 6. That entry is from term 5, so the commit index stays at 5.',
     );
@@ -77,6 +67,5 @@ describe('the commit rule', () => {
       ['new', 'A majority (2 of 2) has entry 6.'],
     ]);
     expect(model?.both).toBe('Both majorities have entry 5. The log is committed up to there.');
-    expect(model?.text).toContain('2 of 2 old and 2 of 2 new');
   });
 });

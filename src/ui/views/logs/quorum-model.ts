@@ -12,40 +12,28 @@ import {
 } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { counted, nodeName, nodeNames } from '../../../projections/state/format.ts';
-import { neededWords } from '../../../projections/raft/quorum-words.ts';
+import { nodeName } from '../../../projections/state/format.ts';
 import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 
 /** Null where nobody leads: nobody counts. */
-export function quorumModel(world: World, region: RegionId, chosen: number | null) {
+export function quorumModel(world: World, region: RegionId, entry: number) {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
-  const majorities = majoritiesOf(leader.members);
-  const sets = majorities.map((majority) => setOf(world, leader, majority));
-  const entry =
-    chosen ?? (leader.commit < leader.log.lastIndex ? leader.commit + 1 : leader.commit);
-  const disks = votingReplicas(world, region).filter((replica) =>
-    hasOnDisk(replica, leader, entry),
-  );
+  const sets = majoritiesOf(leader.members).map((majority) => setOf(world, leader, majority));
   const least = Math.min(...sets.map((set) => set.decided));
   return {
     /** One set of voters, or the old and the new one. */
     sets,
     /** Of two sets: what both allow. */
     both: sets.length > 1 ? bothWords(leader, least) : null,
-    ...explain(leader, { entry, disks, majorities }),
+    head:
+      entry <= leader.commit
+        ? t('Entry {entry, number} is committed.', { entry })
+        : t('Entry {entry, number} is not committed.', { entry }),
   };
-}
-
-/** The same entry: one of another term at this place is another entry. */
-function hasOnDisk(replica: Replica, leader: Replica, index: number): boolean {
-  if (replica.disk.lastIndex < index) return false;
-  const own = entryAt(replica.log, index);
-  const leaders = entryAt(leader.log, index);
-  return own === null || leaders === null || own.term === leaders.term;
 }
 
 const shareWords = (needed: number, voters: number, index: number): string =>
@@ -102,86 +90,5 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
     boxes: sorted.map((box, i) => ({ ...box, decides: i === needed - 1 })),
     rule: side === 'only' ? paragraph([share, commitWords(leader, decided)]) : share,
     decided,
-  };
-}
-
-/** As the row of boxes shows it. A new leader has heard from nobody yet, and learned of the commit as a follower. */
-function knownWords(leader: Replica, entry: number, majorities: readonly Majority[]): string {
-  const has = (peer: number) => matchedBy(leader, peer) >= entry;
-  const me = nodeName(leader.store);
-  if (!majorities.every(({ voters, needed }) => voters.filter(has).length >= needed))
-    return t('{me} knows that a majority had it when it was committed.', { me });
-  const [only, joint] = majorities;
-  if (only === undefined || joint !== undefined)
-    return t('{me} knows of at least {needed}, and that is a majority of both.', {
-      me,
-      needed: neededWords(majorities),
-    });
-  const count = only.voters.filter(has).length;
-  return count === only.needed
-    ? t(
-        '{me} knows that it is on {number} {count, plural, one {disk} other {disks}}, and that is a majority.',
-        { me, number: counted(count), count },
-      )
-    : t('{me} knows that it is on {number} disks, and {needed} are a majority.', {
-        me,
-        number: counted(count),
-        needed: counted(only.needed),
-      });
-}
-
-interface Count {
-  readonly entry: number;
-  /** The voters that really have it, whatever the leader knows. */
-  readonly disks: readonly Replica[];
-  readonly majorities: readonly Majority[];
-}
-
-function whereWords({ disks, majorities }: Count): string {
-  const voters = counted(new Set(majorities.flatMap((majority) => majority.voters)).size);
-  if (disks.length === 0) return t('It is not on any disk yet.');
-  return t('It is on {number} of {voters} disks: {stores}.', {
-    number: counted(disks.length),
-    voters,
-    stores: nodeNames(disks.map(({ store }) => store)),
-  });
-}
-
-function missingWords(leader: Replica, { entry, disks, majorities }: Count): string {
-  const isEnough = majorities.every(
-    (set) => disks.filter(({ peer }) => set.voters.includes(peer)).length >= set.needed,
-  );
-  if (!isEnough)
-    return t('It needs {needed}.', {
-      needed:
-        majorities.length === 1 ? counted(majorities[0]?.needed ?? 1) : neededWords(majorities),
-    });
-  const me = nodeName(leader.store);
-  const term = entryAt(leader.log, entry)?.term ?? leader.term;
-  return term === leader.term
-    ? t('That is a majority. {me} commits the entry when it hears that.', { me })
-    : t(
-        'That is a majority, but the entry is from term {term}, and {me} counts disks only for entries of its own term {own}. When one of those is committed, so is this one.',
-        { me, term, own: leader.term },
-      );
-}
-
-function explain(leader: Replica, count: Count) {
-  const { entry, majorities } = count;
-  if (entry <= leader.commit)
-    return {
-      head: t('Entry {entry, number} is committed.', { entry }),
-      text: paragraph([
-        whereWords(count),
-        knownWords(leader, entry, majorities),
-        t('Any later majority includes one of them.'),
-      ]),
-    };
-  return {
-    head: t('Entry {entry, number} is not committed.', { entry }),
-    text:
-      entry > leader.log.lastIndex
-        ? t('The leader’s log does not have it.')
-        : paragraph([whereWords(count), missingWords(leader, count)]),
   };
 }

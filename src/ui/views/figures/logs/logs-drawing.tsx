@@ -24,17 +24,8 @@ function lookOf({ status }: Row): Named['look'] {
   return status === 'leader' ? 'leader' : 'plain';
 }
 
-function LogRow({
-  sheet,
-  row,
-  at,
-  copy,
-}: {
-  sheet: LogsSheet;
-  row: Row;
-  at: number;
-  copy: Copy | null;
-}) {
+function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | null }) {
+  const { sheet, row, at, copy } = props;
   const { layout, columns, isMarked } = sheet;
   const store = `store:${row.store}`;
   const log = `log:${row.store}`;

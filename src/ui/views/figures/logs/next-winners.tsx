@@ -49,8 +49,8 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
   const { pad, xOf, width, line } = ballotsOf(sheet);
   const isRival = rivalsIn(facts).includes(prospect.store);
   const hasWords = box.height >= least + 22;
-  const height = Math.min(narrow ? 14 : 30, box.height - (hasWords ? least + 12 : 6));
-  const hasNames = !narrow && width >= 26 && height >= 20;
+  const height = Math.min(narrow ? 16 : 36, box.height - (hasWords ? least + 12 : 6));
+  const hasNames = !narrow && width >= 26 && height >= 26;
   const y = box.y + (box.height - height - (hasWords ? least + 7 : 0)) / 2;
   const wordings = outcomeWords(sheet, prospect).slice(Number(narrow));
   const words = fitted(wordings, least + (isRival ? 3 : 0), box.width - pad - 3, narrow);
@@ -67,18 +67,18 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
       )}
       {range(facts.voters).map((i) => {
         const voter = prospect.votes[i];
-        const place = { x: xOf(i), y, width, height };
-        if (!hasNames) {
-          const [hue, look] =
-            voter === undefined
-              ? (['cloth', 'outline'] as const)
-              : (['election', 'solid'] as const);
-          return <Tile key={i} {...place} hue={hue} look={look} radius={2} />;
-        }
-        if (voter === undefined) return <Ballot key={i} {...place} state="missing" size={least} />;
+        const name = hasNames && voter !== undefined ? nodeName(voter) : undefined;
         return (
-          <Ballot key={i} {...place} state="given" size={least}>
-            {nodeName(voter)}
+          <Ballot
+            key={i}
+            x={xOf(i)}
+            y={y}
+            width={width}
+            height={height}
+            state={voter === undefined ? 'missing' : 'given'}
+            size={least}
+          >
+            {name}
           </Ballot>
         );
       })}

@@ -1,7 +1,7 @@
 // What the figure Logs adds for a read: the value in each store's data, the read index, and the read's progress.
 
 import type { ReactNode } from 'react';
-import { textWidth, wrapped } from '../../../../language/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Read } from '../../../../projections/figures/logs/newest-read.ts';
 import {
@@ -10,11 +10,12 @@ import {
   readSteps,
 } from '../../../../projections/figures/logs/read-words.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
+import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Arrow, Badge, Label, Placed, Thing, Tile } from '../kit/sheet.tsx';
+import { Arrow, Label, Placed, Thing, Tile } from '../kit/sheet.tsx';
 import { Tab } from './log-columns.tsx';
 import { boxOver, fitted, grown } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
@@ -144,57 +145,29 @@ export function ReadIndex({ sheet: { layout, columns }, read }: Props): ReactNod
 }
 
 const SIGNS = {
-  done: { icon: 'check', hue: 'commit' },
-  waiting: { icon: 'clock', hue: 'lock' },
-  failed: { icon: 'close', hue: 'fault' },
+  done: { icon: 'check', tone: 'commit' },
+  waiting: { icon: 'clock', tone: 'lock' },
+  failed: { icon: 'close', tone: 'fault' },
 } as const;
 
 export function ReadProgress({ sheet: { layout, isMarked }, read }: Props): ReactNode {
   const { cards, side, client, narrow } = layout;
   if (read.operation === null) return null;
-  const width = side.x + side.width - cards.x;
-  const pad = narrow ? 8 : 18;
+  const box = { ...client, x: cards.x, width: side.x + side.width - cards.x };
   const size = narrow ? leastType(true) : client.height > 130 ? 17 : 15;
-  const indent = pad + size + 10;
-  const lines = readSteps(read).flatMap(({ text, state }) =>
-    wrapped(text, size + 0.5, width - indent - pad).map((words, i) => ({
-      words,
-      state,
-      isFirst: i === 0,
-    })),
-  );
-  const pitch = Math.min(size * 1.9, client.height / (lines.length + 1.4));
-  const yOf = (line: number): number => client.y + pitch * (line + 0.7);
-  const head = fitted([readHead(read)], size + 2, width - 2 * pad, narrow);
-  const box = { x: cards.x, y: client.y, width, height: pitch * (lines.length + 1.4) };
   return (
     <Thing refs={['mark:read', `client:${read.operation.client}`]}>
-      <Tile {...box} hue="cloth" look="outline" radius={7} isMarked={isMarked('mark:read')} />
-      <Label x={box.x + pad} y={yOf(0)} size={head.size} weight={600}>
-        {head.text}
-      </Label>
-      {lines.map(({ words, state, isFirst }, i) => (
-        <g key={i}>
-          {isFirst && (
-            <Badge
-              x={box.x + pad + size / 2}
-              y={yOf(i + 1)}
-              radius={size * 0.6}
-              {...SIGNS[state]}
-            />
-          )}
-          <Label
-            x={box.x + indent}
-            y={yOf(i + 1)}
-            size={size}
-            weight={state === 'waiting' ? 600 : 400}
-            hue={state === 'waiting' ? 'lock' : 'ink'}
-            ink="hue"
-          >
-            {words}
-          </Label>
-        </g>
-      ))}
+      <Placed box={box} size={size} isMarked={isMarked('mark:read')}>
+        <div className="logs-read">
+          <b>{readHead(read)}</b>
+          {readSteps(read).map(({ text, state }) => (
+            <p key={text} data-tone={SIGNS[state].tone}>
+              <Icon name={SIGNS[state].icon} />
+              {text}
+            </p>
+          ))}
+        </div>
+      </Placed>
     </Thing>
   );
 }
