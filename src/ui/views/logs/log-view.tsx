@@ -21,14 +21,14 @@ interface Props {
 }
 
 /** A row of two lines needs this height. */
-const ROW = 40;
+const ROW = 42;
 
 /** A flat row has one line, so its card and its cells are wider. That is no help where few cells would fit. */
 function widthsIn({ width, height }: Size, rows: number) {
   const scale = typeScale();
   const isNarrow = width < 470 * scale;
   const isFlat = !isNarrow && height < (rows + 0.7) * ROW * scale;
-  const [card, cell] = isFlat ? [230, 124] : [128, isNarrow ? 70 : 108];
+  const [card, cell] = isFlat ? [230, 132] : [128, isNarrow ? 72 : 114];
   return { isFlat, card: card * scale, cell: cell * scale };
 }
 

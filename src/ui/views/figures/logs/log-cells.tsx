@@ -57,6 +57,8 @@ export function WordBox(props: WordBoxProps): ReactNode {
     room,
     narrow,
   );
+  // A label that is too long for one line, such as “compact the log”, gets two in a cell that is high enough.
+  const wraps = !main.includes(first.text) && box.height >= 4.5 * least;
   const under = hasNote && second.text;
   const style = { '--note-size': `${second.size}px` } as CSSProperties;
   const shared = { style, 'data-marked': isMarked || undefined };
@@ -69,8 +71,14 @@ export function WordBox(props: WordBoxProps): ReactNode {
             <small>{under}</small>
           </p>
         ) : (
-          <LogStrip density="large" className="logs-cell">
-            <LogCell state={state} tone={tone} label={first.text} note={under} {...shared} />
+          <LogStrip density="large" className="logs-cell" data-wraps={wraps || undefined}>
+            <LogCell
+              state={state}
+              tone={tone}
+              label={wraps ? main[0] : first.text}
+              note={under}
+              {...shared}
+            />
           </LogStrip>
         )}
       </Placed>
