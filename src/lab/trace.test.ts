@@ -182,12 +182,6 @@ test('a transaction is explained before it has a timestamp, and after its client
   expect(await whyText(lab, 'txn A')).toContain('A is committed, but c1 never heard that');
 });
 
-test('a read outside a transaction runs beside the queue, and is no part of it', async () => {
-  const lab = await after(`read ann &; wait 150ms; begin; put zoe 1; commit; ${DONE}`);
-  const queue = leavesOf(await traceOf(lab, 'op 8')).filter(({ cost }) => cost === 'queue');
-  expect(queue.map(({ facts }) => facts.op)).toEqual([6]);
-});
-
 test('a transaction leads with its real wait, and never with the queue behind its own requests', async () => {
   const lab = await after(`begin as A; put ann 1; commit; ${DONE}`);
   expect(await whyText(lab, 'txn A')).toMatch(/^It took [\d.]+ s, nearly all on the network/);

@@ -49,8 +49,12 @@ function partsOfCall(
   to: Micros,
 ): TraceSpan[] {
   const reply = given !== null && given.at <= to ? given : null;
-  const isAnswered = ({ at, event }: Sent): boolean =>
-    at <= (reply?.at ?? to) && event.to === (reply?.event.from ?? event.to);
+  // An answer is to a request that had arrived, while a later copy may still be on its way.
+  const isAnswered = (each: Sent): boolean =>
+    reply === null
+      ? each.at <= to
+      : each.event.to === reply.event.from &&
+        fateOf(asked, each, reply.at)?.event.type === 'network/delivered';
   const sent = repeats.findLast(isAnswered) ?? first;
   const { from: client, to: node, message } = sent.event;
   const unanswered = (since: Moment, until: Micros): TraceSpan =>

@@ -24,10 +24,12 @@ export interface Row {
 const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
 
 /** The same span, in which ordinary work counts as this wait. A wait of its own stays what it is. */
-function counted(span: TraceSpan, cost: Wait, facts: SpanFacts, also?: Cost): TraceSpan {
+function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
   if (span.cost === null)
     return { ...span, children: span.children.map((each) => counted(each, cost, facts, also)) };
-  return PLAIN.includes(span.cost) || span.cost === also ? { ...span, cost, facts } : span;
+  return PLAIN.includes(span.cost) || span.cost === also
+    ? { ...span, cost, facts: facts ?? span.facts }
+    : span;
 }
 
 /** Runs of neighbors with the same key. A null key stands alone. */
@@ -52,7 +54,7 @@ export function withWaits(asked: Asked, rows: readonly Row[]): TraceSpan[] {
     if (backoff !== 'restart') continue;
     const { facts } = span;
     const label = t('Attempt {number}, discarded', { number: attempts.length + 1 });
-    const children = current.map((each) => counted(each, 'conflict', facts));
+    const children = current.map((each) => counted(each, 'conflict'));
     attempts.push(groupOf(children, { kind: 'attempt', label, where: facts.error ?? '', facts }));
     current = [];
   }
@@ -101,7 +103,9 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
     const waits: Wait[] = [];
     const children = run.map(({ span }) => {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
-      const { wait, facts } = reason ?? { wait: 'backoff', facts: span.facts };
+      // A pause of the client has parted these from the call that failed.
+      if (reason === null) return span;
+      const { wait, facts } = reason;
       waits.push(wait);
       // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.
       const isHeld = span.children.some(

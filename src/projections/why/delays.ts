@@ -162,7 +162,7 @@ function delayOf(
     lock === undefined
       ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
       : lockCause(asked, record, lock, because);
-  return { ...stretch, gap, cause: head, claims };
+  return { ...stretch, gap, cause: head, claims: [...claims, ...(head.claims ?? [])] };
 }
 
 function reasonsFor(
@@ -262,7 +262,11 @@ function whyCalled(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return [];
   const won = lastElection(asked, route.event.regionId, route);
   const instant = { from: route.at, to: route.at };
-  return won === null || won.id.node === route.event.to ? [] : leaderLost(asked, won, instant);
+  if (won === null || won.id.node === route.event.to) return [];
+  return [
+    ...leaderLost(asked, won, instant),
+    ...silence(asked, route.id.node, won.id.node, instant),
+  ];
 }
 
 function isDiskOf(fault: Cause, node: NodeId): boolean {
@@ -364,10 +368,15 @@ export function deathOf(asked: Asked, node: NodeId, span: Span): Cause[] {
 function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
-    .filter(({ cost, from, to }) => cost !== 'queue' && from <= span.to && to >= span.from);
+    .filter(({ from, to }) => from <= span.to && to >= span.from)
+    // The requests of one transaction wait for each other.
+    .filter(({ cost, facts }) => cost !== 'queue' || !ops.includes(facts.op ?? 0));
   const parts = within(delays, span);
   const shareOf = ({ cost }: Delay): Micros => timeOf(parts.filter((part) => part.cost === cost));
-  const most = Math.max(...delays.filter(({ cost }) => cost !== 'conflict').map(shareOf));
+  const most = Math.max(
+    ...delays.filter(({ cost }) => cost !== 'conflict' && cost !== 'queue').map(shareOf),
+    0,
+  );
   const dear = delays.filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most));
   return longestFirst(dear).map((each) => each.cause);
 }

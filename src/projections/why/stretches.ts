@@ -38,10 +38,16 @@ const continues = (before: Stretch, next: Stretch): boolean =>
   before.facts.op === next.facts.op &&
   before.facts.lock?.startTs === next.facts.lock?.startTs;
 
+/** A discarded attempt is a stretch as a whole. A slow hop in it still has its own reason. */
+function outsideAttempt(leaf: Leaf): Leaf[] {
+  if (leaf.cost !== 'conflict') return [leaf];
+  return leaf.kind === 'wait' ? [] : [{ ...leaf, cost: leaf.kind === 'disk' ? 'disk' : 'network' }];
+}
+
 export function stretchesOf(trace: Trace, calls: readonly TraceSpan[]): Stretch[] {
   const { client, spans } = trace;
   const stretches: Stretch[] = [];
-  for (const leaf of leavesOf(trace).filter(({ cost }) => cost !== 'conflict')) {
+  for (const leaf of leavesOf(trace).flatMap(outsideAttempt)) {
     const { facts, from, to, isOpen } = leaf;
     const call =
       calls.find(({ n }) => n === facts.record) ?? calls.findLast((each) => each.from <= from);

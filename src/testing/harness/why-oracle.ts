@@ -287,6 +287,12 @@ export interface Asserted {
 function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
   if (subject.type === 'operation') return [truth.operations.get(subject.op) ?? []].flat();
   if (subject.type !== 'transaction') return [];
+  // A transaction that still waits for its timestamp has taken the name from any older one.
+  const beginning = [...truth.operations.values()].filter(
+    ({ request, began, to }) =>
+      request.type === 'begin' && request.name === subject.name && began < to && to === Infinity,
+  );
+  if (beginning.length > 0) return beginning;
   const begun = truth.all('client/txn-begun').findLast(({ event }) => event.name === subject.name);
   return [...truth.operations.values()].filter(({ transactions }) =>
     transactions.has(begun?.event.startTs),
