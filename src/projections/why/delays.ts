@@ -378,7 +378,8 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros
     0,
   );
   const dear = delays.filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most));
-  return longestFirst(dear).map((each) => each.cause);
+  const longest = new Set(longestFirst(dear));
+  return dear.filter((each) => longest.has(each)).map((each) => each.cause);
 }
 
 /** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
