@@ -94,14 +94,14 @@ export const inside =
       clamped(near.x - width / 2, width, area.x, area.width),
       ...others.flatMap((box) => [box.x + box.width + APART / 2, box.x - APART / 2 - width]),
     ];
-    const ys = [
+    const ys = new Set([
       clamped(near.y - height / 2, height, area.y, area.height),
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
-    ];
+    ]);
     // A label is easier to match with its point if it stands level with it.
     const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
-    return xs
-      .flatMap((x) => ys.map((y) => ({ x, y, width, height })))
+    return [...ys]
+      .flatMap((y) => xs.map((x) => ({ x, y, width, height })))
       .filter((box) => within(box, grown(area, 0.01)) && distance(box, near) <= reach)
       .toSorted((a, b) => away(a) - away(b));
   };

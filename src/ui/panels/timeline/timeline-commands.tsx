@@ -71,7 +71,7 @@ export function Labels({ model, layout, rows, more, obstacles, size }: LabelsPro
     const place = places.find((each) => each.key === key);
     const given = model.commands.find((each) => each.key === key);
     if (place === undefined && given === undefined) return null;
-    const { from, to } = place ?? around(layout.x(at), 6);
+    const { x, width } = place ?? { x: layout.x(at) - 6, width: 12 };
     return (
       <span
         key={key}
@@ -79,7 +79,7 @@ export function Labels({ model, layout, rows, more, obstacles, size }: LabelsPro
         data-kind={kind}
         title={given && t('What if? Change “{command}”', { command: given.text })}
         aria-hidden="true"
-        style={{ left: px(from), width: px(to - from), top: px(rows.marks) }}
+        style={{ left: px(x), width: px(width), top: px(rows.marks) }}
         onClick={given && (() => openWhatIf(session, { at, command: given.command }))}
       >
         {place && wordings[place.wording]}

@@ -18,16 +18,17 @@ test('words never overlap, and the newest is kept', () => {
   const places = placeTexts(wishes, bounds, []);
   expect(places.map((place) => place.key)).toContain('3');
   places.forEach((a, i) => {
-    for (const b of places.slice(i + 1)) expect(a.to <= b.from || b.to <= a.from).toBe(true);
+    for (const b of places.slice(i + 1))
+      expect(a.x + a.width <= b.x || b.x + b.width <= a.x).toBe(true);
   });
 });
 
 test('words give way to the playhead, and get shorter before they go', () => {
   const placed = (x: number, head: number, ...widths: number[]) =>
     placeTexts([{ key: 'kill', x, widths }], bounds, [around(head, 12)])[0];
-  expect(placed(100, 300, 60)).toMatchObject({ from: 33 });
-  expect(placed(100, 60, 60)).toMatchObject({ from: 107 });
-  expect(placed(100, 100, 60)).toMatchObject({ to: 88 });
+  expect(placed(100, 300, 60)).toMatchObject({ x: 33 });
+  expect(placed(100, 60, 60)).toMatchObject({ x: 107 });
+  expect(placed(100, 100, 60)).toMatchObject({ x: 88 - 60 });
   expect(placed(30, 70, 60)).toBeUndefined();
   expect(placed(30, 70, 60, 20)).toMatchObject({ wording: 1 });
 });

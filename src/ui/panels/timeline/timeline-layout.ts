@@ -2,6 +2,8 @@
 
 import { scaleLinear, ticks as niceTicks } from 'd3';
 import type { Micros } from '../../../tikv/ids.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { beside, Placer } from '../../drawing/placer.ts';
 import { UNSQUEEZED, type TimelineWindow } from '../../state/selection/timeline-window.ts';
 
 export interface TimelineLayout {
@@ -99,52 +101,39 @@ export interface Extent {
 
 export const around = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
 
-export interface TextWish {
+/** A row has no height to speak of, so its placer gets boxes that are one unit high. */
+export const boxOver = ({ from, to }: Extent): Box => ({
+  x: from,
+  y: 0,
+  width: to - from,
+  height: 1,
+});
+
+interface TextWish {
   readonly key: string;
   readonly x: number;
   /** Of its wordings, the best one first. */
   readonly widths: readonly number[];
 }
 
-export interface TextPlace extends Extent {
-  readonly key: string;
-  /** The index of the wording that fits. */
-  readonly wording: number;
-}
-
 const GAP = 7;
 
-/**
- * Puts words left of their mark, or else right of it, or else leaves them out. The newest has the first choice, and none runs
- * into an obstacle, such as the playhead.
- */
+/** Puts words left of their mark, or else right of it. The newest has the first choice. */
 export function placeTexts(
   wishes: readonly TextWish[],
   bounds: Extent,
   obstacles: readonly Extent[],
-): TextPlace[] {
+) {
   const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
-  const isFree = ({ from, to }: Extent): boolean =>
-    from >= bounds.from &&
-    to <= bounds.to &&
-    taken.every((other) => to <= other.from || from >= other.to);
-  const places: TextPlace[] = [];
-  for (const { key, x, widths } of wishes.toReversed()) {
+  const placer = new Placer(boxOver(bounds), taken.map(boxOver));
+  return wishes.toReversed().flatMap(({ key, x, widths }) => {
     // Words make way for what stands on their own mark.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
-    const before = Math.min(x - GAP, ...onMark.map(({ from }) => from));
-    const after = Math.max(x + GAP, ...onMark.map(({ to }) => to));
-    const place = widths
-      .flatMap((width, wording) => [
-        { key, wording, from: before - width, to: before },
-        { key, wording, from: after, to: after + width },
-      ])
-      .find(isFree);
-    if (place === undefined) continue;
-    places.push(place);
-    taken.push({ from: place.from - GAP, to: place.to + GAP });
-  }
-  return places.toReversed();
+    const from = Math.min(x, ...onMark.map((each) => each.from + GAP));
+    const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
+    const choices = widths.map((width, wording) => ({ key, wording, width, height: 1 }));
+    return placer.place(choices, beside(boxOver({ from, to }), 'left', 'right')) ?? [];
+  });
 }
 
 /** Moves ascending places as little as possible, so that they are `pitch` apart and inside the bounds. */

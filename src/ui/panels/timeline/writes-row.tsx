@@ -5,10 +5,12 @@ import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
+import { centreOf, overlaps, type Box } from '../../drawing/geometry.ts';
+import { inside, Placer } from '../../drawing/placer.ts';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
 import { setChanged, setText } from './set-changed.ts';
-import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+import { boxOver, px, type Rows, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
@@ -61,7 +63,12 @@ export function WritesRow(props: RowProps) {
     ({ op, startedAt }) =>
       op === model.asked && op !== explained && voiceAt(scene, startedAt).actor === 'you',
   );
-  const place = asked && placeQuestion(asked, props);
+  const row = boxOver({ from: layout.left, to: layout.right });
+  const placer = new Placer(
+    row,
+    bars.map((bar) => boxOf(bar, layout)),
+  );
+  const place = asked && placeQuestion(asked, placer, row, props);
   return (
     <>
       <div
@@ -84,11 +91,19 @@ export function WritesRow(props: RowProps) {
             layout={layout}
             isCurrent={bar === current}
             isExplained={bar.op === explained}
-            isCovered={place?.covers.includes(bar.op) === true}
+            isCovered={place !== undefined && overlaps(place, boxOf(bar, layout))}
           />
         ))}
       </div>
-      <Crowds {...props} question={place} />
+      {placeCrowds(placer, props).map(({ at, words, x, width }) => (
+        <span
+          key={at}
+          className="write-crowd"
+          style={{ left: px(x + width), top: px(rows.writes) }}
+        >
+          {words}
+        </span>
+      ))}
       {asked && place && <Question bar={asked} place={place} {...props} />}
     </>
   );
@@ -178,24 +193,19 @@ function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
   );
 }
 
+const boxOf = ({ startedAt, endedAt }: WriteBar, { x, right }: TimelineLayout): Box =>
+  boxOver({
+    from: x(startedAt) - END_RADIUS,
+    to: endedAt === null ? right : x(endedAt) + END_RADIUS,
+  });
+
 /** The number of overlapping writes stands before them, unless another bar or the question is there. */
-function Crowds(props: RowProps & { readonly question: QuestionPlace | undefined }) {
-  const { model, layout, rows, question } = props;
-  return model.crowds.map(({ at, count }) => {
+function placeCrowds(placer: Placer, { model, layout }: RowProps) {
+  return model.crowds.flatMap(({ at, count }) => {
     const words = t('{count, plural, one {# write} other {# writes}}', { count });
-    const to = layout.x(at) - END_RADIUS - 2;
-    const from = to - textWidth(words, 12) - 8;
-    const isTaken = model.bars.some(
-      ({ startedAt, endedAt }) => startedAt < at && layout.x(endedAt ?? at) + END_RADIUS > from,
-    );
-    const isAsked = question && question.left < to && question.left + question.width > from;
-    if (isTaken || isAsked === true || from < layout.left) return null;
-    const style = { left: px(to), top: px(rows.writes) };
-    return (
-      <span key={at} className="write-crowd" style={style}>
-        {words}
-      </span>
-    );
+    const width = textWidth(words, 12) + 8;
+    const spot = { x: layout.x(at) - END_RADIUS - 2 - width, y: 0 };
+    return placer.place([{ at, words, width, height: 1 }], () => [spot]) ?? [];
   });
 }
 
@@ -206,44 +216,31 @@ function questionOf({ ending }: WriteBar): string {
 
 const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
 
-interface QuestionPlace {
-  readonly left: number;
-  readonly width: number;
-  /** The operations whose bars lie under it. There are some only in a row without any gap. */
-  readonly covers: readonly number[];
-}
-
-/** The question stands in the nearest gap after its bar, or else before it. */
-function placeQuestion(bar: WriteBar, { model, layout, phone }: RowProps): QuestionPlace {
-  const width = textWidth(labelOf(bar, phone), 13, true) + 26;
-  const extents = model.bars.map(({ op, startedAt, endedAt }) => ({
-    op,
-    from: layout.x(startedAt) - END_RADIUS,
-    to: endedAt === null ? layout.right : layout.x(endedAt) + END_RADIUS,
-  }));
-  const own = extents.find(({ op }) => op === bar.op) ?? { from: 0, to: 0 };
-  const gap = phone ? 6 : 9;
-  const distance = (x: number): number => (x >= own.to ? x - own.to : own.from - x - width + 1);
-  const free = extents
-    .flatMap(({ from, to }) => [to + gap, from - gap - width])
-    .filter((x) => x >= layout.left && x + width <= layout.right)
-    .filter((x) => extents.every(({ from, to }) => x + width <= from || x >= to))
-    .toSorted((a, b) => distance(a) - distance(b));
-  const left = free[0] ?? Math.min(own.to + gap, layout.right - width);
-  const covered = extents.filter(({ from, to }) => left + width > from && left < to);
-  return { left, width, covers: covered.map(({ op }) => op) };
+/** The question stands in the gap that is nearest to its bar. In a row without any gap, it covers other bars. */
+function placeQuestion(bar: WriteBar, placer: Placer, row: Box, { layout, phone }: RowProps): Box {
+  const size = { width: textWidth(labelOf(bar, phone), 13, true) + 26, height: 1 };
+  const own = boxOf(bar, layout);
+  const { x, y } = centreOf(own);
+  const free = placer.place([size], inside(row, { x: x + 1, y }));
+  const place = free ?? {
+    ...size,
+    x: Math.min(own.x + own.width + 4, layout.right - size.width),
+    y: 0,
+  };
+  placer.avoid(place);
+  return place;
 }
 
 interface QuestionProps extends RowProps {
   readonly bar: WriteBar;
-  readonly place: QuestionPlace;
+  readonly place: Box;
 }
 
 const TONES = { waiting: 'replication', done: 'replication', failed: 'fault', unknown: 'lock' };
 
-function Question({ bar, place: { left, width }, rows, phone }: QuestionProps) {
+function Question({ bar, place: { x, width }, rows, phone }: QuestionProps) {
   const live = useLive();
-  const style: CSSProperties = { left: px(left), top: px(rows.writes), width: px(width) };
+  const style: CSSProperties = { left: px(x), top: px(rows.writes), width: px(width) };
   return (
     <button
       type="button"

@@ -9,7 +9,7 @@ import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
-import { textWidth } from '../../../language/text-width.ts';
+import { fitting, textWidth } from '../../../language/text-width.ts';
 import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { layoutTimeline, type TimelineLayout } from '../../panels/timeline/timeline-layout.ts';
@@ -220,25 +220,23 @@ function Band({ stretches, layout, left, right, y }: BandProps) {
     const x = Math.max(left, layout.x(from));
     const width = Math.min(right, layout.x(to)) - x;
     if (width <= 0) return null;
-    const fitting = [words, shortWords].find((each) => textWidth(each, 14) + 20 < width);
+    const text = fitting([words, shortWords, ''], 14, width - 18);
     return (
       <g key={i} transform={`translate(${x} ${y})`}>
         <rect className={`what-if-${look}`} width={width} height={BAND} />
         {x > left && <path className="what-if-edge" d={`M0 0v${BAND}`} />}
-        {fitting !== undefined && look === 'nobody' && (
+        {text !== '' && look === 'nobody' && (
           <rect
             className="what-if-plate"
             x={6}
             y={5}
-            width={textWidth(fitting, 14) + 12}
+            width={textWidth(text, 14) + 12}
             height={BAND - 10}
           />
         )}
-        {fitting !== undefined && (
-          <text x={12} y={21}>
-            {fitting}
-          </text>
-        )}
+        <text x={12} y={21}>
+          {text}
+        </text>
       </g>
     );
   });

@@ -5,6 +5,8 @@ import { recordOf, type Item } from '../../../projections/spacetime/diagram.ts';
 import type { Excerpt } from '../../../projections/spacetime/excerpt.ts';
 import { axisOf, xAt, type Stretch } from '../../../projections/spacetime/time-axis.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import type { Box, Point } from '../../drawing/geometry.ts';
+import { Placer } from '../../drawing/placer.ts';
 import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
 
 /** A mark has both ends in one place, unless it is a command that crosses all lanes. */
@@ -73,19 +75,15 @@ export function layOut(
   return { axis, left, right, top: AXIS_HEIGHT, height: bottom, laneY, figures };
 }
 
-export interface Label {
+export interface Label extends Box {
   readonly figure: Figure;
   readonly text: string;
-  /** The top left corner. */
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
 }
 
-export const LABEL_HEIGHT = 16;
+const LABEL_HEIGHT = 16;
 /** A fold this wide has words, which reach this far up and down from its middle. */
 export const WORDY_FOLD = 16;
-const FOLD_WORDS_REACH = 96;
+const FOLD_WORDS_REACH = 88;
 const LONGEST_LABEL = 28;
 
 /** The lanes' heads and the marks say the term, so a vote needs only a word. */
@@ -102,20 +100,17 @@ function shortLabel(item: Item): string {
   return clippedToLetters(item.label, LONGEST_LABEL);
 }
 
-function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): [number, number][] {
+function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): Point[] {
   if (item.type === 'message')
-    return [0.5, 0.3, 0.7].flatMap((share): [number, number][] => {
+    return [0.5, 0.3, 0.7].flatMap((share) => {
       const x = x1 + (x2 - x1) * share;
       const y = y1 + (y2 - y1) * share - LABEL_HEIGHT / 2;
-      return [
-        [x + 6, y],
-        [x - 6 - width, y],
-      ];
+      return [x + 6, x - 6 - width].map((each) => ({ x: each, y }));
     });
   const rows = item.lane === null ? [y1, y1 + LABEL_HEIGHT] : [y1 - 29, y1 + 13];
   const columns =
     item.lane === null ? [x1 + 4, x1 - 4 - width] : [x1 - width / 2, x1 - 6, x1 + 6 - width];
-  return columns.flatMap((x) => rows.map((y): [number, number] => [x, y]));
+  return columns.flatMap((x) => rows.map((y) => ({ x, y })));
 }
 
 const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer', 'client'];
@@ -144,31 +139,28 @@ export function labelsOf(
   selected: Figure | null,
 ): Label[] {
   const rank = ({ item }: Figure): number => (item === selected?.item ? 0 : rankOf(item));
-  const lanes = [...layout.laneY.values()];
-  const middle = (layout.top + layout.height) / 2;
-  const folds = layout.axis.filter(
-    ({ folded, left, right }) => folded && right - left >= WORDY_FOLD,
-  );
+  const { left, right, top, height, laneY, axis } = layout;
+  const area = { x: left, y: 0, width: right + 16 - left, height };
+  const lanes = [...laneY.values()].map((y) => ({ ...area, y: y - 5, height: 10 }));
+  const y = (top + height) / 2 - FOLD_WORDS_REACH;
+  const folds = axis
+    .filter((part) => part.folded && part.right - part.left >= WORDY_FOLD)
+    .map((part) => ({
+      x: part.left + 6,
+      y,
+      width: part.right - part.left - 12,
+      height: 2 * FOLD_WORDS_REACH,
+    }));
+  const placer = new Placer(area, [...lanes, ...folds]);
   const labels: Label[] = [];
   for (const figure of figures.toSorted((a, b) => rank(a) - rank(b))) {
     if (figure !== selected && !needsLabel(figure.item, labels)) continue;
     const text = shortLabel(figure.item);
     const width = textWidth(text, 12, true) + 4;
-    const place = placesFor(figure, width).find(
-      ([x, y]) =>
-        x >= layout.left &&
-        x + width <= layout.right + 16 &&
-        lanes.every((lane) => y > lane + 5 || y + LABEL_HEIGHT < lane - 5) &&
-        (Math.abs(y + LABEL_HEIGHT / 2 - middle) > FOLD_WORDS_REACH ||
-          folds.every(({ left, right }) => x > right - 6 || x + width < left + 6)) &&
-        labels.every(
-          (other) =>
-            Math.abs(other.y - y) >= LABEL_HEIGHT ||
-            x >= other.x + other.width + 4 ||
-            other.x >= x + width + 4,
-        ),
+    const label = placer.place([{ figure, text, width, height: LABEL_HEIGHT }], () =>
+      placesFor(figure, width),
     );
-    if (place !== undefined) labels.push({ figure, text, x: place[0], y: place[1], width });
+    if (label !== null) labels.push(label);
   }
   return labels;
 }

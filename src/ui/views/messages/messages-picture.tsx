@@ -8,7 +8,7 @@ import { instantAt, xAt } from '../../../projections/spacetime/time-axis.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { Span } from '../../../projections/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { figureAt, LABEL_HEIGHT, labelsOf, type Figure, type Layout } from './messages-layout.ts';
+import { figureAt, labelsOf, type Figure, type Layout } from './messages-layout.ts';
 import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';
 
 interface PictureProps {
@@ -125,10 +125,10 @@ export function MessagesPicture(props: PictureProps) {
             r={13}
           />
         )}
-        {labelsOf(layout, solid, selected).map(({ figure, text, x, y, width: wide }) => (
+        {labelsOf(layout, solid, selected).map(({ figure, text, ...box }) => (
           <g key={figure.n} className="st-label" data-tone={toneOf(figure.item)}>
-            <rect x={x} y={y} width={wide} height={LABEL_HEIGHT} rx={3} />
-            <text x={x + 2} y={y + 12}>
+            <rect {...box} rx={3} />
+            <text x={box.x + 2} y={box.y + 12}>
               {text}
             </text>
           </g>

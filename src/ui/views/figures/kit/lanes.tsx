@@ -44,7 +44,7 @@ const VALUE = 1.15;
 export function KeyBar(props: KeyBarProps): ReactNode {
   const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
   const most = Math.min(box.height - 8, (isMarked ? 26 : 20) * (narrow ? 0.7 : 1));
-  const { text, size } = fitted([...labels, ''], [leastType(narrow), most], box.width * 0.9 - 6);
+  const { text, size } = fitted([...labels, ''], [leastType(narrow), most], box.width * 0.96 - 6);
   return (
     <Thing refs={refs}>
       <Placed box={box} size={size / VALUE} isMarked={isMarked}>

@@ -30,11 +30,12 @@ const NAME = 1.35;
 
 export function NameCard(props: NameCardProps): ReactNode {
   const { name, status, look, refs, box, narrow, isMarked, isHeading = false } = props;
-  const small = leastType(narrow);
+  const isTall = !narrow && !isHeading && box.height >= 60;
+  const small = leastType(narrow) + (isTall ? 1 : 0);
   if (look === 'key')
     return (
       <Thing refs={refs}>
-        <Placed box={box} size={small + 2} isMarked={isMarked}>
+        <Placed box={box} size={small + (isTall && name.length < 7 ? 5 : 2)} isMarked={isMarked}>
           <KeyTile name={name} />
         </Placed>
       </Thing>
@@ -43,7 +44,8 @@ export function NameCard(props: NameCardProps): ReactNode {
   const nameWidth = textWidth(name, NAME * small, true);
   // The status stands beside the name or below it, and is left out if it fits in neither place.
   const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
-  const words = status !== null && before + textWidth(status, small, true) <= room ? status : null;
+  const words =
+    status !== null && before + textWidth(status, small, look === 'leader') <= room ? status : null;
   // A long name alone gets smaller before it is cut.
   const size =
     words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
@@ -54,6 +56,7 @@ export function NameCard(props: NameCardProps): ReactNode {
           look={look === 'plain' || look === 'client' ? 'follower' : look}
           name={name}
           words={words}
+          data-stacked={isTall || undefined}
         >
           {isHeading && <div />}
         </StoreCard>

@@ -43,12 +43,17 @@ export const sizesOf = (narrow: boolean, isMarked = false): number[] => [
   leastType(narrow),
 ];
 
+const weightOf = ({ hue, isMarked }: Voice): 400 | 600 | 700 =>
+  isMarked ? 700 : hue === undefined || hue === 'cloth' ? 400 : 600;
+
 export function placeNote(placer: Placer, wish: Wish, narrow: boolean): Note | null {
   const { texts, sizes = sizesOf(narrow, wish.isMarked), spots, otherwise, ...voice } = wish;
   const choiceOf = (wording: string, first: number) => {
     const rest = Math.min(first, leastType(narrow) + 1);
     const lines = wording.split('\n').map((text, i) => ({ text, size: i === 0 ? first : rest }));
-    const width = Math.max(...lines.map(({ text, size }) => textWidth(text, size, true)));
+    const width = Math.max(
+      ...lines.map(({ text, size }, i) => textWidth(text, size, i === 0 && weightOf(voice) > 400)),
+    );
     return { ...voice, lines, width, height: LEADING * (first + rest * (lines.length - 1)) };
   };
   const choices = wish.isMarked
@@ -64,8 +69,7 @@ export const placeNotes = (placer: Placer, wishes: readonly Wish[], narrow: bool
 
 export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
   return notes.map((note, key) => {
-    const { x, y, width, height, lines, hue, refs = [], isMarked, isCentered, isOnSolid } = note;
-    const weight = isMarked ? 700 : hue === undefined || hue === 'cloth' ? 400 : 600;
+    const { x, y, width, height, lines, hue, refs = [], isCentered, isOnSolid } = note;
     const drawn = lines.map(({ text, size }, i) => (
       <Label
         key={i}
@@ -76,7 +80,7 @@ export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
             : y + height - (lines.length - i - 0.5) * size * LEADING
         }
         size={size}
-        weight={i === 0 ? weight : 400}
+        weight={i === 0 ? weightOf(note) : 400}
         anchor={isCentered ? 'middle' : 'start'}
         hue={hue ?? 'ink'}
         ink={isOnSolid ? 'on' : hue === undefined ? 'muted' : 'hue'}

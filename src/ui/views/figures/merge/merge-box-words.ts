@@ -1,5 +1,6 @@
 // What the boxes of the figure Merge say, in wordings from the fullest to the shortest.
 
+import { wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import {
@@ -52,12 +53,12 @@ export function tallyOf(
       total: voters.length,
     });
     const captions = [about, t('Asked to roll back:')];
-    return { stores, captions, done: t('has asked'), hue: 'election', refs: ['mark:ballots'] };
+    return { stores, captions, done: t('asked'), hue: 'election', refs: ['mark:ballots'] };
   }
   if (box.origin !== 'merged' || !show.includes('stores')) return null;
   const stores = subject.stores.map(({ store, hasMerged }) => ({ store, isDone: hasMerged }));
   const captions = [t('Stores that have merged:'), t('Merged on:')];
-  return { stores, captions, done: t('has merged'), hue: 'commit', refs: [] };
+  return { stores, captions, done: t('merged'), hue: 'commit', refs: [] };
 }
 
 export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): string[] {
@@ -69,11 +70,13 @@ export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): st
   const merge = subject?.kind === 'merge' && subject.source === box.region ? subject : null;
   if (merge?.lease !== null || breach !== null) return heads;
   const { target, epoch } = merge;
-  const unserved = heads.map((head) => `${head}\n${t('Nobody serves these keys.')}`);
+  const nobody = t('Nobody serves these keys.');
   const promise = t('They can go only to Region {target} at epoch {epoch}.', { target, epoch });
-  const promised =
-    isSecret || !hasEpochs(facts) ? [] : unserved.map((text) => `${text}\n${promise}`);
-  return [...promised, ...unserved, ...heads];
+  const remarks = [...(isSecret || !hasEpochs(facts) ? [] : [[nobody, promise]]), [nobody], []];
+  return remarks.flatMap((sentences) => {
+    const lines = sentences.flatMap((sentence) => wrapped(sentence, 15, box.box.width - 24));
+    return heads.map((head) => [head, ...lines].join('\n'));
+  });
 }
 
 /** Only the epochs that decide something are shown: those of the target, or of the Region that splits. */

@@ -40,13 +40,13 @@ export interface MergeLayout {
 }
 
 const MEASURES = {
-  wide: { title: 44, strip: 48, lane: 44, gap: 50, pad: 8, head: 76, name: 84, axis: 66 },
+  wide: { title: 44, strip: 48, lane: 44, gap: 50, pad: 8, head: 84, name: 84, axis: 66 },
   low: { title: 34, strip: 44, lane: 36, gap: 40, pad: 5, head: 60, name: 84, axis: 66 },
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-const ROW = { least: 20, most: 60 };
-const HEAD = { least: 42, most: 130 };
+const ROW = { least: 20, most: 96 };
+const HEAD = { least: 42, most: 104 };
 
 const instantOf = ({ fork }: Held, value: HandleValue): Micros => fork + 1000 * Number(value);
 

@@ -161,10 +161,10 @@ function mergeStrokes({ facts, narrow }: MergeProps, layout: MergeLayout) {
   const target = layout.boxes.find(({ region }) => region === subject.target);
   if (source === undefined || target === undefined) return { order: null, doubt: null };
   const { y, way } = facing(source, target);
-  const x = source.box.x + Math.min(source.box.width, target.box.width) - (narrow ? 8 : 20);
+  const x = source.box.x + Math.min(source.box.width, target.box.width) - (narrow ? 6 : 14);
   const order: Stroke = {
     from: { x, y: y - way * (narrow ? 8 : 22) },
-    to: { x, y: facing(target, source).y + way * (narrow ? 12 : 26) },
+    to: { x, y: facing(target, source).y + way * (narrow ? 8 : 22) },
     hue: 'ink',
     refs: [],
   };

@@ -58,7 +58,7 @@ function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: 
 
 /** `RegionName` in each of its forms, with the measures of its style sheet. */
 function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
-  const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 17, 14];
+  const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 19, 16, 14];
   return rowNames(bounds).flatMap((keys) =>
     sizes.flatMap((size) => {
       const first = textWidth(keys, 1.07 * size, true) + 2;
@@ -127,7 +127,7 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
   };
   const say = (wish: Wish): void => void words.notes.push(...placeNotes(placer, [wish], narrow));
   const isFrozen = each.origin === 'frozen';
-  const name = isFrozen ? null : placer.place(namesOf(each, narrow), inside(area, area, 30));
+  const name = isFrozen ? null : placer.place(namesOf(each, narrow), inside(area, area, 0));
   if (name !== null) words.names.push(name);
   else if (!isFrozen) {
     const texts = [t('Region {region}', { region }), t('R{region}', { region })];
@@ -144,13 +144,17 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
       texts: frozenWords(props, each),
       hue: 'lock',
       isMarked,
+      ...(!isMarked && !narrow && { sizes: [20, 17, 14] }),
       isCentered: true,
       spots: inside(area),
     });
   // The two epochs of a change stand on either side of it.
   const edge = { x: each.to === null ? area.x : area.x + area.width, y: area.y + area.height };
   say({ ...epochWords(props, each), spots: inside(area, edge) });
-  say({ texts: remarksOf(facts, each), sizes: [leastType(narrow)], spots: inside(area, area, 70) });
+  say({
+    texts: remarksOf(facts, each),
+    spots: inside(area, { x: area.x, y: area.y + (name?.height ?? 0) }, 36),
+  });
 }
 
 function arrowWishes(

@@ -8,7 +8,7 @@ import type { RaceFacts, RaceRound } from '../../../../projections/figures/race/
 import type { ClientLane, KeyLane } from '../../../../projections/figures/race/rounds.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { centreOf, sidesOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import { sidesOf, type Box, type Point } from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import {
@@ -191,7 +191,7 @@ function placeCaption(
     ? inside(row)
     : either(
         beside(box, 'below'),
-        inside({ ...row, x: row.x - 90, width: width + 180 }, centreOf(row), 60),
+        inside({ ...row, x: row.x - 90, width: width + 180 }, { x: x(to), y: row.y }, 60),
       );
   const wish: Wish = { texts: labels, hue, refs: [ref], isMarked, isCentered: true, spots };
   return { ...caption, box, wish };

@@ -50,6 +50,8 @@ export interface Chart {
   /** Round numbers on the number line. */
   readonly ticks: readonly { readonly ms: number; readonly y: number }[];
   readonly dots: readonly Dot[];
+  /** A line joins the dots in their order, unless the staircase leads the eye. */
+  readonly order: readonly Point[];
   /** The corners of the staircase of bounds. */
   readonly stairs: readonly Point[];
   /** The bound that counts: the one that a new leader found, or else the newest. */
@@ -167,13 +169,24 @@ export function layOutChart(ask: ChartAsk): Chart {
   const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
   const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
-  return { plot, ticks, dots, stairs, level: level ?? null, start, fall, pill: pillOf(ask, start) };
+  const order = bounds.length === 0 ? dots : [];
+  return {
+    plot,
+    ticks,
+    dots,
+    order,
+    stairs,
+    level: level ?? null,
+    start,
+    fall,
+    pill: pillOf(ask, start),
+  };
 }
 
 /** The lines that no label may cross. */
-export const linesOf = ({ dots, stairs, level, start, fall }: Chart): Segment[] =>
+export const linesOf = ({ order, stairs, level, start, fall }: Chart): Segment[] =>
   [
-    ...pairs(dots, (from, to) => ({ from, to })),
+    ...pairs(order, (from, to) => ({ from, to })),
     ...pairs(stairs, (from, to) => ({ from, to })),
     level,
     start?.clock,

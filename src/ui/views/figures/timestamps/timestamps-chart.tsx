@@ -70,7 +70,7 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
         </g>
       ))}
       <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
-      <path className="timestamps-order" d={outline(dots) ?? ''} />
+      <path className="timestamps-order" d={outline(chart.order) ?? ''} />
       {level !== null && (
         <Thing refs={['mark:bound']}>
           <Line from={level.from} to={level.to} kind={isBoundMarked ? 'heavy' : 'strong'} />
