@@ -70,7 +70,7 @@ export function MergeDrawing(props: MergeProps): ReactNode {
           <Tile {...lease.box} hue={lease.hue} look="soft" isMarked={lease.isMarked} />
         </Thing>
       )}
-      {[...marks.attempts, marks.order, marks.doubt].map(
+      {[...marks.attempts, marks.doubt].map(
         (stroke, i) => stroke !== null && <StrokeMark key={i} {...stroke} />,
       )}
       <Lanes layout={clients} />

@@ -42,8 +42,6 @@ export interface Ending extends Point {
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
   readonly endings: readonly Ending[];
-  /** From the source to the target that it should join. */
-  readonly order: Stroke | null;
   /** From the frozen source to the target that it finds changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
   readonly locks: readonly Band[];
@@ -148,38 +146,24 @@ function endingOf({ outcome, attempts }: Errand, breach: Attempt | null): [IconN
   return attempts.some((attempt) => attempt === breach) ? ['alert', 'fault'] : ['check', 'commit'];
 }
 
-/** The edge of one box that faces another, and the direction from there. */
-function facing({ box }: PlacedBox, other: PlacedBox) {
-  const way = other.box.y > box.y ? 1 : -1;
-  return { y: way > 0 ? box.y + box.height : box.y, way };
-}
-
-function mergeStrokes({ facts, narrow }: MergeProps, layout: MergeLayout) {
-  const { subject } = facts;
-  if (subject?.kind !== 'merge') return { order: null, doubt: null };
-  const source = layout.boxes.find(({ region }) => region === subject.source);
-  const target = layout.boxes.find(({ region }) => region === subject.target);
-  if (source === undefined || target === undefined) return { order: null, doubt: null };
-  const { y, way } = facing(source, target);
-  const x = source.box.x + Math.min(source.box.width, target.box.width) - (narrow ? 6 : 14);
-  const order: Stroke = {
-    from: { x, y: y - way * (narrow ? 8 : 22) },
-    to: { x, y: facing(target, source).y + way * (narrow ? 8 : 22) },
-    hue: 'ink',
-    refs: [],
-  };
-  const at = subject.doubts[0]?.at;
-  const found = at === undefined ? undefined : boxAt(layout, subject.target, at);
-  if (at === undefined || found === undefined) return { order, doubt: null };
-  const doubt = {
-    from: { x: layout.clients.x(at), y },
-    to: { x: layout.clients.x(at), y: found.box.y + (layout.head || found.box.height) / 2 },
+function doubtOf(
+  { facts: { subject }, narrow }: MergeProps,
+  layout: MergeLayout,
+): MergeMarks['doubt'] {
+  const at = subject?.kind === 'merge' ? subject.doubts[0]?.at : undefined;
+  if (subject?.kind !== 'merge' || at === undefined) return null;
+  const source = layout.boxes.find(({ region }) => region === subject.source)?.box;
+  const found = boxAt(layout, subject.target, at);
+  if (source === undefined || found === undefined) return null;
+  const x = layout.clients.x(at);
+  return {
+    from: { x, y: source.y + (found.box.y > source.y ? source.height : 0) },
+    to: { x, y: found.box.y + (layout.head || found.box.height) / 2 },
     hue: 'fault',
     badge: { icon: 'close', radius: narrow ? 9 : 13 },
     refs: ['mark:changed'],
     found,
-  } as const;
-  return { order, doubt };
+  };
 }
 
 export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
@@ -195,7 +179,7 @@ export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
   return {
     attempts: attemptStrokes(props, layout, lease),
     endings,
-    ...mergeStrokes(props, layout),
+    doubt: doubtOf(props, layout),
     locks,
     lease,
     keys: keyTiles(props, layout, [...locks, ...(lease === null ? [] : [lease])]),

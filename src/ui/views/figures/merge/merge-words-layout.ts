@@ -45,7 +45,7 @@ const upright = ({ from, to }: Segment): Box => ({
 });
 
 function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
-  const strokes = [...marks.attempts, marks.order, marks.doubt].filter((each) => each !== null);
+  const strokes = [...marks.attempts, marks.doubt].filter((each) => each !== null);
   return [
     ...[...strokes, ...handles.map(({ stem }) => stem)].map(upright),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
@@ -75,7 +75,8 @@ function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
 /** The width and the height of a store’s card, from the largest to the smallest. */
 const CARDS = [
   [124, 64],
-  [104, 46],
+  [104, 60],
+  [96, 44],
   [56, 34],
   [36, 24],
 ] as const;
@@ -83,7 +84,7 @@ const CARDS = [
 function placeTally(placer: Placer, tally: Tally, area: Box, narrow: boolean) {
   const size = leastType(narrow);
   const gap = narrow ? 4 : 12;
-  const line = 1.25 * size + gap;
+  const line = 1.25 * size + (narrow ? 4 : 8);
   const choices = CARDS.flatMap(([wide, high]) =>
     tally.captions.map((text) => {
       const row = tally.stores.length * (wide + gap) - gap;
@@ -153,25 +154,14 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
   say({ ...epochWords(props, each), spots: inside(area, edge) });
   say({
     texts: remarksOf(facts, each),
+    sizes: [leastType(narrow) + 1, leastType(narrow)],
     spots: inside(area, { x: area.x, y: area.y + (name?.height ?? 0) }, 36),
   });
 }
 
-function arrowWishes(
-  { facts: { subject }, narrow }: MergeProps,
-  { ground }: MergeLayout,
-  { order, doubt }: MergeMarks,
-): Wish[] {
-  if (subject?.kind !== 'merge' || order === null) return [];
+function doubtWishes({ facts: { subject }, narrow }: MergeProps, { doubt }: MergeMarks): Wish[] {
+  if (subject?.kind !== 'merge' || doubt === null || doubt.found.epoch === subject.epoch) return [];
   const sizes = [leastType(narrow)];
-  const y = Math.max(order.from.y, order.to.y) - 4;
-  const row = { x: ground.x + 4, y: y - 12, width: order.to.x - ground.x - 4, height: 40 };
-  const joins = {
-    texts: [t('should merge into'), t('to join')],
-    sizes,
-    spots: inside(row, { ...order.to, y }, 12),
-  };
-  if (doubt === null || doubt.found.epoch === subject.epoch) return [joins];
   const { epoch } = subject;
   const finds = t('The source finds epoch {found}, not {epoch}.', {
     found: doubt.found.epoch,
@@ -182,10 +172,7 @@ function arrowWishes(
     finds,
     t('Not epoch {epoch}', { epoch }),
   ];
-  return [
-    joins,
-    { texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) },
-  ];
+  return [{ texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) }];
 }
 
 function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): string {
@@ -260,6 +247,6 @@ export function wordsOf(props: MergeProps, layout: MergeLayout, marks: MergeMark
     placer.avoid(lease.box);
   }
   for (const box of layout.boxes) placeBox(props, box, placer, words);
-  notes.push(...placeNotes(placer, arrowWishes(props, layout, marks), narrow));
+  notes.push(...placeNotes(placer, doubtWishes(props, marks), narrow));
   return words;
 }

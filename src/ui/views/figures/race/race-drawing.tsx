@@ -67,6 +67,17 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
           <Tile {...box} hue={hue} look="soft" radius={8} isMarked={isMarked(ref)} />
         </Thing>
       ))}
+      {lanes.lanes.map(
+        ({ key, y, bars }) =>
+          bars.length === 0 && (
+            <Line
+              key={key}
+              from={{ x: lanes.x(0), y }}
+              to={{ x: lanes.x(Infinity), y }}
+              kind="faint"
+            />
+          ),
+      )}
       <Lanes layout={lanes} />
       <Notes notes={notes} />
       <Thing refs={['mark:lost']}>
