@@ -1,7 +1,6 @@
 // The rows that are not open: a stripe for each replica on one canvas, and their first keys as an axis.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
-import { fitting } from '../../../../language/text-width.ts';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
