@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { reasonSentence, stepSentence } from '../projections/why/brief.ts';
+import { reasonSentence } from '../projections/why/brief.ts';
+import { stepInVoice } from '../projections/why/deed-words.ts';
 import { partsOf } from '../projections/trace/parts.ts';
 import type { Voice } from '../projections/wording/voice.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -33,7 +34,7 @@ test('a write after a kill names the kill, its wait and five steps', async () =>
   expect(plainSpaces(question)).toBe(`Why did this write take ${(total / 1e6).toFixed(2)} s?`);
   expect(trace && partsOf(trace)[0]?.label).toBe('waiting for a leader');
   expect(plainSpaces(steps.map(({ sentence }) => sentence).join('\n'))).toMatch(
-    /^You killed S1\.\nS\d turned c1 away, and c1 kept retrying\.\nAfter 1\.\d s without a heartbeat, (S\d) started an election\.\n\1 won with S\d’s vote\.\nc1’s \w+ attempt worked\.$/,
+    /^You killed S1\.\nS\d turned c1 away, and c1 kept retrying\.\n(S\d) started an election, because it had heard from no leader for 1\.\d s\.\n\1 became the leader in term 7, with the vote of S\d\.\nc1’s \w+ attempt worked\.$/,
   );
   expect(steps[symptom ?? -1]?.exchange).toMatchObject({ words: '“I am not the leader.”' });
   expect(await said(lab, 'why r1')).toMatch(/^You killed S1, the leader, and S\d won the next/);
@@ -78,7 +79,7 @@ test('a lost write names the rule that was off, in the voice of who acted, and k
   const { reason, steps, question } = (await whyOf(lab, 'why op 2')).brief;
   expect(question).toBe('Why was this write lost?');
   const told = (voice: Voice): string =>
-    [reasonSentence(reason, () => voice), ...steps.map((step) => stepSentence(step, voice))].join();
+    [reasonSentence(reason, () => voice), ...steps.map((step) => stepInVoice(step, voice))].join();
   expect(told({ actor: 'storm', isRuleSecret: false })).toMatch(/^The storm switched off the rule/);
   expect(told({ actor: 'lesson', isRuleSecret: true })).toMatch(/^One rule is switched off, and/);
   expect(told({ actor: 'lesson', isRuleSecret: true })).not.toMatch(/M01|any log|You/);
@@ -134,7 +135,7 @@ test('of two slow disks, the one that completed the majority is named', async ()
 
 test('a disk that is slower by a millisecond does not hold up a Region', async () => {
   const lab = await after(['kill s2', 'disk s3 slow 1ms', 'wait 100ms']);
-  expect((await whyOf(lab, 'why r1')).brief.question).toBe('Why does S1 lead Region 1?');
+  expect((await whyOf(lab, 'why r1')).brief.question).toBe('Why is S1 the leader of Region 1?');
 });
 
 test('a read behind its client’s transfer waits its turn', async () => {

@@ -50,12 +50,11 @@ export const isOf =
   ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
     id.node === store && event.region === region;
 
-/** Passes the records whose events have these values. */
-export function having<const Fields extends object>(
-  fields: Fields,
-): (record: { readonly event: { readonly [Name in keyof Fields]: unknown } }) => boolean {
+/** Passes the records whose events have these values. With a `node`, only its own. */
+export function having<const Fields extends object>(fields: Fields, node?: NodeId) {
   const names = Object.keys(fields) as (keyof Fields)[];
-  return ({ event }) => names.every((name) => event[name] === fields[name]);
+  return ({ id, event }: { id: RecordId; event: Record<keyof Fields, unknown> }): boolean =>
+    (node ?? id.node) === id.node && names.every((name) => event[name] === fields[name]);
 }
 
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;

@@ -7,7 +7,7 @@ import { nameIn, nodeName, shown } from '../state/format.ts';
 import { withoutStop } from '../wording/line.ts';
 import { stepOf } from './brief-steps.ts';
 import { reasonOf, type BriefStep, type Reason } from './brief.ts';
-import type { Cause, CauseKind } from './cause.ts';
+import { CHANCE_KINDS, type Cause, type CauseKind } from './cause.ts';
 import { switchedOff } from './rule-causes.ts';
 import type { Asked } from '../journal/search.ts';
 import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
@@ -44,18 +44,15 @@ export function blameAmong(
     all.find(({ cause }) => kinds.includes(cause.kind));
   const faults = disturbances(all);
   const suspect =
-    faults.find(({ path }) => !path.some(isSmallRegion)) ??
+    faults[0] ??
     first('grown') ??
     first('operator') ??
     all.find(({ cause }) => cause.record.event.type === 'node/panicked') ??
     all.find(({ cause }) => isWork(commandOf(cause))) ??
     first('split-vote') ??
-    first('timeout-drawn', 'first-pd-election', 'messages-lost');
+    first(...CHANCE_KINDS);
   return suspect === undefined ? null : blameOn(asked, suspect, besides(suspect, faults), region);
 }
-
-const isSmallRegion = ({ act }: Cause): boolean =>
-  act?.type === 'operator' && act.plan.reason.type === 'small';
 
 export function blameOn(
   asked: Asked,
@@ -110,13 +107,7 @@ function wholeReason(asked: Asked, cause: Cause): Reason | null {
   }
   if (event.type === 'node/panicked')
     return reasonOf({ kind: 'none', clause: withoutStop(cause.sentence) });
-  if (act?.type !== 'operator') return null;
-  if (!isSmallRegion(cause)) return reasonOf({ kind: 'operator', plan: act.plan, at });
-  const root = settingRoot(asked, 'schedule.max-merge-region-keys', at);
-  return reasonOf(
-    root,
-    t('Region {region} was small enough for PD to merge it', { region: act.plan.regionId }),
-  );
+  return act?.type === 'operator' ? reasonOf({ kind: 'operator', plan: act.plan, at }) : null;
 }
 
 /** A setting that let a fault start an election which it otherwise would not have. */

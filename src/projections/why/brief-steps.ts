@@ -3,9 +3,9 @@
 import type { JournalRecord } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Asked } from '../journal/search.ts';
-import { actSentence, type Brief, type BriefStep } from './brief.ts';
+import type { Brief, BriefStep } from './brief.ts';
 import type { Cause } from './cause.ts';
-import { commandOf, nodesNamed } from './suspects.ts';
+import { nodesNamed } from './suspects.ts';
 
 export const BRIEF_STEPS_MAX = 5;
 
@@ -25,10 +25,11 @@ export const stepNow = ({ world }: Asked, sentence: string, node: NodeId | null)
 });
 
 export function stepOf(cause: Cause): BriefStep {
-  const { record, act } = cause;
-  if (act === undefined) return stepAt(record, cause.gist?.step ?? cause.sentence);
-  const step = { ...stepAt(record, actSentence(act)), act };
-  return act.type === 'command' ? { ...step, node: nodesNamed(commandOf(cause))[0] ?? null } : step;
+  const { record, sentence, act } = cause;
+  const step = { ...stepAt(record, sentence), ...(act && { act }) };
+  return act?.type === 'command'
+    ? { ...step, node: nodesNamed(act.given.command)[0] ?? null }
+    : step;
 }
 
 export interface Candidates {

@@ -4,14 +4,13 @@
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
-import { commandText } from '../commands/all.ts';
 import { brokenName } from '../rules/mutation-words.ts';
 import { yesOrNo } from '../rules/written-words.ts';
 import type { Act, GivenCommand } from '../state/acts.ts';
 import { namesIn } from '../state/format.ts';
 import type { Trace } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
-import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
+import { actorSubject, OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
 import { actWords, deedWords, ruleOffWords, withStanding } from './deed-words.ts';
 
 export interface Deed {
@@ -124,21 +123,6 @@ export function reasonSentence(
     ? asSentence(whole)
     : t(
         '{whole} (and {more, plural, one {one more cause} =2 {two more causes} other {# more causes}}).',
-        {
-          whole,
-          more,
-        },
+        { whole, more },
       );
 }
-
-/** A step that says who acted, as it reads in that voice. */
-export function actSentence(act: Act, voice: Voice = OWN_VOICE): string {
-  if (act.type === 'operator') return asSentence(actWords(act, voice));
-  const { type } = act.given.command;
-  // The event list's line also says what a changed rule does.
-  const line = type === 'mutate' || type === 'write-rule' ? commandText(act.given, voice) : null;
-  return asSentence(line ?? deedWords(act.given, voice));
-}
-
-export const stepSentence = ({ act, sentence }: BriefStep, voice: Voice): string =>
-  act === undefined ? sentence : actSentence(act, voice);

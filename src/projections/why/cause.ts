@@ -11,14 +11,14 @@ import { capital } from '../state/format.ts';
 import type { Claim } from './claims.ts';
 import { actWords } from './deed-words.ts';
 
-export type ChanceKind = 'timeout-drawn' | 'split-vote' | 'messages-lost' | 'first-pd-election';
+export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
 
 export type CauseKind =
   | 'answer'
   // Nothing looks for a cause of this kind.
   | 'fact'
   | 'action'
-  | ChanceKind
+  | (typeof CHANCE_KINDS)[number]
   // Nodes, disks and messages
   | 'stopped'
   | 'disk-wait'
@@ -33,7 +33,6 @@ export type CauseKind =
   | 'vacancy'
   | 'no-majority'
   // The log
-  | 'appended'
   | 'committed'
   | 'replaced'
   | 'behind'
@@ -54,7 +53,6 @@ export type CauseKind =
   | 'unreported'
   // Unsafe recovery
   | 'recovery-stage'
-  | 'recovery-wait'
   | 'recovery-effect'
   | 'lost-entry';
 
@@ -71,8 +69,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly rule?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
-  /** The same for a brief: as a clause that says what a root led to, and as a shorter step. */
-  readonly gist?: { readonly effect?: string; readonly step?: string };
+  /** The same for a brief: as a clause that says what a root led to. */
+  readonly gist?: { readonly effect?: string };
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }

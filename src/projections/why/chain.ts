@@ -3,17 +3,15 @@
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Act } from '../state/acts.ts';
-import type { Cause, CauseKind, ChanceKind } from './cause.ts';
+import { CHANCE_KINDS, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
-
-/** A cause that needs no further cause. */
-type Origin = 'action' | 'chance';
 
 /** One line of a chain. It explains the nearest line above it that is less deep. */
 export interface Step {
   readonly depth: number;
   readonly sentence: string;
-  readonly origin: Origin | null;
+  /** Set for a cause that needs no further cause. */
+  readonly origin: 'action' | 'chance' | null;
   /** The facts of a step that says who acted, from which `stepInVoice` writes it again. */
   readonly act?: Act;
   readonly record: RecordId;
@@ -24,14 +22,6 @@ export interface Step {
 
 /** A chain is cut here. It is filled level by level, so what is cut is what lies farthest back. */
 export const STEPS_MAX = 40;
-
-const ORIGINS: Readonly<Partial<Record<CauseKind, Origin>>> = {
-  action: 'action',
-  'timeout-drawn': 'chance',
-  'split-vote': 'chance',
-  'messages-lost': 'chance',
-  'first-pd-election': 'chance',
-} satisfies Record<'action' | ChanceKind, Origin>;
 
 /** A cause, with the causes above it from the question down. */
 export interface Placed {
@@ -46,10 +36,10 @@ export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Clai
       kind !== 'action' ||
       all.findIndex(({ cause }) => cause.kind === kind && cause.record === record) === i,
   );
-  const steps = told.map(({ cause: { kind, sentence, record, act }, path }) => ({
+  const steps = told.map(({ cause: { kind, sentence, record, act }, path }): Step => ({
     depth: path.length,
     sentence,
-    origin: ORIGINS[kind] ?? null,
+    origin: kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
     record: record.id,
     n: record.n,
     at: record.at,

@@ -7,7 +7,7 @@ import { commandLine, commandMark, commandText } from '../commands/all.ts';
 import { planWords, reasonWords } from '../pd/operator-words.ts';
 import { brokenName } from '../rules/mutation-words.ts';
 import type { Act, GivenCommand } from '../state/acts.ts';
-import { commas, counted, duration, nameIn, namesIn, nodeName } from '../state/format.ts';
+import { commas, duration, nameIn, namesIn, nodeName } from '../state/format.ts';
 import { asSentence } from '../wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice } from '../wording/voice.ts';
 
@@ -100,17 +100,10 @@ function lineWords(given: GivenCommand, voice: Voice): string {
 function partitionWords(given: GivenCommand, actor: string): string | null {
   const { command } = given;
   if (command.type !== 'partition' || command.groups.length > 2) return null;
-  const [first = [], others = []] = command.oneWay
-    ? command.groups
-    : command.groups.toSorted((a, b) => a.length - b.length);
-  const nodes = namesIn(given, first);
-  return others.length > 3
-    ? t('{actor} cut {nodes} off from {count} other nodes', {
-        actor,
-        nodes,
-        count: counted(others.length),
-      })
-    : t('{actor} cut {nodes} off from {others}', { actor, nodes, others: namesIn(given, others) });
+  const { oneWay, groups } = command;
+  const sides = oneWay ? groups : groups.toSorted((a, b) => a.length - b.length);
+  const [nodes = '', others = ''] = sides.map((side) => namesIn(given, side));
+  return t('{actor} cut {nodes} off from {others}', { actor, nodes, others });
 }
 
 /** `You killed S1, the leader`. A comma or the sentence's end must follow. */

@@ -30,7 +30,7 @@ import { cameFirst } from './conflicts.ts';
 import { stretchWords } from './delay-words.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, leadership } from './elections.ts';
-import { commitOf } from './entries.ts';
+import { commitOf } from './entry.ts';
 import { leaderGaps, type LeaderGap } from './leader-gaps.ts';
 import { messagesFor, noMajority } from './majority.ts';
 import {

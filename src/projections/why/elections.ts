@@ -37,10 +37,9 @@ import {
   stopsOf,
   whyStopped,
 } from './obstacles.ts';
-import { whyMerged } from './merges.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
-import { whyOrdered, whySlow, whySplit } from './scheduling.ts';
+import { whyMerged, whyOrdered, whySlow, whySplit } from './scheduling.ts';
 
 export type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -70,16 +69,12 @@ export function election(asked: Asked, won: Won): Cause {
     '{store} became the leader{isOneOfMany, select, true { of Region {region}} other {}} in term {term}{count, plural, =0 {} one {, with the vote of {voters}} other {, with the votes of {voters}}}.',
     { store, isOneOfMany: hasManyRegions(asked.world), region, term, count, voters },
   );
-  const step = t(
-    '{count, plural, =0 {{store} became the leader.} one {{store} won with {voters}’s vote.} other {{store} won with the votes of {voters}.}}',
-    { store, count, voters },
-  );
   const effect =
     lastElection(asked, region, won) === null && isWhole(asked)
       ? t('{node} won the Region’s first election', { node: store })
       : t('{node} won the next election', { node: store });
   const elected = cause('elected', won, sentence, () => lastCampaign(asked, member, won));
-  return { ...elected, gist: { effect, step } };
+  return { ...elected, gist: { effect } };
 }
 
 /** The other stores whose votes the winner had counted when it won. */
@@ -128,13 +123,13 @@ function orderFor(asked: Asked, asking: Campaign): Cause[] {
 export function campaign(asked: Asked, round: Campaign): Cause {
   const asking = firstRound(asked, round);
   const store = nodeName(asking.id.node);
-  const [reason, because, step] = occasionOf(asked, asking) ?? timedOut(asked, asking);
+  const [reason, because] = occasionOf(asked, asking) ?? timedOut(asked, asking);
   const sentence = t('{store} started an election, because {reason}.', { store, reason });
-  return { ...cause('campaign', asking, sentence, because), ...(step && { gist: { step } }) };
+  return cause('campaign', asking, sentence, because);
 }
 
-/** Why something happened, as a clause, the causes behind that, and a shorter sentence for a brief. */
-type Grounds = readonly [reason: string, because: Cause['because'], step?: string];
+/** Why something happened, as a clause, and the causes behind that. */
+type Grounds = readonly [reason: string, because: Cause['because']];
 
 /** Null if nothing but its timer made a store start this election. */
 function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
@@ -189,11 +184,8 @@ function timedOut(asked: Asked, asking: Campaign): Grounds {
     leader,
     store,
   });
-  return [
-    t('it had heard from no leader for {time}', { time }),
-    () => [cause('fact', heard, lastWord), ...because()],
-    t('After {time} without a heartbeat, {store} started an election.', { time, store }),
-  ];
+  const reason = t('it had heard from no leader for {time}', { time });
+  return [reason, () => [cause('fact', heard, lastWord), ...because()]];
 }
 
 export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-started'>): Cause[] {

@@ -1,10 +1,21 @@
-// Answers why an entry is committed, or why it is not.
+// Answers why an entry is in the log, and why it is committed or is not: the acknowledgments that came, and what kept the others.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
+import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
-import { leaderOf, membersIn, replicasOf } from '../cluster/questions.ts';
-import { isOf, newest, present, type Asked } from '../journal/search.ts';
+import { hasManyRegions, leaderOf, membersIn, replicasOf } from '../cluster/questions.ts';
+import {
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  newest,
+  present,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
 import { neededWords } from '../raft/quorum-words.ts';
 import { capital, clock, duration, nodeName, nodeNames, series } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
@@ -13,13 +24,32 @@ import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { asSentence } from '../wording/line.ts';
 import { lastIndexAt } from './catching-up.ts';
-import { answer, decided, decisive, explained, unexplained, type Root } from './cause.ts';
+import {
+  answer,
+  cause,
+  decided,
+  decisive,
+  explained,
+  outcome,
+  unexplained,
+  type Cause,
+  type Root,
+} from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
-import { commitOf, entryName, historyOf, olderTerm, sourceOf, type Entry } from './entries.ts';
+import {
+  election,
+  lastElection,
+  leaderLost,
+  leadership,
+  officeEnd,
+  raftTrigger,
+} from './elections.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
-import { shortfallWords } from './majority.ts';
-import { whyEntryLost } from './recovery.ts';
+import { noMajority, regionAt, shortfallWords } from './majority.ts';
+import { whyEntryLost, whyRecovering } from './recovery.ts';
+import { requestOfCall } from './requests.ts';
 import { mentions } from './rule-causes.ts';
+import { whyOrdered } from './scheduling.ts';
 import { silenceWords } from './why-down.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
@@ -45,35 +75,29 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
   const { appended, committed } = historyOf(asked, entry, world.at);
   const root = explained(entryProgress(asked, entry), () => [...lost, ...fate, ...source]);
   const name = entryName(asked, entry);
-  if (lost.length > 0)
-    return { question: t('Why was {entry} lost?', { entry: name }), answer: root, causes: lost };
-  if (
-    index <= RAFT_INIT_LOG_INDEX ||
-    replicasOf(world, region).every(({ log }) => log.lastIndex < index)
-  )
-    return {
-      question: t('Why is there no {entry}?', { entry: name }),
-      answer: root,
-      isDecided: true,
-    };
+  const about = (state: string, causes?: Cause[]): Topic => {
+    const question = t(
+      '{state, select, lost {Why was {entry} lost?} absent {Why is there no {entry}?} open {Why is {entry} not committed?} committed {Why is {entry} committed?} other {Why is {entry} in the log?}}',
+      { state, entry: name },
+    );
+    return { question, answer: root, ...(causes && { causes }) };
+  };
+  if (lost.length > 0) return about('lost', lost);
+  const isInLog = replicasOf(world, region).some(({ log }) => log.lastIndex >= index);
+  if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...about('absent'), isDecided: true };
   if (!isCommitted(asked, entry)) {
     const [first] = fate;
-    const stuck =
-      first?.kind === 'action' ? t('{entry} cannot be committed', { entry: name }) : undefined;
+    const stuck = t('{entry} cannot be committed', { entry: name });
     return {
-      question: t('Why is {entry} not committed?', { entry: name }),
-      ...(first || root.record ? { answer: root } : unhindered(asked, entry, root)),
-      causes: fate,
-      effect: (first && shortfallWords(first)) ?? stuck,
+      ...about('open', fate),
+      ...(!first && !root.record && unhindered(asked, entry, root)),
+      effect: first?.kind === 'action' ? stuck : first && shortfallWords(first),
       since: appended?.at,
       claims: [{ type: 'committed', region, index, store: null, at: null }],
     };
   }
-  const inLog = {
-    question: t('Why is {entry} in the log?', { entry: name }),
-    answer: root,
-    causes: source,
-  };
+  const isRequested = committed !== null && source[0]?.record.event.type === 'raftstore/proposed';
+  const inLog = about(isRequested ? 'committed' : 'logged', source);
   if (committed === null) return inLog;
   const { id, event, at } = committed;
   const older = olderTerm(appended, committed);
@@ -84,17 +108,11 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
   const termRule = { ...answer(committed, uncounted), rule: 'raft/commit-current-term' };
   const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
   const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
-  if (source[0]?.record.event.type !== 'raftstore/proposed') return topic;
-  const [store, own] = [nodeName(id.node), event.index];
-  const effect =
-    older === null
-      ? t('{store} committed it once a majority had it on disk', { store })
-      : t('{store} committed it only along with entry {own}, which is from its own term', {
-          store,
-          own,
-        });
-  const question = t('Why is {entry} committed?', { entry: name });
-  return { ...topic, question, effect, isDecided: event.by === 'force' };
+  const effect = t(
+    '{store} committed it {isOwn, select, true {once a majority had it on disk} other {only along with entry {own}, which is from its own term}}',
+    { store: nodeName(id.node), isOwn: older === null, own: event.index },
+  );
+  return isRequested ? { ...topic, effect, isDecided: event.by === 'force' } : topic;
 }
 
 /** An entry that nothing is known to hold up is called ordinary only while it is young, and has a leader that runs. */
@@ -215,4 +233,159 @@ function missingWords(world: World, holder: Replica, index: number): string | nu
     .filter(({ matched }) => matched < index)
     .map(({ store }) => silenceWords(world, holder, store));
   return silences.length > 0 ? asSentence(series(silences)) : null;
+}
+
+export interface Entry {
+  readonly region: RegionId;
+  readonly index: number;
+  /** Without it, the entry that the index holds at the time is meant. */
+  readonly term?: number;
+}
+
+/** An index names an entry only within its Region. */
+export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
+  hasManyRegions(world)
+    ? t('entry {index} of Region {region}', { index, region })
+    : t('entry {index}', { index });
+
+type Appended = RecordOf<'raft/appended'>;
+type Committed = RecordOf<'raft/committed'>;
+
+/** The leader's own append of the entry that this index held at that time. */
+function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): Appended | null {
+  return last(asked, 'raft/appended', at, (record) => {
+    const entry = record.event.entries.find((each) => each.index === index);
+    if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
+      return false;
+    const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
+    // If the election is no longer on record, it is enough that only a follower appends because of a MsgAppend.
+    return won ? won.id.node === record.id.node : raftTrigger(asked, record) !== 'MsgAppend';
+  });
+}
+
+/** A leader decided this commit. A follower only hears of one. */
+const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
+
+/** A leader's append of the entry, and the first commit after it that a leader decided and that covers its index. */
+function historyOf(asked: Asked, entry: Entry, at: Micros) {
+  const appended = lastAppend(asked, entry, at);
+  const covers = ({ event }: Committed): boolean =>
+    event.region === entry.region && isDecision(event) && event.index >= entry.index;
+  const commits =
+    appended && during(asked, 'raft/committed', { from: appended.at, to: at }, covers);
+  return { appended, committed: commits?.[0] ?? null };
+}
+
+/** The term of the appended entries, if a majority committed them only in a later one. */
+function olderTerm(appended: Appended | null, { event }: Committed): number | null {
+  const term = appended?.event.entries.at(-1)?.term ?? event.term;
+  return term < event.term && event.by === 'quorum' ? term : null;
+}
+
+/** How an entry was committed, or what has kept it from being committed up to `at`. */
+export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
+  const { region, index } = entry;
+  const { appended, committed } = historyOf(asked, entry, at);
+  if (appended === null) return [];
+  // A later leader may have put another entry at this index.
+  const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
+  const isReplaced = successor !== null && successor !== appended;
+  const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
+  const won = lastElection(asked, region, appended.at);
+  const heir = lastElection(asked, region, span.to);
+  const left = (won && officeEnd(asked, won, span.to)) ?? span.to;
+  const delays = (): Cause[] => [
+    ...noMajority(asked, { store: appended.id.node, region }, { ...span, to: left }, { index }),
+    ...(won === null ? [] : leaderLost(asked, won, span)),
+    ...(heir === null || heir === won || isReplaced
+      ? []
+      : noMajority(asked, { store: heir.id.node, region }, { ...span, from: heir.at })),
+  ];
+  const name = entryName(asked, entry);
+  if (isReplaced) {
+    const [store, rival] = [nodeName(appended.id.node), nodeName(successor.id.node)];
+    const effect = t('{store} could not commit {entry} before {rival} replaced it', {
+      store,
+      entry: name,
+      rival,
+    });
+    return [outcome(['replaced', index], appended, effect, delays)];
+  }
+  if (committed === null) {
+    const found = delays();
+    return found.length > 0 || won !== null ? found : leadership(asked, region, at);
+  }
+  const isOlder = olderTerm(appended, committed) !== null;
+  const own = isOlder ? committed.event.index : index;
+  const by = isOlder ? 'term' : committed.event.by;
+  const sentence = t(
+    '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
+    { store: nodeName(committed.id.node), entry: name, by, own },
+  );
+  const because = (): Cause[] => [
+    ...acknowledgments(asked, own, appended.at, committed),
+    ...delays(),
+    ...(by === 'force' ? whyRecovering(asked, committed) : []),
+  ];
+  return [cause(['committed', index], committed, sentence, because)];
+}
+
+/** The first word from each store that it had the entry, oldest first. */
+function acknowledgments(asked: Asked, index: number, from: Micros, commit: Committed): Cause[] {
+  const leader = { store: commit.id.node, region: commit.event.region };
+  const region = regionAt(asked, leader, commit.at);
+  const span = { from, to: commit.at };
+  const own = during(asked, 'raft/persisted', span, isOf(leader)).find(
+    ({ event }) => event.index >= index,
+  );
+  const words = during(asked, 'raft/progress-changed', span, isOf(leader));
+  const others = (region?.peers ?? []).flatMap(({ id, storeId }) => {
+    const first = words.find(({ event }) => event.peer === id && event.matched >= index);
+    const store = storeNode(storeId);
+    const sentence = t('{store} acknowledged it.', { store: nodeName(store) });
+    return first && store !== leader.store ? cause('fact', first, sentence) : [];
+  });
+  const wrote = t('{store} wrote it to its own disk.', { store: nodeName(leader.store) });
+  return [...(own ? [cause('fact', own, wrote)] : []), ...others].toSorted(
+    (a, b) => a.record.n - b.record.n,
+  );
+}
+
+/** Why the log has this entry. */
+export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
+  const appended = lastAppend(asked, wanted, at);
+  if (appended === null) return [];
+  const { region, index } = wanted;
+  const isOurs = isOf({ store: appended.id.node, region });
+  const [store, entry] = [nodeName(appended.id.node), entryName(asked, wanted)];
+  const instant = instantAt(appended.at);
+  const proposed = during(asked, 'raftstore/proposed', instant, isOurs).find(having({ index }));
+  if (proposed !== undefined) {
+    const { client, request } = proposed.event;
+    const effect = t('{store} appended {entry} for {client}', {
+      store,
+      entry,
+      client: nodeName(client),
+    });
+    return [
+      outcome('fact', proposed, effect, () => requestOfCall(asked, client, request, proposed)),
+    ];
+  }
+  const admin = during(asked, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
+  if (admin !== undefined) {
+    const { command } = admin.event;
+    const effect = t('{store} appended {entry}, a {command} command', { store, entry, command });
+    const ordered = /compact/i.test(command) ? null : admin;
+    return [outcome('fact', admin, effect, () => whyOrdered(asked, region, ordered))];
+  }
+  const [won] = during(asked, 'raft/became-leader', instant, isOurs);
+  const topic = ['fact', index] as const;
+  if (won === undefined)
+    return [cause(topic, appended, t('{store} appended {entry}.', { store, entry }))];
+  const sentence = t(
+    '{store} appended the empty {entry}, because a new leader must commit an entry of its own term before it knows what is committed.',
+    { store, entry },
+  );
+  const effect = t('{store} began its term with the empty {entry}', { store, entry });
+  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), gist: { effect } }];
 }

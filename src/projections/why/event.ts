@@ -19,9 +19,9 @@ import { duration, nameIn, nodeName } from '../state/format.ts';
 import { inputOf, recordsIn } from '../trace/inputs.ts';
 import { withoutStop } from '../wording/line.ts';
 import { whyBehind, whyMembership } from './catching-up.ts';
-import { answer, cause, explained, unexplained, type Cause, type Root } from './cause.ts';
+import { answer, cause, explained, ofKind, unexplained, type Cause, type Root } from './cause.ts';
 import { whyLocked } from './delays.ts';
-import { diskWaits, operatorWaits } from './disk-waits.ts';
+import { operatorWaits } from './disk-waits.ts';
 import {
   campaign,
   election,
@@ -31,10 +31,9 @@ import {
   stepDown,
   whyTransfer,
 } from './elections.ts';
-import { commitOf, entryName, sourceOf, type Entry } from './entries.ts';
+import { commitOf, entryName, sourceOf, type Entry } from './entry.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
 import { regionAt } from './majority.ts';
-import { splitCause, whyChanged, whyFrozen, whyMerged, whyRolledBack } from './merges.ts';
 import {
   commandBehind,
   commandCause,
@@ -45,13 +44,23 @@ import {
   whyStopped,
 } from './obstacles.ts';
 import { whyOperation } from './operation.ts';
-import { leaseWait, pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
-import { whyEdited, whyRecovering } from './recovery.ts';
+import { pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
+import { whyRecovering } from './recovery.ts';
 import { refusal } from './refusals.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
 import { writtenAnswer } from './rule-causes.ts';
-import { operator, unheardByPd, whyOrdered, whySlow } from './scheduling.ts';
-import { suspectsIn } from './suspects.ts';
+import {
+  operator,
+  splitCause,
+  unheardByPd,
+  whyChanged,
+  whyFrozen,
+  whyMerged,
+  whyOrdered,
+  whyRolledBack,
+  whySlow,
+} from './scheduling.ts';
+import { commandOf, isWork, suspectsIn } from './suspects.ts';
 
 type Sent = RecordOf<'network/sent'>;
 
@@ -86,7 +95,7 @@ function whyRecord(asked: Asked, record: JournalRecord): Explanation {
     concerns: (violation) =>
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
     until: record.at,
-    ...(servedRequest(asked, record, causes) ?? reaction(asked, record, causes)),
+    ...reaction(asked, record, causes),
     ...ownQuestion(asked, record),
   });
 }
@@ -110,24 +119,11 @@ function rootOf(asked: Asked, record: JournalRecord, causes: readonly Cause[]): 
   return isOwn ? answer(record, sentence) : { ...unexplained(asked, null), record };
 }
 
-/** Null unless the record is a client's call or its answer, whose reason is the request. */
-function servedRequest(
-  { world }: Asked,
-  { event }: JournalRecord,
-  all: readonly Cause[],
-): Partial<Topic> | null {
-  const causes = all.filter(({ kind }) => kind === 'action');
-  if (event.type !== 'network/sent' || causes.length === 0) return null;
-  const from = nameIn(world, event.from);
-  if (event.from in world.clients)
-    return { effect: t('{from} needed this call for that', { from }) };
-  return event.to in world.clients
-    ? { causes, effect: t('{from} answered one of its calls', { from }) }
-    : null;
-}
-
-/** Routine work has its reason in itself, and a reaction in its trigger. What led to either is only history. */
+/** A client's call has its reason in the request, routine work in itself, and a reaction in its trigger. */
 function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[]): Partial<Topic> {
+  const request = ofKind(causes, 'action');
+  if (record.event.type === 'network/sent' && request.some((each) => isWork(commandOf(each))))
+    return { causes: request, effect: t('this message belongs to one of its calls') };
   const routine = suspectsIn(causes).find(
     (each) => each.cause.kind === 'routine' && each.path.every(({ kind }) => kind === 'sent'),
   );
@@ -208,21 +204,9 @@ const diverged = (asked: Asked, record: OfRegion): Cause[] => [
 
 function snapshotFor(asked: Asked, record: OfRegion & { event: { to: number } }): Cause[] {
   const { id, at, event } = record;
-  const store = storeOfPeer(
-    regionAt(asked, { store: id.node, region: event.region }, at),
-    event.to,
-  );
+  const known = regionAt(asked, { store: id.node, region: event.region }, at);
+  const store = storeOfPeer(known, event.to);
   return store === null ? [] : behind(asked, record, store);
-}
-
-function snapshotAt(asked: Asked, record: OfRegion): Cause[] {
-  const { id, at, event } = record;
-  const waits = diskWaits(
-    asked,
-    { store: id.node, region: event.region },
-    { from: at - 1, to: at },
-  );
-  return [...behind(asked, record), ...waits];
 }
 
 const membership = (asked: Asked, { id, at, event: { region } }: OfRegion): Cause[] =>
@@ -258,10 +242,10 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
   'raftstore/snapshot-generating': snapshotFor,
   'raftstore/snapshot-generated': snapshotFor,
   'raftstore/snapshot-sending': snapshotFor,
-  'raft/snapshot-restored': snapshotAt,
-  'raftstore/snapshot-receiving': snapshotAt,
-  'raftstore/snapshot-installing': snapshotAt,
-  'raftstore/snapshot-installed': snapshotAt,
+  'raft/snapshot-restored': behind,
+  'raftstore/snapshot-receiving': behind,
+  'raftstore/snapshot-installing': behind,
+  'raftstore/snapshot-installed': behind,
 
   'raftstore/order-received': ordered,
   'raftstore/region-changed': ordered,
@@ -286,14 +270,10 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
   'raftstore/region-recreated': whyRecovering,
   'raftstore/region-salvaged': whyRecovering,
   'raftstore/members-edited': whyRecovering,
-  'raftstore/hash-verified': (asked, record) => {
-    const { region, hash, leaderHash } = record.event;
-    return hash === leaderHash ? [] : whyEdited(asked, region, record);
-  },
 
   'pd/became-leader': (asked, record) => [pdElection(asked, record)],
   'pd/stepped-down': (asked, record) => [pdStepDown(asked, record)],
-  'pd/lease-awaited': (asked, record) => [leaseWait(asked, record)],
+  'pd/lease-awaited': (asked, { at }) => pdOutages(asked, instantAt(at)),
   'pd/member-changed': (asked, { at }) => pdOutages(asked, instantAt(at)),
   'pd/campaign-yielded': (asked, { at }) => pdOutages(asked, instantAt(at)),
   'pd/region-learned': (asked, { at, event }) => leadership(asked, event.region.id, at),
@@ -327,13 +307,8 @@ function triggered(asked: Asked, record: JournalRecord): Cause[] {
 
 function synced(asked: Asked, durable: RecordOf<'disk/durable'>): Cause[] {
   const { id, at, event } = durable;
-  const isWrite = having({ queue: event.queue, write: event.write });
-  const started = last(
-    asked,
-    'disk/write-started',
-    durable,
-    (each) => each.id.node === id.node && isWrite(each),
-  );
+  const isWrite = having({ queue: event.queue, write: event.write }, id.node);
+  const started = last(asked, 'disk/write-started', durable, isWrite);
   if (started === null) return [];
   const [node, time] = [nameIn(asked.world, id.node), duration(at - started.at)];
   const sentence = t('{node} had to finish a disk write first, which took {time}.', { node, time });

@@ -1,42 +1,47 @@
-// Answers why a key has its value or its lock: by the log entry that made it so, and the request behind that entry.
+// Answers why a key has its value or its lock: by the log entry that made it so, and the request behind that entry. A request
+// that was answered may have changed nothing, and one that was never answered may have, so the clients' records cannot tell.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { outsideCall } from '../../tikv/client/outside.ts';
+import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
+import type { RegionId } from '../../tikv/ids.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
-import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { lifeLeft } from '../clients/versions-text.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import type { EntryContent } from '../../tikv/raftstore/event.ts';
+import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { having, newest, present, type Asked, type RecordOf } from '../journal/search.ts';
+import { lifeLeft } from '../clients/versions-text.ts';
+import {
+  during,
+  having,
+  last,
+  newest,
+  present,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
+import { storedKey, undoes, type StoredKey } from '../picture/stored-key.ts';
 import type { AnyVerdict } from '../rules/rule-words.ts';
+import type { LostEntry } from '../state/clients.ts';
 import { nodeName, shown } from '../state/format.ts';
 import type { LockRow } from '../state/mvcc.ts';
+import { writesIn } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
-import { storedKey, undoes, type StoredKey } from '../picture/stored-key.ts';
+import { callId, type Sent } from '../trace/calls.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
-import { answer, cause, decided, decisive, type Cause, type Root } from './cause.ts';
+import { answer, cause, decided, decisive, isWhole, type Cause, type Root } from './cause.ts';
 import type { Claim } from './claims.ts';
+import { whyLocked } from './delays.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
-import {
-  callBehind,
-  isOnRecord,
-  lockChangesOf,
-  lossOf,
-  onlyAsker,
-  onlyOperation,
-  soFar,
-  wantedBy,
-  writesOf,
-  type Applied,
-  type KeyWrite,
-  type LockChange,
-} from './key-entries.ts';
 import { commandBehind } from './obstacles.ts';
 import { whyLost } from './recovery.ts';
-import { requestOf } from './requests.ts';
+import { operationOfCall, requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
-import { whyLocked } from './delays.ts';
 
 /** What is known of a key in one key space. */
 interface Findings {
@@ -54,7 +59,7 @@ export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
   const raw = findingsOf(asked, 'raw', key);
   const txn = space === 'raw' ? null : findingsOf(asked, 'txn', key);
   const main = txn !== null && weightOf(asked, txn) >= weightOf(asked, raw) ? txn : raw;
-  const lock = lockIn(asked, main);
+  const lock = lockIn(main);
   const topic = lock === null ? valueTopic(asked, main) : lockTopic(asked, main, lock);
   const hasTwin = main !== raw && typeof raw.stored?.value === 'string';
   const roots = [
@@ -75,7 +80,7 @@ const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
 
 /** A key that exists counts for more than one that somebody has only tried to write. */
 function weightOf(asked: Asked, found: Findings): number {
-  if (found.writes.length > 0 || (found.stored?.value ?? lockIn(asked, found)) !== null) return 2;
+  if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
   return attemptOn(asked, found) === null ? 0 : 1;
 }
 
@@ -88,20 +93,15 @@ const attemptOn = (asked: Asked, { space, key }: Findings): RecordOf<'client/op-
       isRaw(request) === (space === 'raw') && typeof wantedBy(request, key) === 'string',
   );
 
-const surviving = <Change extends { applied: Applied }>(
-  asked: Asked,
-  found: Findings,
-  changes: readonly Change[],
-): Change[] => changes.filter(({ applied }) => lossOf(asked, applied, found) === null);
+const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>
+  changes.filter(({ loss }) => loss === null);
 
-const lockIn = (asked: Asked, found: Findings): LockRow | null =>
-  found.stored === null
-    ? (surviving(asked, found, found.locks).at(-1)?.lock ?? null)
-    : found.stored.lock;
+const lockIn = ({ stored, locks }: Findings): LockRow | null =>
+  (stored ?? surviving(locks).at(-1))?.lock ?? null;
 
 function valueTopic(asked: Asked, found: Findings): Topic {
   const { space, key, stored } = found;
-  const write = surviving(asked, found, found.writes).at(-1);
+  const write = surviving(found.writes).at(-1);
   const isKnown = write !== undefined || isOnRecord(asked, space, key);
   const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
   const destroyed = logged === null ? null : destroyedOrigin(asked, found, write);
@@ -123,17 +123,15 @@ function valueTopic(asked: Asked, found: Findings): Topic {
   const unlocked: Claim = { type: 'holds', key, startTs: null, op: null, at: asked.world.at };
   const claims = [...(isTold ? origin.claims : []), ...(wasLocked ? [unlocked] : [])];
   const root = { ...answer(null, sentence, () => [...lost, ...origin.causes]), claims };
-  if (lost.length > 0)
-    return {
-      question: t('Why did the key {key} lose a write?', { key: name }),
-      answer: root,
-      causes: lost,
-    };
-  const question =
-    value === null
-      ? t('Why does the key {key} have no value?', { key: name })
-      : t('Why does the key {key} have this value?', { key: name });
-  return { question, answer: root, effect: origin.effect };
+  const question = t(
+    '{state, select, lost {Why did the key {key} lose a write?} none {Why does the key {key} have no value?} other {Why does the key {key} have this value?}}',
+    { state: lost.length > 0 ? 'lost' : value === null ? 'none' : 'value', key: name },
+  );
+  return {
+    question,
+    answer: root,
+    ...(lost.length > 0 ? { causes: lost } : { effect: origin.effect }),
+  };
 }
 
 function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null): string {
@@ -153,15 +151,11 @@ function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null
 }
 
 /** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
-function lostCauses(asked: Asked, found: Findings): Cause[] {
-  const { key, writes, locks } = found;
-  const write = writes.at(-1)?.applied;
-  const lostWrite = write && lossOf(asked, write, found);
-  if (lostWrite) return whyLost(asked, lostWrite, { does: 'write', key });
-  const held = locks.at(-1);
-  const isLast = held?.lock && held.applied.n > (write?.n ?? -1);
-  const lostLock = isLast && lossOf(asked, held.applied, found);
-  return lostLock ? whyLost(asked, lostLock, { does: 'lock', key }) : [];
+function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
+  const [write, held] = [writes.at(-1), locks.at(-1)];
+  if (write?.loss) return whyLost(asked, write.loss, { does: 'write', key });
+  const isLast = held?.lock && held.applied.n > (write?.applied.n ?? -1);
+  return isLast && held.loss ? whyLost(asked, held.loss, { does: 'lock', key }) : [];
 }
 
 /** Where a value comes from. */
@@ -303,7 +297,7 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   const { world } = asked;
   const { key } = found;
   const { startTs } = lock;
-  const changes = takers(surviving(asked, found, found.locks), startTs);
+  const changes = takers(surviving(found.locks), startTs);
   const taken = changes.filter((change) => lockerOf(asked, change) !== null);
   const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
   const askers = soFar(asked, type, having({ startTs })).filter(({ event }) =>
@@ -338,19 +332,15 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const primary = shown(own.primary);
   const stored = storedKey(world, 'txn', own.primary);
   const lock = key === own.primary ? own : stored?.lock;
-  if (lock?.startTs === startTs) {
-    const time = lifeLeft(world, lock);
-    return time === null
-      ? t('Its primary is {primary}, whose lock has expired, so any client may resolve it.', {
-          primary,
-        })
-      : t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
-  }
-  const end = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
+  const time = lock?.startTs === startTs ? lifeLeft(world, lock) : undefined;
+  if (time) return t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
+  const written = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
+  const end = time === null ? 'expired' : written;
   if (end === undefined) return t('Its primary is {primary}.', { primary });
-  return end === 'Rollback'
-    ? t('Its primary, {primary}, is rolled back, so any client may resolve the lock.', { primary })
-    : t('Its primary, {primary}, is committed, so any client may resolve the lock.', { primary });
+  return t(
+    'Its primary, {primary}, {end, select, expired {has a lock that has expired} Rollback {is rolled back} other {is committed}}, so any client may resolve the lock.',
+    { primary, end },
+  );
 }
 
 /** The newest read that this very lock has blocked. */
@@ -374,4 +364,204 @@ export function withPositions(world: World, verdict: AnyVerdict | null): AnyVerd
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
   return { ...verdict, facts: Object.fromEntries(facts) };
+}
+
+// ---- the entries that changed a key --------------------------------------------------------------------------
+
+/** The record with which the first replica reported an entry as applied. */
+type Applied = RecordOf<'raftstore/applied'>;
+
+interface Change {
+  readonly applied: Applied;
+  /** Null unless an unsafe recovery took back what the entry did to this key. */
+  readonly loss: LostEntry | null;
+}
+
+interface KeyWrite extends Change {
+  /** Null stands for a delete. It is undefined for a long value whose record is no longer kept. */
+  readonly value: Bytes | null | undefined;
+  /** The transaction whose version this is. */
+  readonly startTs: PlainTs | null;
+  readonly isRange: boolean;
+}
+
+interface LockChange extends Change {
+  /** The lock that the entry left on the key. */
+  readonly lock: LockRow | null;
+}
+
+/** The records of a type up to the moment in question, oldest first. */
+function soFar<T extends LoomEvent['type']>(
+  asked: Asked,
+  type: T,
+  test?: (record: RecordOf<T>) => boolean,
+): RecordOf<T>[] {
+  const { at, records } = asked.world;
+  return during(asked, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
+}
+
+/** Oldest first. A write of the same value counts, but a deleted range only if the key had a value. */
+function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
+  let hasValue = false;
+  const all = space === 'raw' ? rawWrites(asked, key) : txnWrites(asked, key);
+  return changesOf(asked, boundOf(space, key), all).filter(({ loss, value, isRange }) => {
+    const isChange = hasValue || !isRange;
+    if (loss === null) hasValue = value !== null;
+    return isChange;
+  });
+}
+
+function rawWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+  const entries = soFar(asked, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
+  const contents = new Map(entries.map(({ digest, content }) => [digest, content]));
+  return soFar(asked, 'raftstore/applied').flatMap((applied) => {
+    const content = applied.event.refused ? undefined : contents.get(applied.event.digest);
+    const value = content && rawValueIn(content, key);
+    const isRange = content?.type === 'delete-range';
+    return value === undefined ? [] : [{ applied, value, startTs: null, isRange }];
+  });
+}
+
+/** Undefined if the entry leaves the key alone. A compare-and-swap gets an entry only if it matched, and that is a put. */
+function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined {
+  if (content.type !== 'delete-range')
+    return writesIn(content).findLast(([each]) => each === key)?.[1];
+  return content.space === 'raw' && isInRange(key, content) ? null : undefined;
+}
+
+function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+  // Only a rollback sets a fence, when it writes an old version again because their timestamps collide.
+  const rows = soFar(asked, 'mvcc/write-written', having({ key, gcFence: null }));
+  const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
+  const values = soFar(asked, 'mvcc/value-written', having({ key }));
+  const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
+  return withEntries(asked, [...versions, ...rangeDeletes(asked, key)], ({ event }) => {
+    if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
+    const { writeType, shortValue, startTs } = event;
+    const value = writeType === 'Put' ? (shortValue ?? long.get(startTs)) : null;
+    return { value, startTs, isRange: false };
+  });
+}
+
+/** Oldest first. A heartbeat or a reader's push writes a lock again, so not every one of these takes it. */
+function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
+  const records = [
+    ...soFar(asked, 'mvcc/lock-written', having({ key })),
+    ...soFar(asked, 'mvcc/lock-removed', having({ key })),
+    ...rangeDeletes(asked, key),
+  ];
+  const changes = withEntries(asked, records, ({ event }) => ({
+    lock: event.type === 'mvcc/lock-written' ? event : null,
+  }));
+  return changesOf(asked, boundOf('txn', key), changes);
+}
+
+const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
+  soFar(asked, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
+
+/** A store reports the rows of an entry just before it reports the entry as applied. */
+function withEntries<Row extends JournalRecord, Effect>(
+  asked: Asked,
+  rows: readonly Row[],
+  effectOf: (row: Row) => Effect,
+): (Effect & { applied: Applied })[] {
+  const all = asked.records.ofType('raftstore/applied') as readonly Applied[];
+  return rows
+    .toSorted((a, b) => a.n - b.n)
+    .flatMap((row) => {
+      const next = countWhile(all, ({ n }) => n < row.n);
+      // The entries before the oldest one that is kept are unknown.
+      if (next === 0) return [];
+      for (let i = next; all[i]?.at === row.at; i++)
+        if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];
+      return [];
+    });
+}
+
+/** Every replica applies an entry, and does so again after a restart. Only the first time changes the key. */
+function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes, rows: Row[]) {
+  const seen = new Map<RegionId, Applied['event']>();
+  const losses = asked.world.recovery.losses.filter(({ keys }) => regionHolds(keys, bound));
+  return rows.flatMap((row) => {
+    const { region, index, term } = row.applied.event;
+    const before = seen.get(region);
+    if (before && (term - before.term || index - before.index) <= 0) return [];
+    seen.set(region, row.applied.event);
+    const lost = losses.find(({ entries }) =>
+      entries.some(
+        (each) => each.region.id === region && each.index === index && each.term === term,
+      ),
+    );
+    return [{ ...row, loss: lost ? { region, index, at: lost.at } : null }];
+  });
+}
+
+const proposalOf = (asked: Asked, { at, event: { region, index, term } }: Applied) =>
+  last(asked, 'raftstore/proposed', at, having({ region, index, term }));
+
+/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
+function callBehind(asked: Asked, applied: Applied) {
+  const proposed = proposalOf(asked, applied);
+  if (proposed === null) return null;
+  const { client, request } = proposed.event;
+  const isCall = (sent: Sent): boolean => sent.id.node === client && callId(sent) === request;
+  const message = last(asked, 'network/sent', proposed, isCall)?.event.message;
+  if (message === undefined || !('request' in message)) return null;
+  const outside = request - outsideCall(0);
+  const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);
+  return op === null ? null : { client, op, does: message.request.type };
+}
+
+/** Messages are the first records to go. An operation is still certain if it is the only one that asked for this. */
+function onlyOperation(records: readonly { event: { op: number } }[]): number | null {
+  const ops = new Set(records.map(({ event }) => event.op));
+  return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
+}
+
+/** What a request wants the key to hold. Undefined if it leaves the key alone. */
+function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
+  if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
+  if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
+  if (request.type === 'delete-range') return isInRange(key, request) ? null : undefined;
+  if (!('key' in request) || request.key !== key) return undefined;
+  return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
+}
+
+/** The operation behind a write whose messages are no longer kept, if that is certain. */
+function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWrite): number | null {
+  if (startTs !== null)
+    return onlyOperation(soFar(asked, 'client/txn-prewriting', having({ startTs })));
+  const client = proposalOf(asked, applied)?.event.client;
+  const started = soFar(
+    asked,
+    'client/op-started',
+    ({ n, id }) => id.node === client && n < applied.n,
+  );
+  return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
+}
+
+/** Whether the records show what became of every entry that names the key, back to the cluster's empty disks. */
+function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
+  if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
+  // Each type of record is dropped from its oldest on, and the frequent types first.
+  const taken = soFar(asked, 'raftstore/entries-taken');
+  if (taken[0]?.at !== soFar(asked, 'raft/became-leader')[0]?.at) return false;
+  const named = taken
+    .flatMap(({ event }) => event.entries)
+    .filter(({ content }) =>
+      space === 'raw'
+        ? writesIn(content).some(([each]) => each === key)
+        : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
+    );
+  const applied = soFar(asked, 'raftstore/applied').filter(({ event }) => event.refused !== true);
+  const [first] = applied;
+  const isFromStart =
+    !first ||
+    (first.event.region === taken[0]?.event.region &&
+      first.event.index === RAFT_INIT_LOG_INDEX + 1);
+  // An entry that commits only a Lock record names the key too.
+  const rows = soFar(asked, 'mvcc/write-written', having({ key }));
+  const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
+  const ran = new Set(applied.map(({ event }) => event.digest));
+  return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));
 }

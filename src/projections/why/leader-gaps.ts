@@ -17,7 +17,7 @@ import {
   type Won,
 } from './elections.ts';
 import { noMajority } from './majority.ts';
-import { mergeCause } from './merges.ts';
+import { mergeCause } from './scheduling.ts';
 import { outages } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';

@@ -4,10 +4,9 @@ import { t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import type { Blame } from './blame.ts';
 import { regionWords } from './delay-words.ts';
-import { repairOf } from './repairs.ts';
 import { regionAt } from './majority.ts';
 import type { Asked } from '../journal/search.ts';
-import { commandOf, nodesNamed } from './suspects.ts';
+import { commandOf, nodesNamed, repairOf } from './suspects.ts';
 
 export function lostMajority(
   asked: Asked,

@@ -29,11 +29,10 @@ import { commandCause, whyStopped } from './obstacles.ts';
 import { endedSentence, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';
 import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
-import { repairOf } from './repairs.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
-import { commandOf, isWork, type Suspect } from './suspects.ts';
+import { commandOf, isWork, repairOf, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {

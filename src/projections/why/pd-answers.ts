@@ -53,8 +53,7 @@ export function whyRoute(asked: Asked, region: RegionId): Explanation {
   const { world } = asked;
   const route = knownRoute(asked, region);
   const running = pdLeader(world) === null ? null : operatorOn(world.pd, region);
-  const first =
-    halted(asked, region) ?? (running ? moving(asked, running) : changing(asked, region));
+  const first = halted(asked, region) ?? (running && moving(asked, running));
   const { findings, claims } = first ? { findings: [first], claims: [] } : inaction(asked, region);
   const past = [
     silentLeader(asked, region),
@@ -131,12 +130,9 @@ function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
   const since = Math.max(pd.regions[region]?.learnedAt ?? 0, at - patienceOf(settings));
   if (refused === null || refused.at < since) return null;
   const { leader, verdict } = refused.event;
-  const store = nodeName(storeNode(leader.storeId));
-  return decided(
-    refused,
-    t('PD ignored a heartbeat from {store} at {time}', { store, time: clock(refused.at) }),
-    verdict,
-  );
+  const [store, time] = [nodeName(storeNode(leader.storeId)), clock(refused.at)];
+  const statement = t('PD ignored a heartbeat from {store} at {time}', { store, time });
+  return decided(refused, statement, verdict);
 }
 
 function abandonedOperator(asked: Asked, region: RegionId): Root | null {
@@ -173,19 +169,11 @@ function halted(asked: Asked, region: RegionId): Finding | null {
     const effect = t('no leader has reported Region {region} to PD yet', { region });
     return stopped(effect, unreported(asked, region, final));
   }
-  if (leaderOf(world, region) !== null) return null;
-  const effect = t('Region {region} has no leader to take PD’s orders', { region });
-  return stopped(effect, leadership(asked, region, world.at));
-}
-
-/** A change goes on after PD has given up the operator that ordered it. */
-function changing(asked: Asked, region: RegionId): Finding | null {
-  const causes = regionWaits(asked, region, present(asked));
-  const effect = t(
-    'PD cannot change Region {region} until the change that is under way has ended',
-    { region },
-  );
-  return causes.length === 0 ? null : stopped(effect, causes);
+  const unled = t('Region {region} has no leader to take PD’s orders', { region });
+  if (leaderOf(world, region) === null) return stopped(unled, leadership(asked, region, world.at));
+  // A change goes on after PD has given up the operator that ordered it.
+  const waits = operatorOn(world.pd, region) ? [] : regionWaits(asked, region, now);
+  return waits.length > 0 ? stopped(t('an earlier change of the Region cannot end'), waits) : null;
 }
 
 function moving(asked: Asked, operator: OperatorState): Finding {

@@ -76,40 +76,31 @@ function endOf(asked: Asked, elected: Elected, { from, to }: Span): Cause[] {
     : outages(asked, node, { from: Math.min(from, to), to });
 }
 
-/** What had ended the leadership before this record. */
-function endBefore(asked: Asked, record: Elected | RecordOf<'pd/lease-awaited'>): Cause[] {
-  const before = last(asked, 'pd/became-leader', record);
-  return before === null ? [] : endOf(asked, before, instantAt(record.at));
-}
-
 export function pdElection(asked: Asked, record: Elected): Cause {
   const { node } = record.id;
   const member = nameIn(asked.world, node);
   const before = last(asked, 'pd/became-leader', record);
   if (before === null) {
     const first = t('By chance, {member} won the first election of PD’s members.', { member });
-    return cause('first-pd-election', record, first);
+    return cause('pd-chance', record, first);
   }
   const span = { from: before.at, to: record.at };
-  const waits = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node).slice(-1);
-  const effect = t('{member} became PD’s leader in term {term}', {
-    member,
-    term: record.event.term,
-  });
-  return outcome('elected', record, effect, () => [
-    ...endBefore(asked, record),
-    ...waits.map((each) => leaseWait(asked, each)),
-  ]);
-}
-
-export function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
-  const member = nameIn(asked.world, record.id.node);
-  const holder = nameIn(asked.world, record.event.holder);
-  const effect = t(
-    '{member} had to wait {time} after its election, because the lease of {holder} could still be valid',
-    { member, time: duration(record.event.wait), holder },
+  const waits = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node).map(
+    (wait) => {
+      const sentence = t(
+        '{member} had to wait {time} after its election, because the lease of {holder} could still be valid.',
+        { member, time: duration(wait.event.wait), holder: nameIn(asked.world, wait.event.holder) },
+      );
+      return cause('fact', wait, sentence);
+    },
   );
-  return outcome('fact', record, effect, () => endBefore(asked, record));
+  const { term } = record.event;
+  const effect = t('{member} became PD’s leader in term {term}', { member, term });
+  const because = (): Cause[] => [
+    ...endOf(asked, before, instantAt(record.at)),
+    ...waits.slice(-1),
+  ];
+  return outcome('elected', record, effect, because);
 }
 
 /** Why the group has the leader that it has, or none. */

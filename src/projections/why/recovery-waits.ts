@@ -36,7 +36,7 @@ export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] 
   if (!isForced && !lacksMajority(first.at)) return [];
   const effect = t('Region {region} had to wait for an unsafe recovery', { region });
   const because = (): Cause[] => [withHoldUps(asked, region, stage, span)];
-  return [outcome(['recovery-wait', region], first, effect, because)];
+  return [outcome(['fact', 'wait', region], first, effect, because)];
 }
 
 /** A stage, with what kept it from ending, or made it fail. */

@@ -8,7 +8,7 @@ import type { LostEntry } from '../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
 import { asSentence } from '../wording/line.ts';
 import { stageWords } from '../recovery/recovery-words.ts';
-import { cause, type Cause } from './cause.ts';
+import { cause, outcome, type Cause } from './cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
 import {
   during,
@@ -47,15 +47,6 @@ function whyBegun(asked: Asked, stage: Stage): Cause[] {
 /** A stage as a reason, with the command behind it. */
 export const stageCause = (asked: Asked, stage: Stage): Cause =>
   cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () => whyBegun(asked, stage));
-
-/** Why a replica's hash differs from its leader's, if an edit of the members is on record. */
-export function whyEdited(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
-  const edited = last(asked, 'raftstore/members-edited', before, having({ region }));
-  if (edited === null) return [];
-  const store = nodeName(edited.id.node);
-  const sentence = t('{store} edited its own list of members, without a log entry.', { store });
-  return [cause('recovery-effect', edited, sentence, () => whyRecovering(asked, edited))];
-}
 
 export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leader-forced'>): Cause {
   const { region, failed } = forced.event;
@@ -109,16 +100,12 @@ export function whyLost(
   const { region, index, at } = loss;
   const stage = last(asked, 'pd/recovery-stage', at);
   if (stage === null) return [];
-  const sentence = t(
-    'An unsafe recovery lost entry {index} of Region {region}, which {does, select, write {wrote {key}} lock {locked {key}} other {had been committed}}, because no surviving replica had it.',
+  const effect = t(
+    'an unsafe recovery lost entry {index} of Region {region}, which {does, select, write {wrote {key}} lock {locked {key}} other {had been committed}}, because no surviving replica had it',
     { index, region, does: did?.does ?? 'commit', key: shown(did?.key ?? '') },
   );
   const because = (): Cause[] => [...deletedCopy(asked, loss, stage), ...whyBegun(asked, stage)];
-  const effect = t(
-    'the unsafe recovery lost entry {index} of Region {region}, which no survivor had',
-    { index, region },
-  );
-  return [{ ...cause(['lost-entry', region, index], stage, sentence, because), gist: { effect } }];
+  return [outcome(['lost-entry', region, index], stage, effect, because)];
 }
 
 /** A survivor that had applied the entry, and deleted its replica afterward. */

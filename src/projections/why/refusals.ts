@@ -10,7 +10,7 @@ import { cause, type Cause } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, vacancy, whyTransfer } from './elections.ts';
 import { noMajority } from './majority.ts';
-import { whyChanged } from './merges.ts';
+import { whyChanged } from './scheduling.ts';
 import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { handled } from './requests.ts';

@@ -12,7 +12,7 @@ import type { TraceSpan } from '../trace/trace.ts';
 import { cause, type Cause } from './cause.ts';
 import { diskWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, vacancy } from './elections.ts';
-import { whyChanged } from './merges.ts';
+import { whyChanged } from './scheduling.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 

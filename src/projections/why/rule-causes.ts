@@ -7,6 +7,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import {
   during,
+  having,
   last,
   lastCommand,
   newest,
@@ -123,18 +124,11 @@ export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | nu
 }
 
 /** The append with which a later leader took the place of an entry. */
-export function overwriteOf(
-  asked: Asked,
-  { at, event: { region, index, term } }: RecordOf<'raftstore/proposed'>,
-): JournalRecord | null {
-  const later = { from: at, to: asked.world.at };
-  const [append] = during(
-    asked,
-    'raft/appended',
-    later,
-    ({ event }) =>
-      event.region === region &&
-      event.entries.some((entry) => entry.index <= index && entry.term > term),
+export function overwriteOf(asked: Asked, proposed: RecordOf<'raftstore/proposed'>) {
+  const { region, index, term } = proposed.event;
+  const later = { from: proposed.at, to: asked.world.at };
+  const append = during(asked, 'raft/appended', later, having({ region })).find(({ event }) =>
+    event.entries.some((entry) => entry.index <= index && entry.term > term),
   );
   return append ?? null;
 }

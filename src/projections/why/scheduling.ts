@@ -1,4 +1,4 @@
-// Why PD changed a Region, and why a Region split.
+// Why a Region changed: who ordered it, what lay behind PD's plan, and the steps of a split or a merge.
 
 import { t } from '../../language/translate.ts';
 import { sameId } from '../../sim/record-id.ts';
@@ -18,13 +18,15 @@ import {
   isOf,
   last,
   lastCommand,
+  latest,
+  newest,
   withId,
   type Asked,
   type Limit,
   type RecordOf,
 } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
-import { acted, cause, type Cause } from './cause.ts';
+import { acted, cause, outcome, type Cause } from './cause.ts';
 import {
   commandBehind,
   commandCause,
@@ -110,24 +112,11 @@ export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>)
   return acted(created, { type: 'operator', plan }, () =>
     plan.reason.type === 'asked'
       ? commandBehind(asked, created)
-      : [...whyPlanned(asked, plan, created.at), ...afterRecovery(asked, created)],
+      : whyPlanned(asked, plan, created.at),
   );
 }
 
-/** A recovery leaves a Region short of voters, and with learners on the stores that it gave up. */
-function afterRecovery(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause[] {
-  const { regionId: region, reason } = created.event.operator;
-  const plan = lastPlanFor(asked, region, created);
-  const isOfFailed = 'store' in reason && plan?.event.failed.includes(reason.store) === true;
-  if (plan === null || (reason.type !== 'too-few' && !isOfFailed)) return [];
-  const sentence = t(
-    'An unsafe recovery had left Region {region} with only its surviving replicas.',
-    { region },
-  );
-  return [cause(['recovery-effect', region], plan, sentence, () => [stageCause(asked, plan)])];
-}
-
-/** What lies behind the reason that PD gives for a plan. A load or a size is a reason by itself. */
+/** What lies behind the reason that PD gives for a plan. A load or a learner is a reason by itself. */
 export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
   const { regionId: region, reason, desc: name } = plan;
   const changes = (): RecordOf<'raftstore/region-changed'>[] =>
@@ -145,11 +134,16 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
   switch (reason.type) {
     case 'asked':
     case 'flow':
+    case 'learner':
       return [];
     case 'store-down':
       return unheardByPd(asked, reason.store, { at });
-    case 'store-offline':
+    case 'store-offline': {
+      // An unsafe recovery deletes the stores that it gives up.
+      const stage = lastPlanFor(asked, region, at);
+      if (stage?.event.failed.includes(reason.store)) return [stageCause(asked, stage)];
       return whyConfigured(asked, at, { type: 'delete-store', store: reason.store });
+    }
     case 'evict-leader':
     case 'grant-leader':
       return whyConfigured(asked, at, { type: 'add-scheduler', name, store: reason.store });
@@ -184,16 +178,6 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
       return whySet(asked, at, 'schedule.max-merge-region-keys');
     case 'joint':
       return whyOrdered(asked, region, changes().at(-1) ?? null);
-    case 'learner': {
-      const isLearner = ({ event }: RecordOf<'raftstore/region-changed'>): boolean =>
-        event.to.peers.some(({ storeId, role }) => storeId === reason.store && role === 'Learner');
-      const all = changes().toSorted((a, b) => a.event.index - b.event.index);
-      return whyOrdered(
-        asked,
-        region,
-        all[all.findLastIndex((each) => !isLearner(each)) + 1] ?? null,
-      );
-    }
   }
 }
 
@@ -202,13 +186,9 @@ export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
   const found = last(asked, 'pd/slow-store-evicted', limit, having({ store }));
   if (found === null) return [];
   const node = storeNode(store);
-  const sentence = t(
-    '{store} reported a slow score of 100, because its writes kept taking too long.',
-    { store: nodeName(node) },
-  );
+  const effect = t('{store} reported a slow score of 100', { store: nodeName(node) });
   const reported = instantAt(withId(asked, 'network/sent', found, found.cause)?.at ?? found.at);
-  const slow = cause('fact', found, sentence, () => diskTroubles(asked, node, reported, SLOW_DISK));
-  return [{ ...slow, gist: { effect: t('PD evicted the store as slow') } }];
+  return [outcome('fact', found, effect, () => diskTroubles(asked, node, reported, SLOW_DISK))];
 }
 
 /** Why PD got no heartbeats from a store. */
@@ -259,4 +239,87 @@ function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord
     { region, why, size, count, store: nodeName(node) },
   );
   return [cause('grown', wanted, sentence)];
+}
+
+/** The newest PrepareMerge of a source before that record, and the order behind it. */
+export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ region: source, command: 'prepare-merge' });
+  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
+  if (proposed === null) return [];
+  const sentence = t(
+    '{store} proposed PrepareMerge as entry {index}, which freezes Region {source}.',
+    { store: nodeName(proposed.id.node), index: proposed.event.index, source },
+  );
+  return [cause('fact', proposed, sentence, () => whyOrdered(asked, source, proposed))];
+}
+
+/** The CommitMerge that took the source over, and the freeze behind it. */
+export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
+  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
+  if (proposed === null) return whyFrozen(asked, source, before);
+  const { id, event } = proposed;
+  const sentence = t(
+    '{store} found Region {source} frozen, and proposed CommitMerge as entry {index} of Region {target}.',
+    { store: nodeName(id.node), source, index: event.index, target: event.region },
+  );
+  return [cause('fact', proposed, sentence, () => whyFrozen(asked, source, proposed))];
+}
+
+/** A rollback follows from a change of the target. */
+export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const doubted = last(asked, 'raftstore/merge-doubted', before, having({ region: source }));
+  if (doubted === null) return [];
+  const { target } = doubted.event;
+  const effect = t('{store} saw that Region {target} had changed since Region {source} froze', {
+    store: nodeName(doubted.id.node),
+    target,
+    source,
+  });
+  return [outcome('fact', doubted, effect, () => whyChanged(asked, target, doubted))];
+}
+
+/** The newest change of a Region's epoch before that record, or its end in a merge. */
+export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ region });
+  const split = last(asked, 'raftstore/region-split', before, isOurs);
+  const changed = last(asked, 'raftstore/region-changed', before, isOurs);
+  const frozen = last(asked, 'raftstore/merge-prepared', before, isOurs);
+  const thawed = last(asked, 'raftstore/merge-rolled-back', before, isOurs);
+  const merged = last(asked, 'raftstore/region-merged', before, ({ event }) =>
+    [event.region, event.source.id].includes(region),
+  );
+  const change = latest([split, changed, frozen, thawed, merged]);
+  if (change === null) return [];
+  if (change === split) return [splitCause(asked, split)];
+  if (change === merged) return [mergeCause(asked, merged)];
+  if (change === frozen) return [frozenCause(asked, frozen)];
+  const [effect, because] =
+    change === thawed
+      ? [t('a merge of Region {region} had been rolled back', { region }), whyRolledBack]
+      : [t('the replicas of Region {region} had changed', { region }), whyOrdered];
+  return [outcome('region-changed', change, effect, () => because(asked, region, change))];
+}
+
+export function splitCause(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause {
+  const effect = t('Region {region} split', { region: split.event.region });
+  return outcome('region-changed', split, effect, () => whySplit(asked, split));
+}
+
+function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
+  const { region } = frozen.event;
+  const effect = t('Region {region} was frozen for a merge', { region });
+  return outcome('frozen', frozen, effect, () => whyFrozen(asked, region, frozen));
+}
+
+/** Why a Region that is frozen now is so. */
+export function freezeOf(asked: Asked, region: RegionId): Cause[] {
+  const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
+  return frozen === null ? [] : [frozenCause(asked, frozen)];
+}
+
+export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
+  const [source, target] = [merged.event.source.id, merged.event.region];
+  const effect = t('Region {source} was merged into Region {target}', { source, target });
+  return outcome('region-changed', merged, effect, () => whyMerged(asked, source, merged));
 }

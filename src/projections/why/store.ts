@@ -1,9 +1,18 @@
-// Answers why a store is a leader, a follower or a candidate, why a Region has its leader or none, and what holds either up.
+// Answers why a store has its role in a Region and voted as it did, why a Region has its leader or none, and what holds either up.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import { having, isOf, newest, present, type Asked, type Member } from '../journal/search.ts';
+import { peerName } from '../cluster/region.ts';
+import {
+  having,
+  isOf,
+  newest,
+  present,
+  withId,
+  type Asked,
+  type Member,
+} from '../journal/search.ts';
 import { neededWords } from '../raft/quorum-words.ts';
 import { votersFor } from '../raft/vote.ts';
 import { clock, duration, nodeName, series } from '../state/format.ts';
@@ -28,7 +37,7 @@ import { causesOf } from './event.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
 import { leaderGaps, regionEnd } from './leader-gaps.ts';
 import { messagesFor, noMajority, regionAt, shortfallWords } from './majority.ts';
-import { freezeOf } from './merges.ts';
+import { freezeOf } from './scheduling.ts';
 import { linkTroubles, outages } from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forceOrder } from './recovery.ts';
@@ -68,12 +77,7 @@ function regionTopic(asked: Asked, region: RegionId): Topic {
     };
   }
   const leader = leaderOf(asked.world, region);
-  if (leader === null) return vacancyTopic(asked, region);
-  const leads = t('Why does {store} lead Region {region}?', {
-    store: nodeName(leader.store),
-    region,
-  });
-  return leaderTopic(asked, leader, leads, t('Why is Region {region} held up?', { region }));
+  return leader === null ? vacancyTopic(asked, region) : leaderTopic(asked, leader);
 }
 
 function absenceTopic(asked: Asked, member: Member): Topic {
@@ -88,22 +92,18 @@ function absenceTopic(asked: Asked, member: Member): Topic {
 }
 
 function roleTopic(asked: Asked, replica: Replica): Topic {
-  const store = nodeName(replica.store);
-  if (replica.role === 'follower') return followerTopic(asked, replica);
-  if (replica.role !== 'leader') return candidateTopic(asked, replica);
-  const leads = t('Why is {store} the leader?', { store });
-  return leaderTopic(asked, replica, leads, t('Why is {store} held up?', { store }));
+  if (replica.role === 'leader') return leaderTopic(asked, replica);
+  return replica.role === 'follower'
+    ? followerTopic(asked, replica)
+    : candidateTopic(asked, replica);
 }
 
-/** Why a store leads, or what holds it up. There is a question for each case. */
-function leaderTopic(asked: Asked, replica: Replica, leads: string, isHeldUp: string): Topic {
+/** Why a store leads, or what holds it up. */
+function leaderTopic(asked: Asked, replica: Replica): Topic {
   const { region, term, commit } = replica;
+  const store = nodeName(replica.store);
   const now = present(asked);
-  const won = newest(
-    asked,
-    'raft/became-leader',
-    (each) => isOf(replica)(each) && each.event.term === term,
-  );
+  const won = newest(asked, 'raft/became-leader', having({ region, term }, replica.store));
   // At one instant every delay would count, so delays are measured against an election timeout.
   const lately = { ...now, whole: { ...now, from: now.to - electionTimeout(asked) } };
   const unanswered = noMajority(asked, replica, lately, 'answers');
@@ -123,12 +123,14 @@ function leaderTopic(asked: Asked, replica: Replica, leads: string, isHeldUp: st
     { type: 'leads', region, store: replica.store, term, since: won?.at ?? null },
   ] as const;
   const [first] = holdUps;
+  const leads = t('Why is {store} the leader of Region {region}?', { store, region });
   if (first === undefined) return { question: leads, answer: root, claims, until: won?.at };
-  const topic = { question: isHeldUp, answer: root, claims, causes: holdUps };
+  const question = t('Why is {store} held up in Region {region}?', { store, region });
+  const topic = { question, answer: root, claims, causes: holdUps };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
   if (first !== short[0]) return topic;
   const idle = t('{store} has nothing to commit, but the next write would wait for a majority', {
-    store: nodeName(replica.store),
+    store,
   });
   return { ...topic, effect: replica.log.lastIndex > commit ? shortfallWords(first) : idle };
 }
@@ -320,4 +322,38 @@ function candidateState(asked: Asked, replica: Replica): Root {
     .map((voter) => silenceWords(asked.world, replica, voter));
   if (silent.length === 0) return answer(null, asSentence(tally));
   return answer(null, t('{tally}; {silences}.', { tally, silences: series(silent) }));
+}
+
+export function whyVote(asked: Asked, member: Member): Explanation {
+  const { region } = member;
+  const store = nodeName(member.store);
+  const voted = newest(asked, 'raft/voted', isOf(member));
+  const ignored = newest(asked, 'raft/vote-ignored', isOf(member));
+  const record = (ignored?.n ?? -1) > (voted?.n ?? -1) ? ignored : voted;
+  const question = t('How did {store} vote in Region {region}, and why?', { store, region });
+  if (record === null) {
+    const never = answer(null, t('{store} has not answered any request for its vote.', { store }));
+    return explain(asked, { question, answer: isWhole(asked) ? never : unexplained(asked, null) });
+  }
+  const { event, at } = record;
+  const { term } = event;
+  const candidate = peerName(asked.world, region, event.candidate);
+  const isGranted = event.type === 'raft/voted' && event.granted;
+  const result = isGranted ? 'granted' : 'refused';
+  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
+  const statement = t(
+    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
+    { store, deed, candidate, term },
+  );
+  const verdict = event.type === 'raft/voted' ? decisive(event.verdicts, isGranted) : event.verdict;
+  const claim = { region, store: member.store, candidate: event.candidate, term, isGranted, at };
+  // A vote answers a request, so its causes are the candidate's.
+  const request = withId(asked, 'network/sent', record, record.cause);
+  const causes = request === null ? [] : causesOf(asked, request);
+  const effect = isGranted
+    ? t('{store} voted for {candidate}', { store, candidate })
+    : t('{store} did not vote for {candidate}', { store, candidate });
+  const root = explained(decided(record, statement, verdict), () => causes);
+  const claims = [{ type: 'voted', ...claim }] as const;
+  return explain(asked, { question, answer: root, effect, isDecided: true, region, claims });
 }

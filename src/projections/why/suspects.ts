@@ -1,14 +1,14 @@
-// The places where a tree of causes ends, each with the way that leads there. A brief names one of them as its root.
+// The commands in which a tree of causes ends, each with the way that leads there, and the command that ended a fault.
 
 import type { Command } from '../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { commandMark } from '../commands/all.ts';
+import { during, instantAt, last, withId, type Asked, type RecordOf } from '../journal/search.ts';
 import type { Standing } from '../state/acts.ts';
 import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
 import { treeOf, type Placed } from './chain.ts';
 import { lastElection, leaderLost } from './elections.ts';
-import { instantAt, last, type Asked } from '../journal/search.ts';
 
 export type Suspect = Placed;
 
@@ -82,4 +82,47 @@ function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standi
   if (won?.id.node !== node) return null;
   const hasLost = leaderLost(asked, won, instantAt(record.at - 1)).length > 0;
   return hasLost ? null : { type: 'leader', term: won.event.term };
+}
+
+/** The command that ended a fault, if one has. */
+export function repairOf(asked: Asked, fault: Cause): RecordOf<'command/given'> | null {
+  const command = commandOf(fault);
+  if (command === null) return null;
+  const since = { from: fault.record.at, to: asked.world.at };
+  if (['isolate', 'partition', 'cut'].includes(command.type)) {
+    const nodes = nodesNamed(command);
+    const [healed] = during(asked, 'network/healed', since, (each) => isMended(each, fault, nodes));
+    return healed === undefined ? null : withId(asked, 'command/given', healed, healed.cause);
+  }
+  const isRepair = ({ n, event }: RecordOf<'command/given'>): boolean =>
+    n > fault.record.n && ends(command, event.command);
+  return during(asked, 'command/given', since, isRepair)[0] ?? null;
+}
+
+const isMended = (
+  { n, event }: { n: number; event: { from: NodeId; to: NodeId } },
+  fault: Cause,
+  nodes: readonly NodeId[],
+): boolean =>
+  n > fault.record.n &&
+  (commandOf(fault)?.type === 'cut'
+    ? event.from === nodes[0] && event.to === nodes[1]
+    : nodes.includes(event.from) !== nodes.includes(event.to));
+
+const ENDED_BY: Readonly<Partial<Record<Command['type'], readonly Command['type'][]>>> = {
+  kill: ['restart'],
+  pause: ['resume', 'kill', 'destroy'],
+  disk: ['disk'],
+  lag: ['lag'],
+  latency: ['latency', 'link'],
+  loss: ['loss', 'link'],
+  link: ['link', 'latency', 'loss'],
+  hold: ['release', 'deliver'],
+  'hold-kind': ['release-kind'],
+};
+
+function ends(fault: Command, later: Command): boolean {
+  if (ENDED_BY[fault.type]?.includes(later.type) !== true) return false;
+  const named = nodesNamed(later);
+  return named.length === 0 || nodesNamed(fault).every((node) => named.includes(node));
 }

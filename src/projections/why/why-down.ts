@@ -1,16 +1,24 @@
-// Answers why a node does not run, and says why a store is silent.
+// Answers why a node does not run or one direction of a link does not work, and says why a store is silent.
 
 import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { isAlive } from '../cluster/questions.ts';
+import { newest, present, type Asked } from '../journal/search.ts';
 import { clock, duration, nameIn, nodeName } from '../state/format.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
 import { answer, unexplained } from './cause.ts';
 import { explain, type Explanation } from './explanation.ts';
-import { stopsOf, whyStopped, type Stop } from './obstacles.ts';
-import { newest, present, type Asked } from '../journal/search.ts';
+import {
+  cuts,
+  linkTroubles,
+  standingFaults,
+  stopsOf,
+  whyStopped,
+  type Stop,
+  type Way,
+} from './obstacles.ts';
 
 /** Null while the node runs, or if there is none. It may be a store, a client or a member of PD. */
 export function whyDown(asked: Asked, id: NodeId): Explanation | null {
@@ -41,24 +49,15 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
 }
 
 function stopWords(asked: Asked, { event, at, cause }: Stop): string {
-  const node = nameIn(asked.world, event.node);
-  const time = clock(at);
-  if (event.type === 'node/paused')
-    return t('{node} was paused at {time}, and handles nothing until you resume it.', {
-      node,
-      time,
-    });
-  if (event.type === 'node/destroyed')
-    return t('{node} lost its power and its disk at {time}.', { node, time });
-  if (event.type === 'node/panicked' || event.why === 'crash')
-    return t('{node} crashed at {time}.', { node, time });
-  if (event.why === 'power-cut')
-    return t('{node} lost its power when this cluster was closed at {time}.', { node, time });
+  const [node, time] = [nameIn(asked.world, event.node), clock(at)];
   const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
-  if (trap === null || cause?.n !== trap.id.n)
-    return t('{node} was killed at {time}.', { node, time });
-  const moment = commitMoment(trap.event.step);
-  return t('{node} was killed {moment}, at {time}.', { node, moment, time });
+  const moment = trap !== null && cause?.n === trap.id.n ? commitMoment(trap.event.step) : null;
+  if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });
+  const how = event.type === 'node/killed' ? event.why : event.type.slice('node/'.length);
+  return t(
+    '{how, select, command {{node} was killed at {time}.} paused {{node} was paused at {time}, and handles nothing until you resume it.} destroyed {{node} lost its power and its disk at {time}.} closed {{node} lost its power when this cluster was closed at {time}.} other {{node} crashed at {time}.}}',
+    { how: how === 'power-cut' ? 'closed' : how, node, time },
+  );
 }
 
 /** Why a replica has no answer from another store, as a clause. */
@@ -77,4 +76,28 @@ export function silenceWords(world: World, replica: Replica, silent: NodeId): st
   return world.nodes[silent]?.diskFault.type === 'stuck'
     ? t('{store} has a hung disk', { store })
     : t('{asker} has no answer from {store} yet', { asker: nodeName(asker), store });
+}
+
+export function whyLink(asked: Asked, way: Way): Explanation {
+  const { world } = asked;
+  const from = nameIn(world, way.from);
+  const to = nameIn(world, way.to);
+  if (world.links[linkKey(way.from, way.to)]?.cut === true) {
+    const cut = cuts(asked, way, present(asked));
+    return explain(asked, {
+      question: t('Why is the link from {from} to {to} cut?', { from, to }),
+      answer: answer(null, t('The link from {from} to {to} is cut.', { from, to }), () => cut),
+      effect: t('no message gets from {from} to {to}', { from, to }),
+    });
+  }
+  const faults = [...linkTroubles(asked, way, present(asked)), ...standingFaults(asked, way)];
+  const sentence =
+    faults.length > 0
+      ? t('The link from {from} to {to} is impaired.', { from, to })
+      : t('Nothing is wrong: the link is open.');
+  return explain(asked, {
+    question: t('What is wrong with the link from {from} to {to}?', { from, to }),
+    answer: answer(null, sentence, () => faults),
+    effect: t('that is still in force'),
+  });
 }

@@ -15,14 +15,13 @@ import { whyEntry } from './entry.ts';
 import { whyEvent, whyMessage } from './event.ts';
 import type { Explanation } from './explanation.ts';
 import { whyKey } from './key.ts';
-import { whyLink } from './link.ts';
 import { whyClient, whyOperation } from './operation.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
 import { writtenAnswers } from './rule-causes.ts';
-import { whyRegion, whyStore } from './store.ts';
+import { whyRegion, whyStore, whyVote } from './store.ts';
 import type { WhySubject } from './subject.ts';
 import { whyTransaction } from './transaction.ts';
-import { whyVote } from './vote.ts';
+import { whyLink } from './why-down.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;

@@ -3,8 +3,8 @@
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import { stepSentence, type Brief } from '../../../projections/why/brief.ts';
-import { replayWords } from '../../../projections/why/deed-words.ts';
+import type { Brief } from '../../../projections/why/brief.ts';
+import { replayWords, stepInVoice } from '../../../projections/why/deed-words.ts';
 import { actorName } from '../../../projections/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep } from '../../actions/open-why.ts';
@@ -81,7 +81,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
 function Steps({ steps }: Pick<Brief, 'steps'>) {
   const scene = useScene();
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
-  const sentences = steps.map((step) => unbroken(stepSentence(step, voiceAt(scene, step.at))));
+  const sentences = steps.map((step) => unbroken(stepInVoice(step, voiceAt(scene, step.at))));
   return (
     <>
       <ol className="why-steps" aria-label={t('Steps')}>
