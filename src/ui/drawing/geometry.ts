@@ -20,12 +20,12 @@ export const centreOf = (box: Box): Point => ({
   y: box.y + box.height / 2,
 });
 
-/** The box, larger by `gap` on every side. */
-export const grown = (box: Box, gap: number): Box => ({
-  x: box.x - gap,
-  y: box.y - gap,
-  width: box.width + 2 * gap,
-  height: box.height + 2 * gap,
+/** The box, larger by `dx` at its sides and by `dy` above and below. */
+export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx): Box => ({
+  x: x - dx,
+  y: y - dy,
+  width: width + 2 * dx,
+  height: height + 2 * dy,
 });
 
 /** The square around a circle. */

@@ -27,6 +27,7 @@ import {
   type TimelineModel,
 } from './timeline-model.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
+import { AxisTicks } from './time-band.tsx';
 import { TxnRows } from './timeline-txn-rows.tsx';
 import { timelineTxns } from './timeline-txns.ts';
 import { useTimelineWindow } from './use-window.ts';
@@ -205,15 +206,7 @@ function Axis({ layout, rows }: Place) {
   const slash = (by: number): string => `M${by + 3} ${band - 3}l-6 ${bandHeight + 6}`;
   return (
     <g className="axis">
-      {axis !== null &&
-        layout.ticks.map((tick) => (
-          <g key={tick.label}>
-            <path d={`M${tick.x} ${axis}v5`} />
-            <text x={tick.x} y={axis + 18} textAnchor="middle">
-              {tick.label}
-            </text>
-          </g>
-        ))}
+      {axis !== null && <AxisTicks layout={layout} y={axis} />}
       {x !== null && (
         <g data-mark="squeezed">
           <path className="axis-gap" d={slash(x)} />

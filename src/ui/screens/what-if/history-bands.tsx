@@ -9,9 +9,10 @@ import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
-import { fitting, textWidth } from '../../../language/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
+import { AxisTicks, Band } from '../../panels/timeline/time-band.tsx';
 import { layoutTimeline, type TimelineLayout } from '../../panels/timeline/timeline-layout.ts';
 import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
 
@@ -149,7 +150,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
               className="what-if-led"
               d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND}C${back} ${stem} ${shared + half}Z`}
             />
-            <Band
+            <Bands
               stretches={stretches[side]}
               layout={layout}
               left={x}
@@ -175,7 +176,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
           </g>
         );
       })}
-      <Band
+      <Bands
         stretches={stretches.yours.filter((each) => each.from < fork && each.to > from)}
         layout={layout}
         left={layout.left}
@@ -191,18 +192,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
           </text>
         </g>
       </g>
-      {!phone && (
-        <g className="what-if-axis">
-          {layout.ticks.map((tick) => (
-            <g key={tick.label}>
-              <path d={`M${tick.x} 196v6`} />
-              <text x={Math.min(layout.right - 10, Math.max(18, tick.x))} y={218}>
-                {tick.label}
-              </text>
-            </g>
-          ))}
-        </g>
-      )}
+      {!phone && <AxisTicks layout={layout} y={PHONE_HEIGHT} />}
     </>
   );
 });
@@ -215,29 +205,13 @@ interface BandProps {
   readonly y: number;
 }
 
-function Band({ stretches, layout, left, right, y }: BandProps) {
+function Bands({ stretches, layout, left, right, y }: BandProps) {
   return stretches.map(({ from, to, words, shortWords, look }, i) => {
-    const x = Math.max(left, layout.x(from));
-    const width = Math.min(right, layout.x(to)) - x;
-    if (width <= 0) return null;
-    const text = fitting([words, shortWords, ''], 14, width - 18);
+    // A gap sets a stretch apart from the one before it.
+    const x = Math.max(left, layout.x(from) + 1);
+    const box = { x, y, width: Math.min(right, layout.x(to)) - x, height: BAND };
     return (
-      <g key={i} transform={`translate(${x} ${y})`}>
-        <rect className={`what-if-${look}`} width={width} height={BAND} />
-        {x > left && <path className="what-if-edge" d={`M0 0v${BAND}`} />}
-        {text !== '' && look === 'nobody' && (
-          <rect
-            className="what-if-plate"
-            x={6}
-            y={5}
-            width={textWidth(text, 14) + 12}
-            height={BAND - 10}
-          />
-        )}
-        <text x={12} y={21}>
-          {text}
-        </text>
-      </g>
+      box.width > 0 && <Band key={i} box={box} kind={look} texts={[words, shortWords]} size={14} />
     );
   });
 }

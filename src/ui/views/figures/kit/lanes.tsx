@@ -21,13 +21,9 @@ export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): R
       <NameCard {...named} box={card} narrow={narrow} isMarked={isMarked} />
       {bars.map(({ key: id, look, ...bar }) => {
         if (look === 'key') return <KeyBar key={id} {...bar} narrow={narrow} />;
-        const { box, hue, refs, isMarked: isLarge = false } = bar;
-        const tile = <Tile key={id} {...box} hue={hue} look={look} isMarked={isLarge} />;
-        return refs === undefined ? (
-          tile
-        ) : (
-          <Thing key={id} refs={refs}>
-            {tile}
+        return (
+          <Thing key={id} refs={bar.refs ?? []}>
+            <Tile {...bar.box} hue={bar.hue} look={look} isMarked={bar.isMarked === true} />
           </Thing>
         );
       })}

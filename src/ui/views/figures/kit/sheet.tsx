@@ -28,7 +28,8 @@ export function Sheet({ width, height, children, controls }: SheetProps) {
 
 function useThing(refs: readonly string[]) {
   const isLit = useMarks(({ lit }) => lit !== null && refs.includes(lit));
-  const ref = useMarks(({ hues }) => refs.find((each) => each in hues)) ?? refs[0] ?? '';
+  const ref = useMarks(({ hues }) => refs.find((each) => each in hues)) ?? refs[0];
+  if (ref === undefined) return {};
   return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...lighting(ref) };
 }
 

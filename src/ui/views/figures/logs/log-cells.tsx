@@ -1,6 +1,7 @@
 // The cells of the figure Logs: the entries of each row, its compacted beginning, and the client's writes.
 
 import type { CSSProperties, ReactNode } from 'react';
+import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Cell } from '../../../../projections/figures/logs/logs-columns.ts';
@@ -13,12 +14,12 @@ import {
 } from '../../../../projections/figures/logs/logs-labels.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import { grown, type Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip, type LogCellProps } from '../../../drawing/log-strip.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
 import { Placed, Thing } from '../kit/sheet.tsx';
-import { boxOver, fitted, grown } from './logs-layout.ts';
+import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 interface Words {
@@ -50,12 +51,11 @@ export function WordBox(props: WordBoxProps): ReactNode {
   const hasNote = note.length > 0 && box.height >= 2 * least + 10;
   const wanted = (narrow ? 14 : 20) + (isLarge || isMarked ? 8 : 0);
   const tallest = hasNote ? (box.height - least - 10) / 1.25 : box.height - 8;
-  const first = fitted(main, Math.min(wanted, tallest), room, narrow);
+  const first = fitted(main, [leastType(narrow), Math.min(wanted, tallest)], room);
   const second = fitted(
     note,
-    narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15,
+    [leastType(narrow), narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15],
     room,
-    narrow,
   );
   // A label that is too long for one line, such as “compact the log”, gets two in a cell that is high enough.
   const wraps = !main.includes(first.text) && box.height >= 4.5 * least;

@@ -6,11 +6,11 @@ import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
 import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
 import { entryName, fateLabel } from '../../../../projections/figures/logs/logs-labels.ts';
-import type { Box } from '../../../drawing/geometry.ts';
-import { textWidth } from '../../../../language/text-width.ts';
+import { grown, type Box } from '../../../drawing/geometry.ts';
+import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import { Label, Thing, Tile } from '../kit/sheet.tsx';
-import { boxOver, fitted, grown, runsOf } from './logs-layout.ts';
+import { boxOver, runsOf } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 interface TabProps {
@@ -114,7 +114,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
     t('{count, plural, one {# disk} other {# disks}}', { count }),
   ];
   const most = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
-  const disks = fitted(counts, most, room, narrow);
+  const disks = fitted(counts, [leastType(narrow), most], room);
   const { subject } = facts;
   // After a recovery no row has the lost write anymore, so the footer names it.
   const lost =
@@ -122,7 +122,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   const words = lost
     ? [t('{write} is lost', { write: entryName(lost.entry) }), fateLabel(lost, facts.needed)]
     : [fateLabel(fate, facts.needed), ''];
-  const note = fitted(words, 15, room, narrow);
+  const note = fitted(words, [leastType(narrow), 15], room);
   const hue = lost ? 'fault' : fate.kind === 'committed' ? 'commit' : 'cloth';
   return (
     <>
@@ -165,7 +165,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
         ? [t('Entry {index}', { index: from }), `${from}`]
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
-    const { text, size } = fitted(names, most, box.width - 8, narrow);
+    const { text, size } = fitted(names, [leastType(narrow), most], box.width - 8);
     // An outline around every committed entry would single out none.
     const isOpen = fate?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;

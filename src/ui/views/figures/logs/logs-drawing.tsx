@@ -1,5 +1,6 @@
 // Draws the figure Logs: a row for each replica, and beside the rows whatever the step is about.
 
+import { grown } from '../../../drawing/geometry.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
 import type { LogsFacts, Row } from '../../../../projections/figures/logs/logs-facts.ts';
@@ -12,7 +13,7 @@ import { Sheet, Thing, Title } from '../kit/sheet.tsx';
 import { ClientRow, RowCells } from './log-cells.tsx';
 import { ColumnFrames, CommitBand, isCounted } from './log-columns.tsx';
 import { CopyHandle, copyOf, DropPlaces, PowerSwitch, type Copy } from './logs-handles.tsx';
-import { areReadable, boxOver, grown, logsLayout, type Side } from './logs-layout.ts';
+import { areReadable, boxOver, logsLayout, type Side } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';

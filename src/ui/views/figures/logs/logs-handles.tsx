@@ -1,5 +1,6 @@
 // The handles of the figure Logs: an entry to drop on a follower, and a store's power switch.
 
+import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
 import type { LogsFacts } from '../../../../projections/figures/logs/logs-facts.ts';
@@ -9,7 +10,7 @@ import type { Box, Point } from '../../../drawing/geometry.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
 import { Arrow, Label, Tile } from '../kit/sheet.tsx';
-import { boxOver, fitted } from './logs-layout.ts';
+import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 /** The places of the leader's newest entry, as numbers of a column and of rows. */
@@ -66,7 +67,11 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
       )}
       {boxes.map((box) => {
         const wordings = [t('Drop it here'), t('Drop here'), t('Here')];
-        const { text, size } = fitted(wordings, leastType(narrow) + 1, box.width - 4, narrow);
+        const { text, size } = fitted(
+          wordings,
+          [leastType(narrow), leastType(narrow) + 1],
+          box.width - 4,
+        );
         return (
           <g key={box.y}>
             <Tile {...box} hue="replication" look="dashed" />

@@ -2,9 +2,7 @@
 
 import { cumsum, scaleBand, sum } from 'd3';
 import type { Box } from '../../../drawing/geometry.ts';
-import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../components/use-size.ts';
-import { leastType } from '../kit/drawing.ts';
 
 /** What stands to the right of the logs. */
 export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data';
@@ -142,25 +140,6 @@ export function boxOver(
   const column = columns[right] ?? NOWHERE;
   const row = rows[bottom] ?? NOWHERE;
   return { x, y, width: column.x + column.width - x, height: row.y + row.height - y };
-}
-
-export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx): Box => ({
-  x: x - dx,
-  y: y - dy,
-  width: width + 2 * dx,
-  height: height + 2 * dy,
-});
-
-/** The first wording that fits, in the largest type up to `most`. If none fits, the last is cut short. */
-export function fitted(wordings: readonly string[], most: number, room: number, narrow: boolean) {
-  const least = leastType(narrow);
-  const text = wordings.find((each) => textWidth(each, least, true) <= room);
-  if (text === undefined)
-    return { text: clippedTo(wordings.at(-1) ?? '', least, room, true), size: least };
-  return {
-    text,
-    size: Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true)))),
-  };
 }
 
 /** The first and the last place of each unbroken run of true values. */

@@ -1,15 +1,15 @@
 // “Who could win next?”: beside each log, the votes that it would get and what it would do to the entry in question.
 
 import { range } from 'd3';
+import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { rivalsIn } from '../../../../projections/figures/logs/logs-facts.ts';
 import { entryName } from '../../../../projections/figures/logs/logs-labels.ts';
 import type { Prospect } from '../../../../projections/figures/logs/next-winners.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import { grown, type Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { Ballot, Label, Thing, Tile } from '../kit/sheet.tsx';
-import { fitted, grown } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 /** The ballots of all rows line up, with a wider gap where a majority is reached. */
@@ -53,7 +53,11 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
   const hasNames = !narrow && width >= 26 && height >= 26;
   const y = box.y + (box.height - height - (hasWords ? least + 7 : 0)) / 2;
   const wordings = outcomeWords(sheet, prospect).slice(Number(narrow));
-  const words = fitted(wordings, least + (isRival ? 3 : 0), box.width - pad - 3, narrow);
+  const words = fitted(
+    wordings,
+    [leastType(narrow), least + (isRival ? 3 : 0)],
+    box.width - pad - 3,
+  );
   return (
     <Thing refs={isRival ? ['mark:rival', 'mark:votes'] : ['mark:votes']}>
       {isRival && (
@@ -105,7 +109,7 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
   const { pad, line } = ballotsOf(sheet);
   const x = side.x + pad;
   const names = [t('Who could win next?'), t('Could it win?'), t('Can win?')];
-  const title = fitted(names, narrow ? 13 : 20, side.width - pad, narrow);
+  const title = fitted(names, [leastType(narrow), narrow ? 13 : 20], side.width - pad);
   return (
     <>
       <Label

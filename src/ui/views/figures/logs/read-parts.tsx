@@ -1,7 +1,7 @@
 // What the figure Logs adds for a read: the value in each store's data, the read index, and the read's progress.
 
 import type { ReactNode } from 'react';
-import { textWidth } from '../../../../language/text-width.ts';
+import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Read } from '../../../../projections/figures/logs/newest-read.ts';
 import {
@@ -11,13 +11,13 @@ import {
 } from '../../../../projections/figures/logs/read-words.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
-import type { Box } from '../../../drawing/geometry.ts';
+import { grown, type Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
 import { Arrow, Label, Placed, Thing, Tile } from '../kit/sheet.tsx';
 import { Tab } from './log-columns.tsx';
-import { boxOver, fitted, grown } from './logs-layout.ts';
+import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 interface Props {
@@ -93,7 +93,7 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
   const answer = readAnswer(read);
   const hue = answer !== null ? 'commit' : outcome === null ? 'lock' : 'fault';
   const words = answer ?? (outcome === null ? t('waiting') : t('failed'));
-  const { text, size } = fitted([words], 20, reader.x - store.x - 6, false);
+  const { text, size } = fitted([words], [leastType(false), 20], reader.x - store.x - 6);
   return (
     <Thing refs={['mark:read']}>
       <Arrow

@@ -14,7 +14,7 @@ import { NameCard } from '../kit/name-card.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Placed, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { layOutMerge, type MergeProps } from './merge-layout.ts';
-import { marksOf, type Stroke } from './merge-marks.ts';
+import { marksOf } from './merge-marks.ts';
 import { milestonesOf, wordsOf, type PlacedTally } from './merge-words-layout.ts';
 
 function aboutWords({ facts: { subject } }: MergeProps): string {
@@ -30,7 +30,8 @@ export function MergeDrawing(props: MergeProps): ReactNode {
   const marks = marksOf(props, layout);
   const { clients, boxes, handles } = layout;
   const { names, tallies, notes } = wordsOf(props, layout, marks);
-  const { lease } = marks;
+  const { lease, attempts, doubt } = marks;
+  const strokes = doubt === null ? attempts : [...attempts, doubt];
   const controls = handles.map(({ held, spot }) => (
     <Handle key={held.name} held={held} spot={spot} narrow={narrow} within={room.width} />
   ));
@@ -70,9 +71,12 @@ export function MergeDrawing(props: MergeProps): ReactNode {
           <Tile {...lease.box} hue={lease.hue} look="soft" isMarked={lease.isMarked} />
         </Thing>
       )}
-      {[...marks.attempts, marks.doubt].map(
-        (stroke, i) => stroke !== null && <StrokeMark key={i} {...stroke} />,
-      )}
+      {strokes.map(({ from, to, hue, badge, refs }, i) => (
+        <Thing key={i} refs={refs}>
+          <Arrow from={from} to={to} hue={hue} />
+          {badge && <Badge {...to} {...badge} hue={hue} />}
+        </Thing>
+      ))}
       <Lanes layout={clients} />
       {marks.endings.map((ending, i) => (
         <Badge key={i} {...ending} />
@@ -112,16 +116,6 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
       </Placed>
     </Thing>
   );
-}
-
-function StrokeMark({ from, to, hue, badge, refs }: Stroke) {
-  const drawn = (
-    <>
-      <Arrow from={from} to={to} hue={hue} />
-      {badge && <Badge {...to} {...badge} hue={hue} />}
-    </>
-  );
-  return refs.length === 0 ? drawn : <Thing refs={refs}>{drawn}</Thing>;
 }
 
 function Stores({ tally, narrow, isMarked }: MergeProps & { tally: PlacedTally }) {

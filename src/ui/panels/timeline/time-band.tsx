@@ -1,0 +1,95 @@
+// A band along time with its words, and the ticks below it. The Leader row, pinned keys and What if share them.
+
+import { useRef, type ReactNode } from 'react';
+import { fitting, textWidth } from '../../../language/text-width.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
+import { setChanged } from './set-changed.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
+
+const TONES = {
+  led: 'cloth',
+  value: 'cloth',
+  nobody: 'muted',
+  before: 'muted',
+  changed: 'commit',
+  locked: 'lock',
+  expired: 'lock',
+};
+
+interface BandProps {
+  readonly box: Box;
+  readonly kind: keyof typeof TONES;
+  /** The longest one that fits is drawn. */
+  readonly texts: readonly string[];
+  readonly size: number;
+}
+
+const INSET = 9;
+
+const textIn = ({ box, texts, size }: BandProps): string =>
+  box.height < size ? '' : fitting([...texts, ''], size, box.width - INSET - 4);
+
+export function Band(props: BandProps): ReactNode {
+  const { box, kind, size } = props;
+  const text = textIn(props);
+  const [x, y] = [box.x + INSET, box.y + box.height / 2];
+  return (
+    <g className="band" data-kind={kind} data-tone={TONES[kind]}>
+      <rect {...box} rx={2} />
+      <g className="band-words">
+        {text !== '' && TONES[kind] === 'muted' && (
+          <rect x={x - 5} y={y - 9} width={textWidth(text, size) + 8} height={18} rx={2} />
+        )}
+        <text x={x} y={y + 0.35 * size} style={{ fontSize: size }}>
+          {text}
+        </text>
+      </g>
+    </g>
+  );
+}
+
+interface GrowingProps extends Omit<BandProps, 'box'>, Pick<Box, 'y' | 'height'> {
+  readonly layout: TimelineLayout;
+  readonly from: Micros;
+  /** It is null while the band goes on. */
+  readonly to: Micros | null;
+  /** Another band lies over this one from here on, so the words must end before it. */
+  readonly coveredAt?: Micros;
+}
+
+/** A band that goes on ends at the present, so its width is set once a frame. */
+export function GrowingBand(props: GrowingProps): ReactNode {
+  const { layout, from, to, coveredAt = Infinity, y, height, ...rest } = props;
+  const { source } = useLive();
+  const ref = useRef<SVGGElement>(null);
+  const x = layout.x(from);
+  const band = { ...rest, box: { x, y, height, width: Math.max(0, layout.x(to ?? Infinity) - x) } };
+  const needed = INSET + textWidth(textIn(band), rest.size, true) + 3;
+  useFrameAndLayout(() => {
+    const end = to ?? source.liveAt();
+    const part = (selector: string) => ref.current?.querySelector(selector) ?? null;
+    setChanged(part('rect'), 'width', Math.max(0, layout.x(end) - x).toFixed(1));
+    const hasRoom = layout.x(Math.min(end, coveredAt)) - x >= needed;
+    setChanged(part('.band-words'), 'visibility', hasRoom ? 'visible' : 'hidden');
+  });
+  return (
+    <g ref={ref}>
+      <Band {...band} />
+    </g>
+  );
+}
+
+export const AxisTicks = ({ layout, y }: { layout: TimelineLayout; y: number }): ReactNode => (
+  <g className="axis">
+    {layout.ticks.map(({ x, label }) => (
+      <g key={label}>
+        <path d={`M${x} ${y}v5`} />
+        <text x={Math.max(18, Math.min(x, layout.right - 10))} y={y + 18}>
+          {label}
+        </text>
+      </g>
+    ))}
+  </g>
+);
