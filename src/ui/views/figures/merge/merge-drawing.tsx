@@ -8,6 +8,7 @@ import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
+import { leastType } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
 import { KeyBar, Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { NameCard } from '../kit/name-card.tsx';
@@ -108,7 +109,11 @@ function rowName({ key, count, isFirst }: KeyRow, narrow: boolean): string {
 
 function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box } }) {
   const refs = row.key === null ? [] : [`key:${row.key}`];
-  const size = narrow ? 12 : row.box.height < 40 || row.box.width < 100 ? 15 : 20;
+  const { width, height } = row.box;
+  const size = Math.max(
+    leastType(narrow),
+    Math.min(26, Math.floor(Math.min(height / 2, width / 7))),
+  );
   return (
     <Thing refs={refs}>
       <Placed box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>

@@ -103,6 +103,7 @@ function placeTally(placer: Placer, tally: Tally, area: Box, narrow: boolean) {
     inside(area, { x: centreOf(area).x, y: area.y + area.height }),
   );
   if (found === null) return null;
+  placer.avoid(grown(found, 0, gap));
   const { x, y, width, text, wide, high, row } = found;
   const left = x + (width - row) / 2;
   const cards = tally.stores.map((_, i) => ({
