@@ -14,7 +14,7 @@ const MARKED = [
   ['txn-async-recovery', 7, 'lock:eve', ['no lock']],
   ['follower-read', 3, 'mark:read-index', ['read index']],
   ['follower-read', 4, 'mark:read', ['waits for entry 8']],
-  ['new-leader-read', 2, 'mark:data', ['ann = 2', 'ann = 1', 'ann = 1']],
+  ['new-leader-read', 2, 'mark:data', ['ann2', 'ann1', 'ann1']],
 ] as const;
 
 for (const [scene, step, ref, texts] of MARKED)

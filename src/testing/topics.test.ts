@@ -147,7 +147,7 @@ test('a read at a follower waits for the read index', async () => {
   expect(after('waits').verdict).toBe(
     'The stores’ data differs: ann = 2 on S1 and S2, ann = 1 on S3.',
   );
-  expect(after('served').verdict).toBe('The stores’ data agrees: ann = 2.');
+  expect(after('served').verdict).toBe('S3 answered the read from its own data.');
 });
 
 test('a client that has its answer is not drawn as waiting', async () => {
