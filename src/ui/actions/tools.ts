@@ -150,3 +150,9 @@ function paceWords(pace: Pace): string {
 /** A key's versions open in Details, and a snapshot opens in Versions. The rest is said as it is. */
 const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');
+
+/** Runs console lines, as if they were typed, until one is refused. After the last, it lets time run. */
+export async function runLines(session: Session, lines: readonly string[]): Promise<void> {
+  for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
+  session.play();
+}

@@ -1,6 +1,6 @@
 // A picture that has nothing to show yet: what will be here, and a button that makes it.
 
-import { runLine } from '../../actions/tools.ts';
+import { runLines } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { useSession } from '../../state/cluster/live.ts';
 
@@ -13,14 +13,10 @@ interface Props {
 
 export function EmptyPicture({ lines, button, children }: Props) {
   const session = useSession();
-  const run = async (): Promise<void> => {
-    for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
-    session.play();
-  };
   return (
     <div className="empty-picture">
       <p>{children}</p>
-      <Button look="primary" icon="send" onClick={() => void run()}>
+      <Button look="primary" icon="send" onClick={() => void runLines(session, lines)}>
         {button}
       </Button>
     </div>

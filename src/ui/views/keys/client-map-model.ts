@@ -90,16 +90,8 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
     const more = entries.length - keys.length;
-    return {
-      id,
-      from,
-      name: rangeName(region),
-      range: rangeWords(region),
-      version,
-      leader,
-      keys,
-      more,
-    };
+    const [name, range] = [rangeName(region), rangeWords(region)];
+    return { id, from, name, range, version, leader, keys, more };
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
   const entryOf = ({ region, leader }: CachedRegion): CacheEntry => {
@@ -208,30 +200,20 @@ function callsOf(
       ({ from, heldAt, message }) =>
         heldAt !== null && from === operation.client && 'id' in message && message.id === call,
     );
-    const to = nodeName(store);
-    const detail = isHeld
-      ? t('held on its way to {store}: Region {region}, epoch {version}', {
-          store: to,
-          region,
-          version,
-        })
-      : t('to {store}: Region {region}, epoch {version}', { store: to, region, version });
+    const detail = t(
+      '{held, select, true {held on its way } other {}}to {store}: Region {region}, epoch {version}',
+      { held: String(isHeld), store: nodeName(store), region, version },
+    );
     const request: Call = { kind: 'request', head: requestOf(operation, tried), detail, row };
     const failure = failureOf(world, tried);
     return failure === null ? [request] : [request, { kind: 'failure', row, ...failure }];
   });
   const { outcome } = operation;
   if (outcome === null) return calls;
-  const nth = tries.length;
-  const how = tries.every(({ cached }) => cached)
-    ? t(
-        '{nth, plural, =1 {On the first try} =2 {On the second try} =3 {On the third try} other {After several tries}}, without asking PD',
-        { nth },
-      )
-    : t(
-        '{nth, plural, =1 {On the first try} =2 {On the second try} =3 {On the third try} other {After several tries}}, after asking PD',
-        { nth },
-      );
+  const how = t(
+    '{nth, plural, =1 {On the first try} =2 {On the second try} =3 {On the third try} other {After several tries}}, {cached, select, true {without} other {after}} asking PD',
+    { nth: tries.length, cached: String(tries.every(({ cached }) => cached)) },
+  );
   const answer = answerWords(outcome, operation.setback);
   const isValue = outcome.status === 'ok' && outcome.result.type === 'get';
   const head = isValue ? t('Answer: {answer}', { answer }) : capital(answer);

@@ -14,12 +14,14 @@ import type { MapKey } from '../../../projections/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { runLines } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { RegionName } from '../../drawing/region-name.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
-import { useModel } from '../../state/cluster/live.ts';
+import { useModel, useSession } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import {
   clientMapOf,
@@ -34,7 +36,6 @@ import {
   RunButton,
   ScrollingList,
   useChoice,
-  useRunLines,
   useSight,
   type PictureProps,
 } from './picture-parts.tsx';
@@ -73,17 +74,16 @@ function measuresOf({ width, height, tools }: PictureProps, count: number) {
   const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
   // A row is at least `pitch` high, and grows with its keys and its calls.
   const pitch = wide ? type * 7 : 76;
-  return { wide, low, type, pitch, least: wide ? Math.min(room, type * (9 * count + 6)) : 0 };
+  return { wide, low, type, pitch, least: wide ? Math.min(room, type * (8 * count + 6)) : 0 };
 }
 
+type Cell = { from: number; to: number; entries: CacheEntry[] };
+
 /** After a merge, several cached Regions overlap one true Region, and so share a cell. */
-function cellsOf({
-  cache,
-  regions,
-}: ClientMap): { from: number; to: number; entries: CacheEntry[] }[] {
+function cellsOf({ cache, regions }: ClientMap): Cell[] {
   const cells = [];
   for (let row = 0, next = 0; row < regions.length; row++) {
-    const cell = { from: row, to: row, entries: [] as CacheEntry[] };
+    const cell: Cell = { from: row, to: row, entries: [] };
     for (let entry = cache[next]; entry && entry.rows[0] <= row; entry = cache[++next]) {
       cell.entries.push(entry);
       row = cell.to = Math.max(row, entry.rows[1]);
@@ -92,6 +92,8 @@ function cellsOf({
   }
   return cells;
 }
+
+const toneOf = ({ state }: CacheEntry): string => (state === 'same' ? 'commit' : 'lock');
 
 const rowsOf = (from: number, to = from): CSSProperties => ({ gridRow: `${from + 1} / ${to + 2}` });
 
@@ -166,22 +168,20 @@ export function ClientMapView(props: PictureProps): ReactNode {
         </ul>
         {wide && (
           <>
-            {cells
-              .filter(({ from, to }) => !callRows.some((row) => from <= row && row <= to))
-              .map(
-                ({ from, to, entries: [entry] }) =>
-                  entry && (
-                    <p
-                      key={from}
-                      className="routes-match"
-                      data-tone={entry.state === 'same' ? 'commit' : 'lock'}
-                      style={rowsOf(from, to)}
-                      aria-hidden="true"
-                    >
-                      {entry.state === 'same' ? t('✓ same') : t('✕ different')}
-                    </p>
-                  ),
-              )}
+            {cells.map(
+              ({ from, to, entries: [entry] }) =>
+                entry &&
+                !callRows.some((row) => from <= row && row <= to) && (
+                  <p
+                    key={from}
+                    className="routes-match"
+                    data-tone={toneOf(entry)}
+                    style={rowsOf(from, to)}
+                  >
+                    <Icon name={entry.state === 'same' ? 'check' : 'close'} />
+                  </p>
+                ),
+            )}
             <div className="routes-between" role="group" aria-label={t('The newest request')}>
               {[...new Set(callRows)].map((row) => (
                 <Calls
@@ -254,17 +254,17 @@ function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): Reac
       data-names={state === 'same' ? undefined : 'mark:stale'}
     >
       <Route region={entry} />
-      {state !== 'same' && (
-        <p className="routes-wrong">
-          <strong>{isOutOfDate ? t('out of date') : t('wrong leader')}</strong>
-          {holds && isOutOfDate
-            ? sentence('{client} thinks <code>{key}</code> is in here', {
-                client,
-                key: keyWord(sought.key),
-              })
-            : border && t('{client} has not heard of the split at {border}', { client, border })}
-        </p>
-      )}
+      <p className="routes-state" data-tone={toneOf(entry)}>
+        <strong>
+          {state === 'same' ? t('up to date') : isOutOfDate ? t('out of date') : t('wrong leader')}
+        </strong>
+        {holds && isOutOfDate
+          ? sentence('{client} thinks <code>{key}</code> is in here', {
+              client,
+              key: keyWord(sought.key),
+            })
+          : border && t('{client} has not heard of the split at {border}', { client, border })}
+      </p>
     </RegionBox>
   );
 }
@@ -327,9 +327,7 @@ function Calls({
               }
             >
               <i aria-hidden="true">{i + 1}</i>
-              <strong className="ellipsis" title={head}>
-                {head}
-              </strong>
+              <strong>{head}</strong>
               {regions?.map(({ id, name }) => (
                 <RegionName key={id} region={id} keys={name} />
               ))}
@@ -348,13 +346,13 @@ interface ToolsProps extends ReturnType<typeof useClient> {
 
 /** Reading fills the map, and splitting makes it stale. */
 function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
-  const run = useRunLines();
+  const session = useSession();
   const { key, space } = picked;
   const read = [printWish({ type: 'request', client, request: { type: 'get', key } })];
   const split = [printWish({ type: 'split', key })];
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
-    void run(read);
+    void runLines(session, read);
   };
   return (
     <form className="routes-tools" onSubmit={onSubmit}>

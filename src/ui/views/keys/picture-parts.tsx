@@ -16,7 +16,7 @@ import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
 import { GRIP_PATH } from '../../components/icon.tsx';
 import { useSession } from '../../state/cluster/live.ts';
-import { runLine } from '../../actions/tools.ts';
+import { runLines } from '../../actions/tools.ts';
 
 export interface PictureProps {
   readonly width: number;
@@ -165,19 +165,10 @@ export const Grip = () => (
   </svg>
 );
 
-/** Runs console lines, as if they were typed, and lets time run. */
-export function useRunLines(): (lines: readonly string[]) => Promise<void> {
-  const session = useSession();
-  return async (lines) => {
-    for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
-    session.play();
-  };
-}
-
 export function RunButton({ lines, children }: { lines: readonly string[]; children: string }) {
-  const run = useRunLines();
+  const session = useSession();
   return (
-    <Button look="small" onClick={() => void run(lines)}>
+    <Button look="small" onClick={() => void runLines(session, lines)}>
       {children}
     </Button>
   );

@@ -66,25 +66,22 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
 const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
+type Stamps = Readonly<Record<'startTs' | 'commitTs', PlainTs>>;
+
+/** The caller gives the row its place among the timestamps. */
+function newRow(kind: VersionRow['kind'], key: Bytes, stamps: Stamps, value: string): VersionRow {
+  const [startTs, commitTs] = [Number(stamps.startTs), Number(stamps.commitTs)];
+  const id = rowId(kind, stamps.commitTs, key);
+  return { id, key, kind, value, startTs, commitTs, suffix: '', from: 0, to: null, removed: false };
+}
+
 /** The rows of one key: its lock, and then its records, newest first. */
 export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
-  type Stamps = Readonly<Record<'startTs' | 'commitTs', PlainTs>>;
-  const row = (
-    kind: VersionRow['kind'],
-    { startTs, commitTs }: Stamps,
-    value: string,
-  ): VersionRow => ({
-    id: rowId(kind, commitTs, key),
-    key,
-    kind,
-    value,
-    suffix: kind === 'lock' || kind === 'more' ? '' : ` @${tsWord(world, commitTs)}`,
-    from: positionOf(world, commitTs),
-    to: null,
-    removed: false,
-    startTs: Number(startTs),
-    commitTs: Number(commitTs),
+  const row = (kind: VersionRow['kind'], stamps: Stamps, value: string): VersionRow => ({
+    ...newRow(kind, key, stamps, value),
+    suffix: kind === 'lock' ? '' : ` @${tsWord(world, stamps.commitTs)}`,
+    from: positionOf(world, stamps.commitTs),
   });
   const version = (stamps: Stamps, value: Bytes | null) =>
     value === null ? row('deleted', stamps, t('deleted')) : row('value', stamps, shown(value));
@@ -101,7 +98,9 @@ export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   return [
     ...(lock === null ? [] : [row('lock', { ...lock, commitTs: lock.startTs }, t('locked'))]),
     ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
-    ...(dropped === 0 ? [] : [row('more', { startTs: 0, commitTs: 0 }, t('older: not shown'))]),
+    ...(dropped === 0
+      ? []
+      : [newRow('more', key, { startTs: 0, commitTs: 0 }, t('older: not shown'))]),
   ];
 }
 
@@ -125,8 +124,8 @@ export function newestRead(world: World): (Reading & { readonly op: number }) | 
 
 export interface Landing {
   readonly outcome: 'found' | 'nothing' | 'locked' | 'rejected';
-  /** The id of the row that answers the read; null: none does. */
-  readonly row: string | null;
+  /** The id of the row that answers the read, if one does. */
+  readonly row?: string;
   /** Beside the arrow: `lands on ann @7`. */
   readonly label: string;
   readonly sentence: string;
@@ -135,73 +134,46 @@ export interface Landing {
 export function landingOf(world: World, { key, at }: Reading): Landing {
   const ts = timestampNear(world.transactions, at);
   const read = shown(key);
-  const ended = (outcome: Landing['outcome'], label: string, sentence: string): Landing => ({
-    outcome,
-    label,
-    sentence,
-    row: null,
-  });
-  if (ts < world.pd.safePoint)
-    return ended(
-      'rejected',
-      t('Rejected: older than the safe point.'),
-      t('A read of {key} at {at} is rejected: it is older than the safe point.', { key: read, at }),
-    );
+  if (ts < world.pd.safePoint) {
+    const sentence = t('A read of {key} at {at} is rejected: it is older than the safe point.', {
+      key: read,
+      at,
+    });
+    return { outcome: 'rejected', label: t('Rejected: older than the safe point.'), sentence };
+  }
   const versions = versionsNow(world).find((each) => each.key === key);
   const result = versions && readAt(versions, ts, { broken: world.broken }).result;
-  if (result?.type === 'locked')
-    return ended(
-      'locked',
-      t('must resolve the lock first'),
-      t('A read of {key} at {at} must resolve the lock first.', { key: read, at }),
-    );
+  if (result?.type === 'locked') {
+    const sentence = t('A read of {key} at {at} must resolve the lock first.', { key: read, at });
+    return { outcome: 'locked', label: t('must resolve the lock first'), sentence };
+  }
   const seen = versions?.writes.filter(({ commitTs }) => Number(commitTs) <= ts) ?? [];
   const write = seen.find(isVersion);
-  if (write === undefined)
-    return (versions?.dropped ?? 0) > 0
-      ? ended(
-          'nothing',
-          t('older than the rows shown'),
-          t('A read of {key} at {at} needs a version that is not shown.', { key: read, at }),
-        )
-      : ended(
-          'nothing',
-          t('finds no version'),
-          t('A read of {key} at {at} finds no version.', { key: read, at }),
-        );
+  if (write === undefined && (versions?.dropped ?? 0) > 0) {
+    const sentence = t('A read of {key} at {at} needs a version that is not shown.', {
+      key: read,
+      at,
+    });
+    return { outcome: 'nothing', label: t('older than the rows shown'), sentence };
+  }
+  if (write === undefined) {
+    const sentence = t('A read of {key} at {at} finds no version.', { key: read, at });
+    return { outcome: 'nothing', label: t('finds no version'), sentence };
+  }
   const name = `${shown(key)} @${tsWord(world, write.commitTs)}`;
-  const isFirst = write === seen[0];
-  const label = isFirst
-    ? t('lands on {key}', { key: name })
-    : t('walks on to {key}', { key: name });
+  const lands = String(write === seen[0]);
+  const label = t('{lands, select, true {lands on} other {walks on to}} {name}', { lands, name });
   if (result?.type !== 'found') {
-    const sentence = isFirst
-      ? t('A read of {key} at {at} lands on {name}, a delete, and finds nothing.', {
-          key: read,
-          at,
-          name,
-        })
-      : t('A read of {key} at {at} walks on to {name}, a delete, and finds nothing.', {
-          key: read,
-          at,
-          name,
-        });
+    const sentence = t(
+      'A read of {key} at {at} {lands, select, true {lands on} other {walks on to}} {name}, a delete, and finds nothing.',
+      { key: read, at, lands, name },
+    );
     return { outcome: 'nothing', label, sentence, row: rowId('deleted', write.commitTs, key) };
   }
-  const value = shown(result.value);
-  const sentence = isFirst
-    ? t('A read of {key} at {at} lands on {name} and returns {value}.', {
-        key: read,
-        at,
-        name,
-        value,
-      })
-    : t('A read of {key} at {at} walks on to {name} and returns {value}.', {
-        key: read,
-        at,
-        name,
-        value,
-      });
+  const sentence = t(
+    'A read of {key} at {at} {lands, select, true {lands on} other {walks on to}} {name} and returns {value}.',
+    { key: read, at, lands, name, value: shown(result.value) },
+  );
   return { outcome: 'found', label, sentence, row: rowId('value', result.commitTs, key) };
 }
 
@@ -216,19 +188,8 @@ export function withSought(
   const place = after < 0 ? rows.length : after;
   const there = rows[place];
   if (there?.key === key && there.from === at && !there.removed) return { rows, place };
-  const sought: VersionRow = {
-    id: 'sought',
-    key,
-    kind: 'sought',
-    suffix: ` @${at}`,
-    value: t('not stored'),
-    from: at,
-    to: null,
-    removed: false,
-    startTs: 0,
-    commitTs: 0,
-  };
-  return { rows: rows.toSpliced(place, 0, sought), place };
+  const sought = newRow('sought', key, { startTs: 0, commitTs: 0 }, t('not stored'));
+  return { rows: rows.toSpliced(place, 0, { ...sought, suffix: ` @${at}`, from: at }), place };
 }
 
 /** Why a replaced version from before the safe point is still there; null for all other rows. */

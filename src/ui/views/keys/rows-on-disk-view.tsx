@@ -11,6 +11,7 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 
 import { KeyTile } from '../../drawing/key-tile.tsx';
+import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { RunButton, ScrollingList, useSight, type PictureProps } from './picture-parts.tsx';
 import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
@@ -47,11 +48,15 @@ const nameToWrite = (world: World): string =>
     ? freeNames(world).next().value
     : 'ann';
 
-function WriteVersions(): ReactNode {
+function Empty(): ReactNode {
   const name = useModel(nameToWrite);
   // Untranslated: these are console lines.
   const lines = [100, 90, 70].flatMap((value) => ['try begin', `put ${name} ${value}`, 'commit']);
-  return <RunButton lines={lines}>{t('Write {name} three times', { name })}</RunButton>;
+  return (
+    <EmptyPicture lines={lines} button={t('Write {name} three times', { name })}>
+      {t('No versions yet. Only transactions write them; a raw key has just one value.')}
+    </EmptyPicture>
+  );
 }
 
 type Measures = ReturnType<typeof measuresOf>;
@@ -129,6 +134,9 @@ export function RowsOnDiskView(props: PictureProps) {
     then: landing?.sentence ?? t('Only transactions write versions. A raw key has just one value.'),
   });
   const collectTo = Math.min(position, newest);
+  // Untranslated: this is a console line.
+  const collect = [`gc to ${collectTo}`];
+  if (rows.length === 0 && props.tools) return <Empty />;
   return (
     <RowsFrame at={at} gap={model.gap}>
       <div className="keys-head" style={{ height: at.head }}>
@@ -181,22 +189,11 @@ export function RowsOnDiskView(props: PictureProps) {
         {landing !== null && (
           <SeekMarks rows={rows} tops={tops} place={place} landing={landing} at={at} />
         )}
-        {rows.length === 0 && (
-          <div className="keys-empty">
-            <p>
-              {t('No versions yet. Only transactions write them; a raw key has just one value.')}
-            </p>
-            {props.tools && <WriteVersions />}
-          </div>
-        )}
       </ScrollingList>
       <div className="keys-foot">
         <SafeWords axis={bars ? axis : null} safePoint={safePoint} />
         {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
-          <RunButton
-            // Untranslated: this is a console line.
-            lines={[`gc to ${collectTo}`]}
-          >
+          <RunButton lines={collect}>
             {t('Collect garbage up to {collectTo}', { collectTo })}
           </RunButton>
         )}
@@ -235,7 +232,9 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
   const bar = at.size !== 'narrow' && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
   const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
-  const noteFrom = Math.max(end, readAt === null ? 0 : axis.x(readAt) + 20) + 8;
+  // A note stands clear of the plate and of the safe point's line.
+  const noteFrom =
+    Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
   const noteRoom = bar ? axis.right + at.margin - noteFrom : 0;
   return (
     <li className="keys-line" style={{ top }} onClick={onPick}>

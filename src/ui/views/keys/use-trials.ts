@@ -7,8 +7,6 @@ import { reportFailure } from '../../state/selection/viewer-store.ts';
 
 export type Tried = Awaited<ReturnType<typeof runTrial>>;
 
-type Thread = Awaited<ReturnType<typeof startReplays>>;
-
 /** While somebody types, or writes come in, only the last state is run. */
 const SETTLE_MS = 120;
 
@@ -16,7 +14,7 @@ const SETTLE_MS = 120;
 export function useTrials(
   trials: readonly Trial[],
 ): [results: readonly Tried[], isBehind: boolean] {
-  const thread = useRef<Promise<Thread> | null>(null);
+  const thread = useRef<ReturnType<typeof startReplays> | null>(null);
   const [ended, setEnded] = useState<{ trials: readonly Trial[]; tried: readonly Tried[] }>();
   useEffect(
     () => () => {

@@ -28,7 +28,7 @@ export interface Axis extends TimeAxis {
   readonly top: number;
 }
 
-export interface AxisInput {
+interface AxisInput {
   readonly width: number;
   readonly height: number;
   readonly phone: boolean;

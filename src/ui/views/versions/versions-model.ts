@@ -2,21 +2,20 @@
 // world; the engine's own rules read.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { t, perLanguage } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { endsOf, rangeName } from '../../../projections/picture/rows.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
+
 import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import {
   isVersion,
   placeOf,
   timestampAt,
   type KeyVersions,
-  type Transaction,
 } from '../../../projections/state/mvcc.ts';
 import { settledRead } from '../../../projections/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import { tsWord, txnName } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';
@@ -74,32 +73,32 @@ interface PlateModel {
   readonly says: string;
 }
 
-export interface RowModel {
-  readonly bars: readonly BarModel[];
-  /** From the start of the next writer to its commit. */
-  readonly locked: readonly Range[];
-  readonly lock: LockModel | null;
+interface Found {
   /** The `commitTs` of the version that the read picks. */
   readonly picked: number | null;
   readonly plate: PlateModel;
 }
 
-const noRow = perLanguage((): RowModel => ({
-  bars: [],
-  locked: [],
-  lock: null,
-  picked: null,
-  plate: { kind: 'nothing', word: '–', says: t('not found') },
-}));
+export interface RowModel extends Found {
+  readonly bars: readonly BarModel[];
+  /** From the start of the next writer to its commit. */
+  readonly locked: readonly Range[];
+  readonly lock: LockModel | null;
+}
+
+const nothing = (): PlateModel => ({ kind: 'nothing', word: '–', says: t('not found') });
 
 /** The row of a key, as far as `range` shows it, with what a read at place `at` finds. */
 export function rowModel(world: World, key: Bytes, range: Range, at: number): RowModel {
   const versions = versionsOfKey(world, key);
-  if (versions === null) return noRow();
+  if (versions === null)
+    return { bars: [], locked: [], lock: null, picked: null, plate: nothing() };
   const place = (ts: PlainTs): number => positionOf(world, ts);
   const isInSight = ({ from, to }: { from: number; to: number | null }) =>
     from <= range.to && (to ?? Infinity) >= range.from;
   const { lock } = versions;
+  // Untranslated: this is TiKV’s identifier.
+  const blocks = lock?.lockType !== 'Pessimistic';
   return {
     bars: rowsOf(world, versions)
       .filter((row) => hasBar(row) && isInSight(row))
@@ -109,41 +108,34 @@ export function rowModel(world: World, key: Bytes, range: Range, at: number): Ro
       .filter(isVersion)
       .map(({ startTs, commitTs }) => ({ from: place(startTs), to: place(commitTs) }))
       .filter(isInSight),
-    // Untranslated: this is TiKV’s identifier.
     lock:
-      lock === null || lock.lockType === 'Pessimistic'
-        ? null
-        : {
+      lock && blocks
+        ? {
             from: place(lock.startTs),
-            by: txnOf(world, lock.startTs)?.name ?? tsWord(world, lock.startTs),
+            by: txnName(world, lock.startTs),
             startTs: Number(lock.startTs),
-          },
+          }
+        : null,
     ...readOf(world, versions, at),
   };
 }
 
 function barWords(world: World, { value: word, removed, startTs, commitTs }: VersionRow): string {
   if (removed) return t('{word}, deleted by garbage collection', { word });
-  const by = txnOf(world, startTs)?.name ?? t('transaction {ts}', { ts: tsWord(world, startTs) });
+  const by = txnName(world, startTs);
   return t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, commitTs), by });
 }
 
-function readOf(
-  world: World,
-  versions: KeyVersions,
-  at: number,
-): Pick<RowModel, 'picked' | 'plate'> {
+function readOf(world: World, versions: KeyVersions, at: number): Found {
   const ts = timestampAt(world.transactions, at) ?? 0;
   const { value, commitTs, asked } = settledRead(world, versions, ts);
   if (asked !== null) {
     const found = value === null ? t('not found') : shown(value);
-    const says = t('locked: the read asks {asked}, and then finds {found}', {
-      asked: shown(asked),
-      found,
-    });
+    const key = shown(asked);
+    const says = t('locked: the read asks {asked}, and then finds {found}', { asked: key, found });
     return {
       picked: commitTs,
-      plate: { kind: 'ask', word: t('ask {asked}', { asked: shown(asked) }), says },
+      plate: { kind: 'ask', word: t('ask {asked}', { asked: key }), says },
     };
   }
   if (value !== null)
@@ -153,7 +145,7 @@ function readOf(
     const says = t('Loom no longer keeps this version');
     return { picked: null, plate: { kind: 'forgotten', word: '?', says } };
   }
-  return { picked: null, plate: noRow().plate };
+  return { picked: null, plate: nothing() };
 }
 
 /** A commit as the head of its column, and the row down to which its keys are tied. */
@@ -165,18 +157,15 @@ export interface CommitModel {
   readonly down: Bytes;
 }
 
-const lastKey = ({ keys }: Transaction): Bytes | null =>
-  keys.reduce<Bytes | null>(
-    (last, { key, end }) => (end === 'committed' && (last === null || key > last) ? key : last),
-    null,
-  );
-
 export function commitsIn(world: World, range: Range): CommitModel[] {
   return world.transactions.list
     .flatMap((txn): CommitModel[] => {
       const { name, startTs, commitTs, committedAt } = txn;
-      const down = lastKey(txn);
-      if (commitTs === null || committedAt === null || down === null) return [];
+      const down = txn.keys
+        .flatMap(({ key, end }) => (end === 'committed' ? key : []))
+        .toSorted()
+        .at(-1);
+      if (commitTs === null || committedAt === null || down === undefined) return [];
       const at = placeOf(world.transactions, commitTs);
       if (at === null || at < range.from || at > range.to) return [];
       return [{ at, name, startTs, down }];

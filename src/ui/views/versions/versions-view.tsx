@@ -15,15 +15,7 @@ import { ScrollingList, useDrag, useSight } from '../keys/picture-parts.tsx';
 import { RegionBox } from '../keys/region-parts.tsx';
 import { ReadLine, SafeGround, SafeWords, type ReadProps } from '../keys/time-axis.tsx';
 import { VersionsControls, VersionsHead } from './versions-head.tsx';
-import {
-  afterZoom,
-  barTop,
-  newAxis,
-  readingOf,
-  showing,
-  type Axis,
-  type AxisInput,
-} from './versions-layout.ts';
+import { afterZoom, barTop, newAxis, readingOf, showing, type Axis } from './versions-layout.ts';
 import {
   commitsIn,
   versionsShape,
@@ -57,17 +49,6 @@ function Empty() {
   );
 }
 
-/** The same one as long as nothing has moved: rows compare it. */
-function useAxis({ all: { from, to }, read, ...input }: AxisInput): Axis {
-  const { width, height, phone, keys, range } = input;
-  // Only on a phone the axis moves under the line.
-  const centre = phone ? read : 0;
-  return useMemo(
-    () => newAxis({ width, height, phone, keys, all: { from, to }, range, read: centre }),
-    [width, height, phone, keys, from, to, range, centre],
-  );
-}
-
 function Drawn({
   width,
   height,
@@ -80,7 +61,12 @@ function Drawn({
   const reading = readingOf(shape, chosen);
   const { read, first, last } = reading;
   const keys = shape.keys.filter(({ key }) => !hidden.includes(key));
-  const axis = useAxis({ width, height, phone, range, keys: keys.length, all, read });
+  // Only on a phone does the axis move under the line. Rows are drawn again when it changes.
+  const [middle, count] = [phone ? read : 0, keys.length];
+  const axis = useMemo(
+    () => newAxis({ width, height, phone, keys: count, all, range, read: middle }),
+    [width, height, phone, count, all, range, middle],
+  );
   const commits = useModel(
     (world) => commitsIn(world, axis.range),
     [axis.range.from, axis.range.to],

@@ -30,72 +30,75 @@ export interface Finding {
 
 /** Of each kind; the newest. */
 const MOST = 3;
+const newest = <T>(all: readonly T[]): T[] => all.slice(-MOST).toReversed();
 
 export function worthALook(world: World): Finding[] {
   const { list } = world.transactions;
   return [
-    ...writeConflicts(list)
-      .slice(-MOST)
-      .toReversed()
-      .map(({ loser, over }): Finding => {
-        const at = tsWord(world, loser.startTs);
-        const again = retryOf(list, loser);
-        const { name } = loser;
-        const winner = txnName(world, over.startTs);
-        const key = shown(over.key);
-        return {
-          id: `conflict:${loser.startTs}`,
-          kind: 'conflict',
-          title: t('Write conflict on {key}', { key }),
-          text: paragraph([
-            over.commitTs === null
-              ? t('{name} began at {at}, and {winner} changed {key}.', { name, at, winner, key })
-              : t('{name} began at {at}, and {winner} changed {key} at {ts}.', {
-                  name,
-                  at,
-                  winner,
-                  key,
-                  ts: tsWord(world, over.commitTs),
-                }),
-            again === null
-              ? t('{name} would have overwritten that change unseen, so it failed.', { name })
-              : t(
-                  '{name} would have overwritten that change unseen, so it failed and started over as {retry}.',
-                  { name, retry: again.name },
-                ),
-          ]),
-          at: placeOf(world.transactions, loser.startTs) ?? 0,
-          key: over.key,
-        };
-      }),
-    ...writeSkews(list)
-      .slice(-MOST)
-      .toReversed()
-      .map(([one, other]): Finding => {
-        const half = ({ txn, read, wrote }: SkewHalf) =>
-          t('{name} read {read} and changed {wrote}', {
-            name: txn.name,
-            read: shown(read),
-            wrote: shown(wrote),
-          });
-        return {
-          id: `skew:${one.txn.startTs}:${other.txn.startTs}`,
-          kind: 'skew',
-          title: t('Write skew on {keys}', { keys: keysWord([one.wrote, other.wrote].toSorted()) }),
-          text: t(
-            '{one}; {other}. Neither saw the other’s change. Snapshot isolation allows this.',
-            { one: half(one), other: half(other) },
-          ),
-          at: placeOf(world.transactions, one.txn.startTs) ?? 0,
-          key: one.wrote,
-        };
-      }),
+    ...newest(writeConflicts(list)).map((conflict) => conflictFinding(world, conflict)),
+    ...newest(writeSkews(list)).map((skew) => skewFinding(world, skew)),
     ...heldLocks(world)
       .filter(({ txn, isExpired }) => txn?.phase === 'abandoned' || isExpired)
       .slice(0, MOST)
       .map((held) => lockFinding(world, held)),
     ...collected(world),
   ];
+}
+
+function conflictFinding(
+  world: World,
+  { loser, over }: ReturnType<typeof writeConflicts>[number],
+): Finding {
+  const at = tsWord(world, loser.startTs);
+  const again = retryOf(world.transactions.list, loser);
+  const { name } = loser;
+  const winner = txnName(world, over.startTs);
+  const key = shown(over.key);
+  const ts = over.commitTs === null ? null : tsWord(world, over.commitTs);
+  return {
+    id: `conflict:${loser.startTs}`,
+    kind: 'conflict',
+    title: t('Write conflict on {key}', { key }),
+    text: paragraph([
+      ts === null
+        ? t('{name} began at {at}, and {winner} changed {key}.', { name, at, winner, key })
+        : t('{name} began at {at}, and {winner} changed {key} at {ts}.', {
+            name,
+            at,
+            winner,
+            key,
+            ts,
+          }),
+      again === null
+        ? t('{name} would have overwritten that change unseen, so it failed.', { name })
+        : t(
+            '{name} would have overwritten that change unseen, so it failed and started over as {retry}.',
+            { name, retry: again.name },
+          ),
+    ]),
+    at: placeOf(world.transactions, loser.startTs) ?? 0,
+    key: over.key,
+  };
+}
+
+function skewFinding(world: World, [one, other]: readonly [SkewHalf, SkewHalf]): Finding {
+  const half = ({ txn, read, wrote }: SkewHalf) =>
+    t('{name} read {read} and changed {wrote}', {
+      name: txn.name,
+      read: shown(read),
+      wrote: shown(wrote),
+    });
+  return {
+    id: `skew:${one.txn.startTs}:${other.txn.startTs}`,
+    kind: 'skew',
+    title: t('Write skew on {keys}', { keys: keysWord([one.wrote, other.wrote].toSorted()) }),
+    text: t('{one}; {other}. Neither saw the other’s change. Snapshot isolation allows this.', {
+      one: half(one),
+      other: half(other),
+    }),
+    at: placeOf(world.transactions, one.txn.startTs) ?? 0,
+    key: one.wrote,
+  };
 }
 
 /** A transfer that starts over gives its next attempt a number: `A`, `A-2`. */
