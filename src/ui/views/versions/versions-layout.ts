@@ -28,7 +28,7 @@ export interface Axis extends TimeAxis {
   readonly top: number;
 }
 
-interface AxisInput {
+export interface AxisInput {
   readonly width: number;
   readonly height: number;
   readonly phone: boolean;

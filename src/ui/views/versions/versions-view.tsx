@@ -15,7 +15,15 @@ import { ScrollingList, useDrag, useSight } from '../keys/picture-parts.tsx';
 import { RegionBox } from '../keys/region-parts.tsx';
 import { ReadLine, SafeGround, SafeWords, type ReadProps } from '../keys/time-axis.tsx';
 import { VersionsControls, VersionsHead } from './versions-head.tsx';
-import { afterZoom, barTop, newAxis, readingOf, showing, type Axis } from './versions-layout.ts';
+import {
+  afterZoom,
+  barTop,
+  newAxis,
+  readingOf,
+  showing,
+  type Axis,
+  type AxisInput,
+} from './versions-layout.ts';
 import {
   commitsIn,
   versionsShape,
@@ -49,6 +57,15 @@ function Empty() {
   );
 }
 
+/** Rows are drawn again when the axis changes. Only on a phone does it move under the line. */
+function useAxis({ width, height, phone, keys, all, range, read }: AxisInput): Axis {
+  const middle = phone ? read : 0;
+  return useMemo(
+    () => newAxis({ width, height, phone, keys, all, range, read: middle }),
+    [width, height, phone, keys, all, range, middle],
+  );
+}
+
 function Drawn({
   width,
   height,
@@ -61,12 +78,7 @@ function Drawn({
   const reading = readingOf(shape, chosen);
   const { read, first, last } = reading;
   const keys = shape.keys.filter(({ key }) => !hidden.includes(key));
-  // Only on a phone does the axis move under the line. Rows are drawn again when it changes.
-  const [middle, count] = [phone ? read : 0, keys.length];
-  const axis = useMemo(
-    () => newAxis({ width, height, phone, keys: count, all, range, read: middle }),
-    [width, height, phone, count, all, range, middle],
-  );
+  const axis = useAxis({ width, height, phone, range, keys: keys.length, all, read });
   const commits = useModel(
     (world) => commitsIn(world, axis.range),
     [axis.range.from, axis.range.to],
