@@ -169,7 +169,7 @@ function doubtWishes({ facts: { subject }, narrow }: MergeProps, { doubt }: Merg
     epoch,
   });
   const texts = [
-    `${finds}\n${t('This merge can never finish.')}`,
+    [finds, t('This merge can never finish.')].join('\n'),
     finds,
     t('Not epoch {epoch}', { epoch }),
   ];

@@ -104,7 +104,7 @@ export function keyBars(
     const plain = valueWords(value);
     return uncovered({ from: at, to: values[i + 1]?.at ?? Infinity }, locked).map((part): Bar => ({
       ...part,
-      key: `value ${part.from}`,
+      key: `${i} ${part.from}`,
       hue: 'cloth',
       look: 'key',
       labels: isKept ? [t('still {value}', { value: plain }), plain] : [plain],
@@ -113,7 +113,7 @@ export function keyBars(
     }));
   });
   const lockBars = locks.map(({ client, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
-    key: `${startTs} ${from}`,
+    key: `${startTs}/${from}`,
     from,
     to: to ?? round.to,
     hue: 'lock',
