@@ -64,7 +64,7 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
   await versions.first().focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(inside).toContainText('with its bits inverted');
+  await expect(inside).toContainText('Its bits are inverted');
   await expect(inside.getByRole('button', { name: /commit joe/, pressed: true })).toBeVisible();
   await inside.getByRole('button', { name: /eve = 5/ }).click();
   await expect(inside.locator('.inside-row [data-linked]')).toHaveText(/^eve5$/);

@@ -53,8 +53,9 @@ export function insideRow(world: World, cf: Cf, row: DiskRow): InsideRow {
   if (ts !== undefined)
     parts.push([
       hexOf(key.slice(bound.length)),
-      t('timestamp {ts} with its bits inverted, so a newer one sorts first', {
-        ts: tsWord(world, ts),
+      t('@{short} is timestamp {ts}. Its bits are inverted, so a newer one sorts first.', {
+        short: tsWord(world, ts),
+        ts: String(ts),
       }),
     ]);
   const id = [cf, stored[0], durability === 'removed'].join();
@@ -123,5 +124,5 @@ function defaultRow(world: World, { key, value }: DiskRow): Decoded {
   const raw = decodeRawValue(value);
   const name = shown(userKey);
   const note = t('{name} is a raw key, so it has no versions.', { name });
-  return { userKey, name, says: raw === null ? t('deleted') : shown(raw), note };
+  return { userKey, name, says: raw === null ? t('raw key, deleted') : shown(raw), note };
 }

@@ -44,7 +44,7 @@ export interface Inside {
   /** This sentence replaces everything below if there is nothing to show. */
   readonly nothing: string | null;
   readonly role: string;
-  /** What a power cut would take now. Null while the store is down. */
+  /** What a power cut would take now, or what a store that is down has still to apply. */
   readonly waiting: string | null;
   readonly vote: string;
   readonly isVoteSynced: boolean;
@@ -99,7 +99,7 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
     isDown,
     nothing: nothingWords(world, disk),
     role: roleWords(world, store, replica),
-    waiting: isDown ? null : waitingWords(disk),
+    waiting: isDown ? restartWords(applied, log.at(-1)?.index ?? 0) : waitingWords(disk),
     vote: voteWords(world, disk, hardState.written),
     isVoteSynced: isVoteSynced(disk),
     progress:
@@ -152,6 +152,13 @@ function roleWords(world: World, store: NodeId, replica: Replica | undefined): s
     ? t('follower, with no leader')
     : t('follower of {leader}', { leader: nodeName(leader) });
 }
+
+const restartWords = (applied: number, last: number): string | null =>
+  last > applied
+    ? t('Its rows end at entry {applied}. After a restart, it applies the log from there.', {
+        applied,
+      })
+    : null;
 
 function waitingWords(disk: ReplicaDisk): string {
   const { entries, rows } = disk.unsynced;

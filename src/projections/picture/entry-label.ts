@@ -46,7 +46,9 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
   delete: ({ key }, most) => t('delete {keys}', { keys: clipped(key, most) }),
   cas: ({ key }, most) => t('swap {key}', { key: clipped(key, most) }),
   batch: ({ writes }) =>
-    t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
+    writes.every(([, value]) => value === null)
+      ? t('delete {keys}', { keys: briefKeys(writes.map(([key]) => key)) })
+      : t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': () => t('delete a range'),
   txn: ({ does, keys }) =>
     does === 'collect'

@@ -59,7 +59,9 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
           }
         />
       )}
-      {inside !== null && (
+      {inside === null ? (
+        <p className="inside-nothing">{t('Reading the disk…')}</p>
+      ) : (
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
           <Head inside={inside} choose={choose} />
           {inside.nothing === null ? (
