@@ -66,10 +66,9 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
     <Sheet width={room.width} height={layout.height} controls={handles}>
       {layout.titleY !== null && (
         <Title
-          x={4}
           y={layout.titleY}
-          width={room.width - 8}
-          size={narrow ? 15 : 20}
+          width={room.width}
+          narrow={narrow}
           about={t('time runs to the right')}
         >
           {t('Each store’s timer')}

@@ -33,3 +33,7 @@ export interface DrawingProps<Facts> {
 }
 
 export const leastType = (narrow: boolean): number => (narrow ? 12 : 14);
+
+/** The instant that a handle sets, if its values are milliseconds after its fork. */
+export const instantOf = ({ fork }: Held, value: HandleValue | null): Micros =>
+  fork + 1000 * Number(value);

@@ -21,16 +21,14 @@ interface NameCardProps extends Named {
   readonly box: Box;
   readonly narrow: boolean;
   readonly isMarked: boolean;
-  /** The name stands in the first line of a card that holds more. */
-  readonly isHeading?: boolean;
 }
 
 /** `StoreCard` sets the name this much larger than the status. */
 const NAME = 1.35;
 
 export function NameCard(props: NameCardProps): ReactNode {
-  const { name, status, look, refs, box, narrow, isMarked, isHeading = false } = props;
-  const isTall = !narrow && !isHeading && box.height >= 60;
+  const { name, status, look, refs, box, narrow, isMarked } = props;
+  const isTall = !narrow && box.height >= 60;
   const small = leastType(narrow) + (isTall ? 1 : 0);
   if (look === 'key')
     return (
@@ -57,9 +55,7 @@ export function NameCard(props: NameCardProps): ReactNode {
           name={name}
           words={words}
           data-stacked={isTall || undefined}
-        >
-          {isHeading && <div />}
-        </StoreCard>
+        />
       </Placed>
     </Thing>
   );

@@ -4,7 +4,6 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import { PATHS, type IconName } from '../../../components/icon.tsx';
-import { Patterns } from '../../../drawing/patterns.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../components/use-size.ts';
 import { lighting, useMarks } from '../../../state/selection/marks-store.ts';
@@ -19,7 +18,6 @@ interface SheetProps extends Size {
 export function Sheet({ width, height, children, controls }: SheetProps) {
   return (
     <svg className="figure-sheet" width={width} height={height} role="presentation">
-      <Patterns prefix="figure" />
       <g aria-hidden="true">{children}</g>
       {controls}
     </svg>
@@ -79,22 +77,11 @@ export interface LabelProps extends Point {
   /** `on` is the color for text on a solid tile of the hue. */
   readonly ink?: 'hue' | 'on' | 'muted';
   readonly hue?: Hue;
-  readonly isCode?: boolean;
   readonly children: string;
 }
 
 /** One line of text, with its middle at `y`. */
-export function Label({
-  x,
-  y,
-  size,
-  weight = 400,
-  anchor,
-  ink,
-  hue,
-  isCode,
-  children,
-}: LabelProps) {
+export function Label({ x, y, size, weight = 400, anchor, ink, hue, children }: LabelProps) {
   return (
     <text
       className="figure-label"
@@ -105,7 +92,6 @@ export function Label({
       textAnchor={anchor}
       data-ink={ink}
       data-tone={hue}
-      data-code={isCode === true || undefined}
     >
       {children}
     </text>
@@ -138,11 +124,16 @@ export function Tile({ hue, look, isMarked, radius = 5, x, y, width, height }: T
   );
 }
 
-/** A figure's title, and beside it how to read the figure if there is room. */
-export function Title(
-  props: Point & { width: number; size: number; about?: string; children: string },
-) {
-  const { x, y, width, size, about, children } = props;
+interface TitleProps extends Partial<Point> {
+  readonly width: number;
+  readonly narrow: boolean;
+  /** How to read the figure. It stands beside the title if there is room. */
+  readonly about: string | undefined;
+  readonly children: string;
+}
+
+export function Title({ narrow, x = 2, y = narrow ? 9 : 14, width, about, children }: TitleProps) {
+  const size = narrow ? 15 : 20;
   const after = textWidth(children, size, true) + 10;
   const aboutSize = Math.max(12, size - 5);
   return (

@@ -138,7 +138,7 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
           x={layout.cards.x}
           y={layout.title}
           width={layout.side.x + (side === 'data' ? layout.side.width : 0) - layout.cards.x}
-          size={20}
+          narrow={false}
           about={aboutWords(facts)}
         >
           {read === null ? t('Logs') : t('Logs and data')}

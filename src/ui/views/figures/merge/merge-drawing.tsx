@@ -38,13 +38,7 @@ export function MergeDrawing(props: MergeProps): ReactNode {
   ));
   return (
     <Sheet width={room.width} height={layout.height} controls={controls}>
-      <Title
-        x={2}
-        y={narrow ? 9 : 14}
-        width={room.width}
-        size={narrow ? 15 : 20}
-        about={aboutWords(props)}
-      >
+      <Title width={room.width} narrow={narrow} about={aboutWords(props)}>
         {MERGE.title()}
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (

@@ -5,7 +5,7 @@ import type { MergeFacts } from '../../../../projections/figures/merge/merge-fac
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
-import type { DrawingProps, Held } from '../kit/drawing.ts';
+import { instantOf, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
 import { areaOf, layOutLanes, type LanesLayout } from '../kit/lanes-layout.ts';
 import { clientLanes } from './merge-lanes.ts';
@@ -47,8 +47,6 @@ const MEASURES = {
 
 const ROW = { least: 20, most: 96 };
 const HEAD = { least: 42, most: 104 };
-
-const instantOf = ({ fork }: Held, value: HandleValue): Micros => fork + 1000 * Number(value);
 
 /** The axis goes on beyond the present until the newest box has room for its name. */
 function endOf({ facts, handles, narrow }: MergeProps): Micros {
@@ -136,7 +134,7 @@ export function layOutMerge(props: MergeProps): MergeLayout {
       : (rows[rowOf(facts, held)]?.box.y ?? bottom) - (head + pad) / 2;
     const own = clients.lanes.find(({ key }) => key === held.of);
     const aside = handleSize(held.label(held.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
-    const at = x(instantOf(held, held.value ?? 0));
+    const at = x(instantOf(held, held.value));
     return {
       held,
       spot: (value) => ({ x: x(instantOf(held, value)) + aside, y }),

@@ -57,7 +57,7 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
   const radius = isMarked('mark:lost') && !narrow ? 11 : 8;
   return (
     <g data-round={round.way ?? undefined}>
-      <Title x={5} y={titleY} width={room.width - 5} size={narrow ? 15 : 20} about={about}>
+      <Title y={titleY} width={room.width} narrow={narrow} about={about}>
         {title}
       </Title>
       <TimeAxis layout={lanes} y={axisY} zero={round.from} avoid={avoid} />

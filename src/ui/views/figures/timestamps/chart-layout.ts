@@ -10,19 +10,16 @@ import type {
 import type { TimestampsFacts } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
-import type { Held } from '../kit/drawing.ts';
+import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
 
 type Scale = ScaleLinear<number, number>;
 
-export interface ChartAsk {
-  readonly facts: TimestampsFacts;
+export interface ChartAsk extends DrawingProps<TimestampsFacts> {
   readonly oracle: Oracle;
   readonly x: Scale;
   readonly top: number;
   readonly bottom: number;
-  readonly narrow: boolean;
-  readonly isMarked: (ref: string) => boolean;
   readonly held: Held | undefined;
 }
 

@@ -5,13 +5,14 @@ import {
   unsolved,
   type TimestampsFacts,
 } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
-import type { DrawingProps } from '../kit/drawing.ts';
+import { grown } from '../../../drawing/geometry.ts';
+import { instantOf, type DrawingProps } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { TimestampsChart } from './timestamps-chart.tsx';
-import { instantOfValue, layOutTimestamps } from './timestamps-layout.ts';
+import { layOutTimestamps } from './timestamps-layout.ts';
 
 function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): string {
   if (hidesNewest) return t('the newest is hidden');
@@ -19,8 +20,8 @@ function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): 
   return narrow ? t('in milliseconds') : t('in milliseconds, rising with time');
 }
 
-export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<TimestampsFacts>) {
-  const { room, narrow, isMarked } = props;
+export function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
+  const { room, narrow, isMarked, isSecret } = props;
   const facts = isSecret ? unsolved(props.facts) : props.facts;
   const { axis, lanes, chart, chartNotes, moment, clock, rail, height } = layOutTimestamps({
     ...props,
@@ -31,14 +32,14 @@ export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<Timestamp
   const [left = 0, right = 0] = x.range();
   const now = x(facts.now);
   const isOverlapMarked = isMarked('mark:overlap');
-  const held = moment && x(instantOfValue(moment, moment.value ?? 0));
+  const held = moment && x(instantOf(moment, moment.value));
   const heldLane = layout.lanes.find(({ key }) => key === moment?.of);
   const controls = (
     <>
       {moment !== undefined && (
         <Handle
           held={moment}
-          spot={(value) => ({ x: x(instantOfValue(moment, value)), y: rail })}
+          spot={(value) => ({ x: x(instantOf(moment, value)), y: rail })}
           narrow={narrow}
           within={room.width}
         />
@@ -50,13 +51,7 @@ export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<Timestamp
   );
   return (
     <Sheet width={room.width} height={height} controls={controls}>
-      <Title
-        x={0}
-        y={narrow ? 9 : 14}
-        width={room.width}
-        size={narrow ? 15 : 20}
-        about={aboutWords(facts, narrow)}
-      >
+      <Title width={room.width} narrow={narrow} about={aboutWords(facts, narrow)}>
         {facts.oracle === null ? t('Leaders and their leases') : t('Timestamps given out')}
       </Title>
       {chart !== null && (
@@ -70,15 +65,8 @@ export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<Timestamp
       {held !== undefined && heldLane !== undefined && (
         <Line from={{ x: held, y: heldLane.y }} to={{ x: held, y: rail }} kind="dashed" />
       )}
-      {notes.map(({ x: start, y, width, height: high }, i) => (
-        <rect
-          key={i}
-          className="timestamps-clearing"
-          x={start - 4}
-          y={y}
-          width={width + 8}
-          height={high}
-        />
+      {notes.map((note, i) => (
+        <rect key={i} className="timestamps-clearing" {...grown(note, 4, 0)} />
       ))}
       {overlap !== null && (
         <Thing refs={['mark:overlap']}>
@@ -95,8 +83,8 @@ export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<Timestamp
       {answers.map((answer, i) => (
         <Arrow key={i} {...answer} />
       ))}
-      {badges.map(({ key, refs, ...badge }) => (
-        <Thing key={key} refs={refs}>
+      {badges.map((badge, i) => (
+        <Thing key={i} refs={badge.refs}>
           <Badge {...badge} />
         </Thing>
       ))}

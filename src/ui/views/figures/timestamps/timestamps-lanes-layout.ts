@@ -22,7 +22,7 @@ import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
 import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';
 import type { IconName } from '../../../components/icon.tsx';
-import { leastType } from '../kit/drawing.ts';
+import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import {
   labelLanes,
   layOutLanes,
@@ -34,20 +34,15 @@ import type { Named } from '../kit/name-card.tsx';
 import type { Note, Wish } from '../kit/notes.tsx';
 import type { Look } from '../kit/sheet.tsx';
 
-export interface LanesAsk {
-  readonly facts: TimestampsFacts;
+export interface LanesAsk extends DrawingProps<TimestampsFacts> {
   readonly parties: readonly Party[];
   readonly top: number;
-  readonly width: number;
   /** The height of a lane together with its gap. */
   readonly pitch: number;
   readonly to: Micros;
-  readonly narrow: boolean;
-  readonly isMarked: (ref: string) => boolean;
 }
 
 interface PlacedBadge extends Point {
-  readonly key: string;
   readonly instant: Instant;
   readonly icon: IconName;
   readonly hue: Hue;
@@ -216,8 +211,7 @@ function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): P
       (other) => Math.hypot(other.x - spot.x, other.y - spot.y) < other.radius + radius - 4,
     );
     const isUndone = kind === 'died' && badges.some((other) => isRestartOf(instant, other.instant));
-    if (!isHidden && !isUndone)
-      badges.push({ ...spot, key: `${node}/${kind}/${at}`, instant, icon, hue, radius, refs });
+    if (!isHidden && !isUndone) badges.push({ ...spot, instant, icon, hue, radius, refs });
   }
   return badges;
 }
@@ -273,13 +267,13 @@ const overlapWish = ({ isMarked }: LanesAsk, box: Box): Wish => ({
 });
 
 export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
-  const { facts, parties, top, width, to, narrow } = ask;
+  const { facts, parties, top, room, to, narrow } = ask;
   const lanes = parties.map((party) => laneOf(ask, party));
   const nameWidth = narrow ? 66 : 132;
   const layout = layOutLanes({
     left: 0,
     top,
-    width,
+    width: room.width,
     narrow,
     from: facts.from,
     to,

@@ -4,25 +4,21 @@ import type {
   Party,
   TimestampsFacts,
 } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
-import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { DrawingProps, Held } from '../kit/drawing.ts';
+import { instantOf, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { axisEnd } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
 import { layOutChart } from './chart-layout.ts';
 import { chartNotes } from './chart-notes.ts';
 import { layOutTimestampsLanes } from './timestamps-lanes-layout.ts';
 
-type Props = Omit<DrawingProps<TimestampsFacts>, 'isSecret'>;
+type Props = DrawingProps<TimestampsFacts>;
 
 const LEAST_PITCH = 27;
 const LEAST_CHART = 130;
 const LEAST_SPAN: Micros = 2_000_000;
 /** The axis leaves this much time after a handle's last value, so that it does not grow during a drag. */
 const AFTERMATH: Micros = 1_200_000;
-
-export const instantOfValue = ({ fork }: Held, value: HandleValue): Micros =>
-  fork + Number(value) * 1000;
 
 function partiesOf({ facts, room, isMarked }: Props): Party[] {
   const { servers, clients, spans, oracle } = facts;
@@ -34,13 +30,13 @@ function partiesOf({ facts, room, isMarked }: Props): Party[] {
 }
 
 function endOf({ from, now, spans }: TimestampsFacts, moment: Held | undefined): Micros {
-  const reach = moment?.values.map((value) => instantOfValue(moment, value) + AFTERMATH) ?? [];
+  const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
   const last = Math.max(from + LEAST_SPAN, now + (now - from) / 20, ...spans.map(({ to }) => to));
   return axisEnd(from, Math.max(last, ...reach));
 }
 
 export function layOutTimestamps(props: Props) {
-  const { facts, room, narrow, isMarked, handles } = props;
+  const { facts, room, narrow, handles } = props;
   const { oracle } = facts;
   const parties = partiesOf(props);
   const moment = handles.find(({ place }) => place === 'time');
@@ -54,20 +50,10 @@ export function layOutTimestamps(props: Props) {
   const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
   const axis = head + chartHeight;
   const to = endOf(facts, moment);
-  const { width } = room;
   const top = axis + AXIS + 4;
-  const lanes = layOutTimestampsLanes({ facts, parties, top, width, pitch, to, narrow, isMarked });
+  const lanes = layOutTimestampsLanes({ ...props, parties, top, pitch, to });
   const { x, bottom } = lanes.layout;
-  const ask = oracle && {
-    facts,
-    oracle,
-    x,
-    top: head - 4,
-    bottom: axis,
-    narrow,
-    isMarked,
-    held: clock,
-  };
+  const ask = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
   const chart = ask && layOutChart(ask);
   return {
     axis,
