@@ -9,20 +9,20 @@ import { useSplitAim } from '../../state/selection/aim-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../state/selection/why-marks.ts';
-import { boxIn, clamp, idOf } from './layout/layout.ts';
+import { boxIn, idOf } from './layout/layout.ts';
 import { linesOf, type Drawn } from './layout/lines.ts';
-import { pathOf, routesOf } from './layout/routes.ts';
+import { routesOf } from './layout/routes.ts';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { styleOf } from './parts/place.ts';
-import { ReplicaTable, RowBands } from './parts/replica-table.tsx';
-import { StoreFrames, StoreGroups } from './parts/stores.tsx';
+import { ReplicaTable } from './parts/replica-table.tsx';
+import { StoreFrames } from './parts/stores.tsx';
 import { TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
 import { useCosts } from './use-costs.ts';
-import { pointIn, useDrag, type Drag } from './use-drag.ts';
+import { pointIn, useDrag } from './use-drag.ts';
 import { extrasNow, useExtras, withExtras } from './use-extras.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
@@ -74,9 +74,9 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       {...clicks}
     >
       <div className="cluster-ground" />
-      <StoreGroups {...drawn} />
+      {extras && <extras.StoreGroups {...drawn} />}
       <StoreFrames {...drawn} />
-      <RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />
+      {extras && <extras.RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />}
       {rows.length < overview.rows.length && extras && (
         <extras.Stripes {...drawn} remarks={remarks} />
       )}
@@ -100,7 +100,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         )}
       </LineLayer>
       {tags && <TagLayer tags={tags} boxes={layout.boxes} />}
-      {drag !== null && <DragLine drag={drag} width={plan.width} />}
+      {drag !== null && extras && <extras.DragLine drag={drag} width={plan.width} />}
     </div>
   );
 });
@@ -145,22 +145,4 @@ function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
     ...glide.leaving.map((card) => ghost(idOf.card(card), card.status, 1 - part ** 2)),
     ...glide.elected.map((region) => ghost(idOf.leader(region), 'handover', 0.7 * (1 - part))),
   ];
-}
-
-const DROP_WIDTH = 280;
-
-function DragLine({ drag, width }: { readonly drag: Drag; readonly width: number }): ReactNode {
-  const { from, to, tone, words } = drag;
-  const left = clamp(0, to.x - DROP_WIDTH / 2, width - DROP_WIDTH);
-  return (
-    <div className="cluster-drag" data-tone={tone}>
-      <svg className="cluster-layer" aria-hidden="true">
-        <path d={pathOf([from, to])} />
-        <circle cx={to.x} cy={to.y} r={6} />
-      </svg>
-      <p role="status" style={{ left, top: to.y - 32, width: DROP_WIDTH }}>
-        {words}
-      </p>
-    </div>
-  );
 }

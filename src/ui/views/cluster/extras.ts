@@ -7,4 +7,6 @@ export { choose, touch } from '../../actions/touch.ts';
 export { costsOf } from './costs.ts';
 export { KeyZoom } from './key-zoom.tsx';
 export { Actors } from './parts/actors.tsx';
+export { RowBands, StoreGroups } from './parts/backdrop.tsx';
+export { DragLine } from './parts/drag-line.tsx';
 export { closedRows, Stripes } from './parts/stripes.tsx';

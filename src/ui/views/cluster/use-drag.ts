@@ -4,21 +4,17 @@ import { useEffect, useRef, useState, type PointerEvent as ReactPointerEvent } f
 import { t } from '../../../language/translate.ts';
 import type { Dragged, Drop } from '../../actions/drops.ts';
 import { targetOf } from '../../actions/thing-element.ts';
-import { lengthOf, type Point, type Segment } from '../../drawing/geometry.ts';
+import { lengthOf, type Point } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
+import type { Drag } from './parts/drag-line.tsx';
 import { extrasNow } from './use-extras.ts';
 
 /** A pointer that moves less than this is clicking. */
 export const STILL_PX = 6;
-
-export interface Drag extends Segment {
-  readonly words: string;
-  readonly tone: 'plain' | 'replication' | 'fault';
-}
 
 type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
 

@@ -27,7 +27,7 @@ import {
 } from '../../state/lesson/scene-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
 import type { Arrow } from './layout/lines.ts';
-import { hasQuestionAhead } from './parts/stores.tsx';
+import { hasQuestionAhead } from './parts/backdrop.tsx';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 

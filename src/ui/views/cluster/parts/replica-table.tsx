@@ -10,10 +10,9 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { cardRoom } from '../layout/cards-layout.ts';
 import { tileIds } from '../layout/glide.ts';
-import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { nameBox } from '../layout/routes.ts';
-import { styleOf } from './place.ts';
 import { ReplicaCard, type CardStyle } from './replica-card.tsx';
 import { RowName } from './row-name.tsx';
 import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
@@ -85,47 +84,4 @@ export function ReplicaTable(props: Props): ReactNode {
       ))}
     </div>
   );
-}
-
-interface BandsProps extends Drawn {
-  readonly remarks: Props['remarks'];
-  readonly pointedAt: readonly RegionId[];
-}
-
-/** What lies behind whole rows: their heat, a lesson's mark, and the border between the two kinds of keys. */
-export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): ReactNode {
-  const rows = overview.rows.filter(({ startKey }) => layout.boxes.has(idOf.row(startKey)));
-  return rows.flatMap(({ region, startKey, space }, i) => {
-    const box = boxIn(layout.boxes, idOf.row(startKey));
-    const kind = remarks[region]?.kind;
-    const isTinted = kind === 'hot' || kind === 'cost';
-    const lift = box.height > layout.plan.card.height ? 8 : 0;
-    return [
-      (isTinted || pointedAt.includes(region)) && (
-        <div
-          key={idOf.row(startKey)}
-          className="row-band"
-          style={styleOf({
-            ...box,
-            x: box.x - 8,
-            y: box.y - lift,
-            width: box.width + 16,
-            height: box.height - lift / 2,
-          })}
-          data-tinted={isTinted || undefined}
-          data-mark={kind === 'hot' ? 'heat' : undefined}
-          data-names={`region:r${region}`}
-        />
-      ),
-      space !== null && space !== rows[i - 1]?.space && (
-        <p
-          key={space}
-          className="row-space"
-          style={styleOf({ ...box, y: box.y - CAPTION, height: CAPTION })}
-        >
-          <span>{space === 'raw' ? t('Raw keys') : t('Transactional keys')}</span>
-        </p>
-      ),
-    ].filter(Boolean);
-  });
 }

@@ -1,0 +1,149 @@
+// What lies behind the stores and the rows: the sides of a partition, the zones, and the bands of whole rows.
+
+import { range } from 'd3';
+import { Fragment, type ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Remark } from '../../../../projections/picture/parts.ts';
+import { duration } from '../../../../projections/state/format.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { Icon } from '../../../components/icon.tsx';
+import { type Box, grown, type Point } from '../../../drawing/geometry.ts';
+import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
+import { around } from '../layout/glide.ts';
+import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { pathOf } from '../layout/routes.ts';
+import { styleOf } from './place.ts';
+
+/** What a side can do, or which write is doomed, would give away the answer. */
+export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
+  scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
+
+export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
+  const { groups, groupedBy } = overview;
+  const isSecret = useScene(hasQuestionAhead) && plan.tear !== undefined;
+  if (groupedBy === 'nothing') return null;
+  const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
+  return areas.map((area, i) => {
+    const { captions: all = [], delay = null, stores = [], company, ability } = groups[i] ?? {};
+    const captions = isSecret ? all.slice(-1) : all;
+    const before = areas[i - 1];
+    const x = before === undefined ? area.x : before.x + before.width;
+    const gap = { ...around(areas), x, width: area.x - x };
+    const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
+    return (
+      <Fragment key={stores[0]}>
+        {groupedBy === 'zone' && (
+          <div className="zone-frame" style={styleOf(grown(around([area, caption]), 4))} />
+        )}
+        <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
+          <span>{fitting(captions, plan.tear ? 18 : 14, area.width - 8)}</span>
+        </p>
+        {company !== undefined && !plan.tear?.partsActors && (
+          <p
+            className="store-group ellipsis"
+            style={styleOf({ ...caption, y: caption.y - CAPTION })}
+          >
+            <span>{company}</span>
+          </p>
+        )}
+        {ability && plan.tear && !isSecret && (
+          <p
+            className="store-group ellipsis"
+            style={styleOf({ ...caption, y: area.y + area.height + 4 })}
+            data-tone={ability.tone}
+          >
+            {fitting(ability.wordings, 18, area.width - 8)}
+          </p>
+        )}
+        {groupedBy === 'side' && before && (
+          <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />
+        )}
+        {delay !== null && !overview.hasDelaysOnArcs && (
+          <p
+            className="zone-delay"
+            style={styleOf(delayBox(gap, plan.storeHead))}
+            data-upright={gap.width < WIDE_GAP || undefined}
+          >
+            {duration(delay)}
+          </p>
+        )}
+      </Fragment>
+    );
+  });
+}
+
+const WIDE_GAP = 58;
+
+/** In a narrow gap, the delay stands upright beside the heads, where no row has its name. */
+const delayBox = (gap: Box, head: number): Box =>
+  gap.width < WIDE_GAP
+    ? { ...gap, y: gap.y - CAPTION, height: CAPTION + head - 4 }
+    : { ...grown(gap, -4), height: gap.height / 2 };
+
+function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
+  // The messages of each side travel in the outer quarters of the gap.
+  const half = gap.width >= 240 ? 36 : 2;
+  const middle = gap.x + gap.width / 2;
+  const edge = (x: number): Point[] =>
+    range(top, gap.y + gap.height, 14).map((y, i) => ({ x: x + (i % 2 === 0 ? 4 : -4), y }));
+  const outline = [...edge(middle - half), ...edge(middle + half).toReversed()];
+  return (
+    <>
+      <svg className="cluster-layer" aria-hidden="true">
+        <path className="cluster-tear" d={`${pathOf(outline)}Z`} data-mark="tear" />
+      </svg>
+      {/* If the tear ends below the clients, some of them may reach both sides. */}
+      {half > 2 && top === 0 && (
+        <p className="tear-words" style={styleOf({ ...gap, x: middle - 30, width: 60 })}>
+          <Icon name="close" />
+          {t('Nothing gets across')}
+        </p>
+      )}
+    </>
+  );
+}
+
+interface BandsProps extends Drawn {
+  readonly remarks: Readonly<Record<RegionId, Remark>>;
+  readonly pointedAt: readonly RegionId[];
+}
+
+/** What lies behind whole rows: their heat, a lesson's mark, and the border between the two kinds of keys. */
+export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): ReactNode {
+  const rows = overview.rows.filter(({ startKey }) => layout.boxes.has(idOf.row(startKey)));
+  return rows.flatMap(({ region, startKey, space }, i) => {
+    const box = boxIn(layout.boxes, idOf.row(startKey));
+    const kind = remarks[region]?.kind;
+    const isTinted = kind === 'hot' || kind === 'cost';
+    const lift = box.height > layout.plan.card.height ? 8 : 0;
+    return [
+      (isTinted || pointedAt.includes(region)) && (
+        <div
+          key={idOf.row(startKey)}
+          className="row-band"
+          style={styleOf({
+            ...box,
+            x: box.x - 8,
+            y: box.y - lift,
+            width: box.width + 16,
+            height: box.height - lift / 2,
+          })}
+          data-tinted={isTinted || undefined}
+          data-mark={kind === 'hot' ? 'heat' : undefined}
+          data-names={`region:r${region}`}
+        />
+      ),
+      space !== null && space !== rows[i - 1]?.space && (
+        <p
+          key={space}
+          className="row-space"
+          style={styleOf({ ...box, y: box.y - CAPTION, height: CAPTION })}
+        >
+          <span>{space === 'raw' ? t('Raw keys') : t('Transactional keys')}</span>
+        </p>
+      ),
+    ].filter(Boolean);
+  });
+}
