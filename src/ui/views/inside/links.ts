@@ -49,5 +49,18 @@ export function revealLinked(root: HTMLElement | null, followsNewest: boolean): 
   }
 }
 
+/** On a small screen the rows are below the fold, so the whole view scrolls to one that is open or that a lesson names. */
+export function revealRow(root: HTMLElement | null, name: string | undefined): void {
+  const view = root?.closest('.inside');
+  const tiles = [...(root?.querySelectorAll<HTMLElement>('.inside-row > button') ?? [])];
+  const tile = tiles.find(
+    ({ ariaPressed, dataset }) => ariaPressed === 'true' || dataset['names'] === name,
+  );
+  const row = tile?.parentElement?.getBoundingClientRect();
+  if (!view || !row) return;
+  const { top, bottom } = view.getBoundingClientRect();
+  view.scrollTop += beyond(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
+}
+
 /** How far to scroll so that a thing shows. If it is too large, its start shows. */
 const beyond = (start: number, end: number): number => Math.min(start, Math.max(0, end));

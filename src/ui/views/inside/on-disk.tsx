@@ -16,7 +16,7 @@ import { focusByArrows } from '../../components/arrow-focus.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
-import { drawLinks, revealLinked } from './links.ts';
+import { drawLinks, revealLinked, revealRow } from './links.ts';
 
 /** An entry by its index, or a row by its id. */
 type Picked = number | string | null;
@@ -47,6 +47,9 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
   const root = useRef<HTMLDivElement>(null);
   const revealed = useRef('');
+  const namedRow = useScene((state) =>
+    highlightShown(state).find((ref) => /^(?:key|lock):/.test(ref)),
+  );
   useLayoutEffect(() => {
     // Between such changes, the lists stay where you scrolled them.
     const occasion = [entry?.index, picked, log.at(-1)?.index, width].join();
@@ -54,6 +57,9 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
     revealed.current = occasion;
     drawLinks(root.current);
   });
+  useLayoutEffect(() => {
+    if (typeof picked !== 'number') revealRow(root.current, namedRow);
+  }, [picked, namedRow]);
   return (
     <div className="inside-disk" ref={root} onScrollCapture={() => drawLinks(root.current)}>
       <h3>
