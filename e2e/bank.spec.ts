@@ -178,7 +178,7 @@ test('without the bank, a selected transfer has its steps, its totals and the pl
 test('a phone shows both accounts in a lesson and in a challenge', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [scene, sign] of [
-    ['txn-two-keys&step=4', 'Once ann is committed.'],
+    ['txn-two-keys&step=5', 'c1 does not wait for bob.'],
     ['wrong-total&step=2', 'Kill c1 at a step'],
   ] as const) {
     await openLoom(page, `?host=one&storage=memory&scene=${scene}`);

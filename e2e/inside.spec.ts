@@ -45,7 +45,9 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
     for (const line of lines)
       expect(await page.evaluate((it) => window.lab.run(it), line)).toMatchObject({ ok: true });
   };
-  await run('stop', "wait until {leader('r1')}", 'put eve 5', 'wait 1s');
+  // The test selects old entries, so the log must keep them.
+  await run('stop', 'set raftstore.raft-log-gc-tick-interval 60s');
+  await run("wait until {leader('r1')}", 'put eve 5', 'wait 1s');
   for (const value of [43, 44]) await run('begin', `put joe ${value}`, 'commit', 'wait 3s');
 
   await page.getByRole('button', { name: /^S2, / }).click();

@@ -68,7 +68,7 @@ const ALLOWED: readonly RegExp[] = [
   // TiKV's identifiers have an underscore or a capital inside, as `start_ts` and `NotLeader` do.
   /\b\w*(?:_|[a-z][A-Z])\w*/g,
   // Names and units.
-  /\b(?:Loom|Raft|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
+  /\b(?:Loom|Raft(?: Engine)?|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
   // One letter is a key or a unit. With a number, it names a node, a Region or a transaction.
   /(?<![a-z])[a-z](?![a-z])/gi,
 ];

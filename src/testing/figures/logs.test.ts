@@ -11,6 +11,7 @@ import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
 import { lostMajority } from '../../lessons/operations/lost-majority.ts';
 import { awayForLong } from '../../lessons/scenes/away-for-long.ts';
 import { figure8 } from '../../lessons/scenes/figure-8.ts';
+import { playScene } from '../../scenes/play-scene.ts';
 import { powerCut } from '../../lessons/scenes/power-cut.ts';
 import { whoCanWin } from '../../lessons/scenes/who-can-win.ts';
 
@@ -60,7 +61,8 @@ test('a power cut takes what was only in memory, and leaves the commit point', a
   expect(kindsIn(at('in-memory'), 1)).toEqual(['disk', 'disk', 'coming']);
   expect(kindsIn(at('dark'), 0)).toEqual(['disk', 'disk', 'gone']);
   expect(at('dark').writes?.map(({ heard }) => heard)).toEqual(['waiting', 'confirmed']);
-  expect(at('read-back').commit).toBe(7);
+  const { lab } = await playScene(sceneOf(powerCut), { steps: 4 });
+  expect(LOGS.facts(lab.figureRun(), { region: 1, show: [], highlight: [] }).commit).toBe(7);
 });
 
 test.each([

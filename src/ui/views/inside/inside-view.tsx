@@ -42,7 +42,8 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
     <section
       className="inside"
       aria-label={title}
-      aria-busy={inside === null}
+      data-view="inside"
+      data-loading={inside === null || undefined}
       data-narrow={width < 620 || undefined}
       data-room={
         height < 560 || width < 620 ? 'tight' : height > 720 && width > 900 ? 'ample' : 'usual'

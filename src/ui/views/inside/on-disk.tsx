@@ -1,6 +1,6 @@
 // A replica's disk: its log, its three column families, and the lines from an entry to the rows that it wrote.
 
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { InsideRow } from '../../../projections/inside/inside-rows.ts';
@@ -45,6 +45,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : usual));
   const linked = rows.filter((row) => row.entry === entry?.index);
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
+  const labels = useId();
   const root = useRef<HTMLDivElement>(null);
   const revealed = useRef('');
   const namedRow = useScene((state) =>
@@ -123,9 +124,15 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
           {t('Sorted map')} <span>{t('three column families')}</span>
         </h3>
         {families.map(({ cf, about, rows: own, unlisted }) => (
-          <div key={cf} className="inside-family" role="group" aria-label={cf} data-cf={cf}>
+          <div
+            key={cf}
+            className="inside-family"
+            role="group"
+            aria-labelledby={`${labels}${cf}`}
+            data-cf={cf}
+          >
             <h4>
-              <code>{cf}</code> <span>{about}</span>
+              <code id={`${labels}${cf}`}>{cf}</code> <span>{about}</span>
             </h4>
             <div className="inside-rows" onKeyDown={focusByArrows('button')}>
               {own.map((row, i) => (
@@ -188,7 +195,9 @@ function Row({ row, open, isLinked, isFirst, pick }: RowProps): ReactNode {
         <dl aria-label={t('Encoded key')}>
           {(isOpen ? parts : parts.slice(2)).map(([hex, means]) => (
             <div key={means}>
-              <dt>{hex.replace(/..(?=.)/g, '$& ')}</dt>
+              <dt>
+                <code>{hex.replace(/..(?=.)/g, '$& ')}</code>
+              </dt>
               {isOpen && <dd>{means}</dd>}
             </div>
           ))}
