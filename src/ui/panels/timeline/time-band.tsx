@@ -65,7 +65,8 @@ export function GrowingBand(props: GrowingProps): ReactNode {
   const { source } = useLive();
   const ref = useRef<SVGGElement>(null);
   const x = layout.x(from);
-  const band = { ...rest, box: { x, y, height, width: Math.max(0, layout.x(to ?? Infinity) - x) } };
+  const right = to === null ? layout.right : layout.x(to);
+  const band = { ...rest, box: { x, y, height, width: Math.max(0, right - x) } };
   const needed = INSET + textWidth(textIn(band), rest.size, true) + 3;
   useFrameAndLayout(() => {
     const end = to ?? source.liveAt();
@@ -86,7 +87,7 @@ export const AxisTicks = ({ layout, y }: { layout: TimelineLayout; y: number }):
     {layout.ticks.map(({ x, label }) => (
       <g key={label}>
         <path d={`M${x} ${y}v5`} />
-        <text x={Math.max(18, Math.min(x, layout.right - 10))} y={y + 18}>
+        <text x={Math.max(18, Math.min(x, layout.right + layout.rightMargin - 18))} y={y + 18}>
           {label}
         </text>
       </g>

@@ -14,6 +14,7 @@ export interface TimelineLayout {
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   readonly left: number;
   readonly right: number;
+  readonly rightMargin: number;
 }
 
 export interface TimelineSize {
@@ -76,6 +77,7 @@ export function layoutTimeline(
     ticks,
     left,
     right,
+    rightMargin,
   };
 }
 

@@ -106,7 +106,7 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
   const { width, height } = row.box;
   const size = Math.max(
     leastType(narrow),
-    Math.min(26, Math.floor(Math.min(height / 2, width / 7))),
+    Math.min(row.key === null ? 16 : 26, Math.floor(Math.min(height / 2, width / 7))),
   );
   return (
     <Thing refs={refs}>
