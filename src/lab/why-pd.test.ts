@@ -118,7 +118,9 @@ test('a member that stops leading PD does not blame a fault that left it a major
   expect(text).not.toContain('PD5');
 });
 
-test('a chain tells each command once', async () => {
+test('the kill of PD’s leader is told once', async () => {
   const text = await said('kill {pdLeader()}; wait 8s; why {pdLeader()}', 3, { 'pd.members': 3 });
   expect(text.match(/\d {2}You killed PD\d/g)).toHaveLength(1);
+  const own = await said('kill pd1; wait 8s; why pd1', 3, { 'pd.members': 3 });
+  expect(own.match(/\d {2}You killed PD1/g)).toHaveLength(1);
 });

@@ -42,7 +42,7 @@ test.each([
   expect(/^S3 is a learner/m.test(await ask('why s3'))).toBe(role === 'learner');
   await run(`${RECOVER}; wait until {seen('raftstore/leader-forced')}`);
   expect(await ask('why s3')).toMatch(/^S3 .* an unsafe recovery made it lead without a majority/m);
-  expect(await ask('why pd')).toContain('PD moves nothing while an unsafe recovery is under way.');
+  expect(await ask('why pd')).toContain('PD moves nothing until the unsafe recovery is over.');
   await run('wait 2s');
   const answer = await ask('why r1');
   expect(answer).toMatch(

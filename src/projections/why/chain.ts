@@ -3,7 +3,7 @@
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Act } from '../state/acts.ts';
-import { CHANCE_KINDS, type Cause } from './cause.ts';
+import { CHANCE_KINDS, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 
 /** One line of a chain. It explains the nearest line above it that is less deep. */
@@ -29,12 +29,11 @@ export interface Placed {
   readonly path: readonly Cause[];
 }
 
-/** The tree in reading order, and what its steps claim. A command is told only where it first comes up. */
+/** The tree in reading order, and what its steps claim. A command at the top is not told again further down. */
 export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Claim[] } {
+  const top = new Set(ofKind(causes, 'action').map(({ record }) => record));
   const told = treeOf(causes, STEPS_MAX).filter(
-    ({ cause: { kind, record } }, i, all) =>
-      kind !== 'action' ||
-      all.findIndex(({ cause }) => cause.kind === kind && cause.record === record) === i,
+    ({ cause, path }) => path.length === 0 || cause.kind !== 'action' || !top.has(cause.record),
   );
   const steps = told.map(({ cause: { kind, sentence, record, act }, path }): Step => ({
     depth: path.length,

@@ -51,7 +51,6 @@ import { operationOfMessage, requestOf } from './requests.ts';
 import { writtenAnswer } from './rule-causes.ts';
 import {
   operator,
-  splitCause,
   unheardByPd,
   whyChanged,
   whyFrozen,
@@ -159,6 +158,8 @@ function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic>
       return { question: t('Why did {node} start an election?', { node }) };
     case 'raft/committed':
       return { effect: t('{node} committed {entry}', { node, entry: entryName(asked, event) }) };
+    case 'raftstore/region-split':
+      return { effect: t('{node} carried that out', { node }) };
     case 'raft/truncated':
       return { effect: t('{node} had entries that the new leader’s log does not', { node }) };
     case 'pd/store-changed':
@@ -249,7 +250,7 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
 
   'raftstore/order-received': ordered,
   'raftstore/region-changed': ordered,
-  'raftstore/region-split': (asked, record) => [splitCause(asked, record)],
+  'raftstore/region-split': ordered,
   'raftstore/peer-created': membership,
   'raftstore/peer-destroyed': (asked, record) => {
     const { region, reason } = record.event;

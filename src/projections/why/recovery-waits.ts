@@ -43,12 +43,8 @@ export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] 
 function withHoldUps(asked: Asked, region: RegionId, stage: Stage, span?: Span): Cause {
   const own = stageCause(asked, stage);
   if (stage.event.stage === 'Finished') return own;
-  const stages = during(
-    asked,
-    'pd/recovery-stage',
-    { from: 0, to: stage.at },
-    ({ n }) => n <= stage.n,
-  );
+  const all = during(asked, 'pd/recovery-stage', { from: 0, to: stage.at });
+  const stages = all.slice(0, all.indexOf(stage) + 1);
   const sound = stages.findLastIndex(({ event }) => event.error === null);
   // A stage that failed did so when the next one began.
   const at = stages[sound + 1]?.at ?? span?.to ?? stage.at;

@@ -197,7 +197,7 @@ export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }
   return [...outages(asked, way.from, instantAt(at)), ...linkTroubles(asked, way, instantAt(at))];
 }
 
-/** The last thing that set the two stores apart: `to` lost its share while it was stopped, it joined, or this Region split off. */
+/** What set the two stores apart: `to` joined, or this Region split off. Neither counts if `to` has lost some of its share since. */
 function whyUneven(
   asked: Asked,
   region: RegionId,
@@ -208,17 +208,14 @@ function whyUneven(
   const shares = reports.map(({ event: { stats } }) =>
     type === 'leaders' ? stats.leaderCount : stats.regionCount,
   );
-  const drop = shares.findLastIndex((share, i) => share < (shares[i - 1] ?? 0));
-  const [before, after] = [reports[drop - 1], reports[drop]];
+  const drop = reports[shares.findLastIndex((share, i) => share < (shares[i - 1] ?? 0))];
   const split = last(asked, 'raftstore/region-split', at, ({ event }) =>
     event.regions.some(({ id }) => id === region),
   );
-  if (before !== undefined && after !== undefined && after.n > (split?.n ?? -1))
-    return outages(asked, storeNode(store), { from: before.at, to: after.at });
-  const joined = after === undefined ? joinOf(asked, at, store) : null;
+  const joined = drop === undefined ? joinOf(asked, at, store) : null;
   if (joined !== null && (!shares.at(-1) || joined.n > (split?.n ?? -1)))
     return commandCause(joined);
-  return split === null ? [] : whySplit(asked, split);
+  return split !== null && split.n > (drop?.n ?? -1) ? whySplit(asked, split) : [];
 }
 
 export const whySplit = (asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause[] =>
@@ -301,8 +298,8 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
   return [outcome('region-changed', change, effect, () => because(asked, region, change))];
 }
 
-export function splitCause(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause {
-  const effect = t('Region {region} split', { region: split.event.region });
+function splitCause(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause {
+  const effect = t('Region {region} had split', { region: split.event.region });
   return outcome('region-changed', split, effect, () => whySplit(asked, split));
 }
 

@@ -229,8 +229,9 @@ function followerState(asked: Asked, replica: Replica): Root {
           term,
           time,
         });
+  const learner = t('{store} is a learner, so it cannot start an election.', { store });
   if (replica.described?.peers.some(({ id, role }) => id === replica.peer && role === 'Learner'))
-    return answer(null, paragraph([known, t('It is a learner, so it cannot start an election.')]));
+    return answer(null, paragraph([learner, known]));
   const refused = newest(asked, 'raft/campaign-refused', isOf(replica));
   if (refused?.event.term === term && refused.at >= (heardAt ?? 0))
     return decided(
