@@ -43,3 +43,27 @@ export function tileLine(tile: Tile): string {
   ];
   return series(parts.filter((part) => typeof part === 'string'));
 }
+
+/** One value is large, and the other is small beside it. Once a write is decided, its value is the large one. */
+export function valuesOf({
+  state,
+  value,
+  next,
+  instead,
+  fate,
+  isNextRead,
+  isCalm,
+}: Tile): Record<'before' | 'main' | 'after', string> {
+  if (fate === 'decided' || isNextRead)
+    return {
+      before: value === null || isCalm ? '' : `${shown(value)}→`,
+      main: nextWords(next ?? null),
+      after: '',
+    };
+  const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
+  // An undone write did not necessarily start from the value that the key has now.
+  if (state === 'undone' && next !== undefined)
+    return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
+  const after = next === undefined ? '' : `→${nextWords(next)}`;
+  return { before: '', main, after };
+}

@@ -10,3 +10,4 @@ export { Actors } from './parts/actors.tsx';
 export { RowBands, StoreGroups } from './parts/backdrop.tsx';
 export { DragLine } from './parts/drag-line.tsx';
 export { closedRows, Stripes } from './parts/stripes.tsx';
+export { CheckAbove, Cut, PrintedFace, SmallFace } from './parts/topic-faces.tsx';

@@ -1,18 +1,13 @@
 // A key as one replica has it: its name, its value, and the write or the lock that waits on it.
 
 import type { ReactNode } from 'react';
-import { cutsAround, printable } from '../../../../base/printable.ts';
-import {
-  codeWidth,
-  fittingLength,
-  lengthInLetters,
-  textWidth,
-} from '../../../../language/text-width.ts';
+import { printable } from '../../../../base/printable.ts';
+import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { KeyState } from '../../../../projections/picture/parts.ts';
 import { shortKey } from '../../../../projections/picture/rows.ts';
-import { nextWords, spokenTile } from '../../../../projections/picture/tile-words.ts';
+import { nextWords, spokenTile, valuesOf } from '../../../../projections/picture/tile-words.ts';
 import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
@@ -21,7 +16,7 @@ import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
-import { CUT_HEIGHT } from '../layout/topic-tiles.ts';
+import { useExtras } from '../use-extras.ts';
 
 interface Props {
   readonly tile: Tile;
@@ -50,30 +45,6 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 function placeWords({ state, fate, isCalm }: Tile): string[] {
   if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
   return [fate === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
-}
-
-/** One value is large, and the other is small beside it. Once a write is decided, its value is the large one. */
-function valuesOf({
-  state,
-  value,
-  next,
-  instead,
-  fate,
-  isNextRead,
-  isCalm,
-}: Tile): Record<'before' | 'main' | 'after', string> {
-  if (fate === 'decided' || isNextRead)
-    return {
-      before: value === null || isCalm ? '' : `${shown(value)}→`,
-      main: nextWords(next ?? null),
-      after: '',
-    };
-  const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
-  // An undone write did not necessarily start from the value that the key has now.
-  if (state === 'undone' && next !== undefined)
-    return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
-  const after = next === undefined ? '' : `→${nextWords(next)}`;
-  return { before: '', main, after };
 }
 
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
@@ -144,78 +115,6 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
 }
 
-/** Numbered keys differ at their ends. A name keeps its start, by which it is sorted. */
-function SmallFace({ tile: { key }, box }: Props): ReactNode {
-  const name = printable(key) || shown(key);
-  const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
-  const end = name.slice(
-    cutsAround(name, name.length - fittingLength(name, Math.min(3, letters - 1), 'end')).after,
-  );
-  const start = name.slice(0, cutsAround(name, fittingLength(name, letters - 1, 'start')).before);
-  const short = /\d\d$/.test(name) ? `…${end}` : `${start}…`;
-  return (
-    <span className="tile-face tile-name">
-      <code>{lengthInLetters(name) <= letters ? name : short}</code>
-    </span>
-  );
-}
-
-/** A lower tile has no room for what a reader found, which then goes above it. */
-const WITH_CHECK = 84;
-
-const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
-  check && (
-    <span
-      className="tile-check ellipsis"
-      data-names="mark:checks"
-      data-tone={print?.wasMissing ? 'fault' : 'replication'}
-      data-narrow={box.width < 190 || undefined}
-    >
-      {check}
-    </span>
-  );
-
-/** A large tile has its name and value as a headline, and lines of small print below. */
-function PrintedFace(props: Props): ReactNode {
-  const { tile, box } = props;
-  const role = useIsAhead('mark:primary') ? [] : tile.role;
-  const lines = tile.print?.lines ?? [tile.news, role].filter((wordings) => wordings.length > 0);
-  const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
-  const height = box.height - (hasCheck ? 26 : 0);
-  const size = box.width < 140 ? 12 : height >= 90 ? 16 : 14;
-  const room = box.width - (tile.print ? 6 : 16);
-  const name = shortKey(shown(tile.key), 8);
-  const { before, main, after } = valuesOf(tile);
-  const width =
-    codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
-  const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
-  return (
-    <span className="tile-face" style={{ fontSize: size }}>
-      <b style={{ fontSize: Math.floor(clamp(14, largest, tile.print ? 30 : 48)) }}>
-        <code>{name}</code> {before && <small>{before}</small>}
-        {main}
-        {after && <small>{after}</small>}
-      </b>
-      {lines.map((wordings, i) => (
-        <span key={i} className="tile-print">
-          {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
-        </span>
-      ))}
-      {hasCheck && <Check {...props} />}
-    </span>
-  );
-}
-
-function Cut({ tile, box }: Props): ReactNode {
-  return (
-    <p className="tile-cut" style={{ top: box.y - CUT_HEIGHT - 1, height: CUT_HEIGHT }}>
-      <span className="ellipsis" data-names="mark:cut">
-        {t('cut before {key}', { key: shortKey(shown(tile.key), box.width < 50 ? 4 : 12) })}
-      </span>
-    </p>
-  );
-}
-
 export function ReplicaKey(props: Props): ReactNode {
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
   const { key, space, state, next, lock, owner, print } = tile;
@@ -227,10 +126,11 @@ export function ReplicaKey(props: Props): ReactNode {
     : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
   const isOpen = lock && tile.fate !== null;
   const padlock = { isPrimary: lock?.isPrimary, isLogged: tile.isLockLogged, isOpen };
-  const Face = isSmall ? SmallFace : isLarge ? PrintedFace : UsualFace;
+  const extras = useExtras();
+  const Face = (isSmall ? extras?.SmallFace : isLarge ? extras?.PrintedFace : null) ?? UsualFace;
   return (
     <>
-      {isSmall && tile.isAfterSplit && <Cut {...props} />}
+      {isSmall && tile.isAfterSplit && extras && <extras.Cut {...props} />}
       <KeyTile
         isButton
         state={state}
@@ -261,7 +161,7 @@ export function ReplicaKey(props: Props): ReactNode {
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
         <Face {...props} />
-        {box.height < WITH_CHECK && <Check {...props} />}
+        {tile.check && extras && <extras.CheckAbove {...props} />}
       </KeyTile>
     </>
   );

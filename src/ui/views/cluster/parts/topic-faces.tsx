@@ -1,0 +1,94 @@
+// The faces of keys that only some pictures need: small ones with a name, and large ones with small print.
+
+import type { ReactNode } from 'react';
+import { cutsAround, printable } from '../../../../base/printable.ts';
+import { codeWidth, fittingLength, lengthInLetters, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Tile } from '../../../../projections/picture/cards.ts';
+import { shortKey } from '../../../../projections/picture/rows.ts';
+import { valuesOf } from '../../../../projections/picture/tile-words.ts';
+import { shown } from '../../../../projections/state/format.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useIsAhead } from '../../../state/lesson/scene-store.ts';
+import { clamp } from '../layout/layout.ts';
+import { CUT_HEIGHT } from '../layout/topic-tiles.ts';
+
+interface Props {
+  readonly tile: Tile;
+  readonly box: Box;
+}
+
+/** Numbered keys differ at their ends. A name keeps its start, by which it is sorted. */
+export function SmallFace({ tile: { key }, box }: Props): ReactNode {
+  const name = printable(key) || shown(key);
+  const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
+  const end = name.slice(
+    cutsAround(name, name.length - fittingLength(name, Math.min(3, letters - 1), 'end')).after,
+  );
+  const start = name.slice(0, cutsAround(name, fittingLength(name, letters - 1, 'start')).before);
+  const short = /\d\d$/.test(name) ? `…${end}` : `${start}…`;
+  return (
+    <span className="tile-face tile-name">
+      <code>{lengthInLetters(name) <= letters ? name : short}</code>
+    </span>
+  );
+}
+
+/** A lower tile has no room for what a reader found, which then goes above it. */
+const WITH_CHECK = 84;
+
+const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
+  check && (
+    <span
+      className="tile-check ellipsis"
+      data-names="mark:checks"
+      data-tone={print?.wasMissing ? 'fault' : 'replication'}
+      data-narrow={box.width < 190 || undefined}
+    >
+      {check}
+    </span>
+  );
+
+/** A large tile has its name and value as a headline, and lines of small print below. */
+export function PrintedFace(props: Props): ReactNode {
+  const { tile, box } = props;
+  const role = useIsAhead('mark:primary') ? [] : tile.role;
+  const lines = tile.print?.lines ?? [tile.news, role].filter((wordings) => wordings.length > 0);
+  const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
+  const height = box.height - (hasCheck ? 26 : 0);
+  const size = box.width < 140 ? 12 : height >= 90 ? 16 : 14;
+  const room = box.width - (tile.print ? 6 : 16);
+  const name = shortKey(shown(tile.key), 8);
+  const { before, main, after } = valuesOf(tile);
+  const width =
+    codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
+  const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
+  return (
+    <span className="tile-face" style={{ fontSize: size }}>
+      <b style={{ fontSize: Math.floor(clamp(14, largest, tile.print ? 30 : 48)) }}>
+        <code>{name}</code> {before && <small>{before}</small>}
+        {main}
+        {after && <small>{after}</small>}
+      </b>
+      {lines.map((wordings, i) => (
+        <span key={i} className="tile-print">
+          {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
+        </span>
+      ))}
+      {hasCheck && <Check {...props} />}
+    </span>
+  );
+}
+
+export function Cut({ tile, box }: Props): ReactNode {
+  return (
+    <p className="tile-cut" style={{ top: box.y - CUT_HEIGHT - 1, height: CUT_HEIGHT }}>
+      <span className="ellipsis" data-names="mark:cut">
+        {t('cut before {key}', { key: shortKey(shown(tile.key), box.width < 50 ? 4 : 12) })}
+      </span>
+    </p>
+  );
+}
+
+export const CheckAbove = (props: Props): ReactNode =>
+  props.box.height < WITH_CHECK && <Check {...props} />;
