@@ -8,6 +8,7 @@ import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import {
   deathsIn,
   during,
+  having,
   last,
   withId,
   type Asked,
@@ -401,11 +402,18 @@ function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[
 function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Bytes) {
   const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
     event.startTs === startTs && (key === undefined || event.keys.includes(key));
-  // A prewrite only replaces a pessimistic lock that the transaction already has.
-  return (
-    last(asked, 'client/txn-locking', at, isOfKey) ??
-    last(asked, 'client/txn-prewriting', at, isOfKey)
-  );
+  const locking = last(asked, 'client/txn-locking', at, isOfKey);
+  const prewriting = last(asked, 'client/txn-prewriting', at, isOfKey);
+  if (locking === null || prewriting === null) return locking ?? prewriting;
+  // A prewrite only replaces a pessimistic lock, unless another client had removed that lock.
+  const taken =
+    key === undefined
+      ? null
+      : last(asked, 'mvcc/lock-written', prewriting, having({ startTs, key }));
+  const isGone = ({ n, id, event }: RecordOf<'mvcc/lock-removed'>): boolean =>
+    taken !== null && n > taken.n && id.node === taken.id.node && event.key === key;
+  const since = { from: locking.at, to: prewriting.at };
+  return during(asked, 'mvcc/lock-removed', since, isGone).length > 0 ? prewriting : locking;
 }
 
 /**
