@@ -50,7 +50,7 @@ import { handled, ofCalls, operationOfMessage, requestOf, requestsOf } from './r
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
 import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
-import { commandOf } from './suspects.ts';
+import { commandOf, isFault } from './suspects.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -275,12 +275,22 @@ function isDiskOf(fault: Cause, node: NodeId): boolean {
   return command?.type === 'disk' && command.node === node;
 }
 
-/** The same causes without any command that was given only when the wait had ended. */
+/** The same causes without any command that came after the wait, or any old fault that PD only balances out. */
 function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   return causes
     .filter(({ kind, record }) => kind !== 'action' || record.at < to)
-    .map((each) => ({ ...each, because: () => upTo(each.because(), to) }));
+    .map((each) => ({
+      ...each,
+      because: () =>
+        upTo(
+          each.because().filter((one) => !isBalancing(each) || !isFault(commandOf(one))),
+          to,
+        ),
+    }));
 }
+
+const isBalancing = ({ act }: Cause): boolean =>
+  act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
 
 /** A leader waits for its majority, and a follower that serves a read for its leader. */
 function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
