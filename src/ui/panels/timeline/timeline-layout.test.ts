@@ -56,3 +56,9 @@ test('a touch beside a mark means the mark; elsewhere it means its own instant',
   expect(snapped(layout, layout.x(3_050_000) + 3, marks)).toBe(3_050_000);
   expect(snapped(layout, layout.x(5_000_000), marks)).toBe(5_000_000);
 });
+
+test('two commands of one instant read in the order in which they were given', () => {
+  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, widths: [80] }));
+  const places = placeTexts(wishes, { from: 0, to: 600 }, []).toSorted((a, b) => a.x - b.x);
+  expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
+});

@@ -134,7 +134,10 @@ export function placeTexts(
     const from = Math.min(x, ...onMark.map((each) => each.from + GAP));
     const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
     const choices = widths.map((width, wording) => ({ key, wording, width, height: 1 }));
-    return placer.place(choices, beside(boxOver({ from, to }), 'left', 'right')) ?? [];
+    // Of two words on one mark, the later one goes right, so that they read in their order.
+    const isLater = wishes.find((other) => other.x === x)?.key !== key;
+    const sides = isLater ? (['right', 'left'] as const) : (['left', 'right'] as const);
+    return placer.place(choices, beside(boxOver({ from, to }), ...sides)) ?? [];
   });
 }
 
