@@ -205,6 +205,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   const end = await bar.boundingBox();
   const elected = await page.locator('.band-elected').last().boundingBox();
   expect((end?.x ?? 0) + (end?.width ?? 0)).toBeGreaterThan(elected?.x ?? Infinity);
+  await expect(page.locator('.band[data-kind=led] text').last()).toHaveText(/^S\d/);
   await expect(question).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 
