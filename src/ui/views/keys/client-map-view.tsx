@@ -118,6 +118,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
   const firstKey = regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw' as const, key: 'ann' };
   const numbers = [...calls.keys()];
+  // Untranslated: this is CSS.
   const gridTemplateRows = `repeat(${regions.length}, minmax(${pitch}px, auto))`;
   return (
     <div

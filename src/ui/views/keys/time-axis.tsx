@@ -216,6 +216,7 @@ export function VersionBar({
   const [from, to] = isAfter ? [after, end] : [left, before];
   const fits = to - from >= (from > left ? whole : Math.min(short, 72));
   const hasName = name !== undefined && to - from >= whole;
+  // Untranslated: this is CSS.
   const paddingInline = fits
     ? `${from - left + 7}px ${right - Math.min(to, from + whole) + 5}px`
     : 0;
