@@ -15,6 +15,7 @@ import { routesOf } from './layout/routes.ts';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { styleOf } from './parts/place.ts';
+import { TopicFaces } from './parts/replica-key.tsx';
 import { ReplicaTable } from './parts/replica-table.tsx';
 import { StoreFrames } from './parts/stores.tsx';
 import { TagLayer } from './parts/tags.tsx';
@@ -82,13 +83,15 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       )}
       {extras && <extras.Actors {...drawn} />}
       <Passing {...frame} />
-      <ReplicaTable
-        {...drawn}
-        look={look}
-        remarks={remarks}
-        costs={costs.stores}
-        outlined={frame.outlined}
-      />
+      <TopicFaces value={extras}>
+        <ReplicaTable
+          {...drawn}
+          look={look}
+          remarks={remarks}
+          costs={costs.stores}
+          outlined={frame.outlined}
+        />
+      </TopicFaces>
       <LineLayer lines={lines}>
         {options.hasMessages !== false && (
           <MessageLayer

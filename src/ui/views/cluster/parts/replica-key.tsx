@@ -1,6 +1,6 @@
 // A key as one replica has it: its name, its value, and the write or the lock that waits on it.
 
-import type { ReactNode } from 'react';
+import { createContext, use, type ReactNode } from 'react';
 import { printable } from '../../../../base/printable.ts';
 import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -16,7 +16,10 @@ import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
-import { useExtras } from '../use-extras.ts';
+import type * as Faces from './topic-faces.tsx';
+
+/** These faces arrive after the first screen, and are null until then. */
+export const TopicFaces = createContext<typeof Faces | null>(null);
 
 interface Props {
   readonly tile: Tile;
@@ -126,11 +129,11 @@ export function ReplicaKey(props: Props): ReactNode {
     : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
   const isOpen = lock && tile.fate !== null;
   const padlock = { isPrimary: lock?.isPrimary, isLogged: tile.isLockLogged, isOpen };
-  const extras = useExtras();
-  const Face = (isSmall ? extras?.SmallFace : isLarge ? extras?.PrintedFace : null) ?? UsualFace;
+  const faces = use(TopicFaces);
+  const Face = (isSmall ? faces?.SmallFace : isLarge ? faces?.PrintedFace : null) ?? UsualFace;
   return (
     <>
-      {isSmall && tile.isAfterSplit && extras && <extras.Cut {...props} />}
+      {isSmall && tile.isAfterSplit && faces && <faces.Cut {...props} />}
       <KeyTile
         isButton
         state={state}
@@ -161,7 +164,7 @@ export function ReplicaKey(props: Props): ReactNode {
       >
         {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
         <Face {...props} />
-        {tile.check && extras && <extras.CheckAbove {...props} />}
+        {tile.check && faces && <faces.CheckAbove {...props} />}
       </KeyTile>
     </>
   );
