@@ -39,7 +39,7 @@ import {
 } from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
-import { whyMerged, whyOrdered, whySlow, whySplit } from './scheduling.ts';
+import { whyMerged, whyOrdered, whySlow } from './scheduling.ts';
 
 export type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -152,7 +152,7 @@ function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
   if (lastElection(asked, region, asking) !== null) return null;
 
   const split = splitOff(asked, region, asking.at);
-  const birth = (): Cause[] => (split === null ? [] : whySplit(asked, split));
+  const birth = (): Cause[] => (split === null ? [] : whyOrdered(asked, split.event.region, split));
   const parent = { store, region: split?.event.region ?? 0 };
   if (last(asked, 'raftstore/region-split', asking, isOf(parent))?.at === asking.at)
     return [t('a split had just made the Region'), birth];

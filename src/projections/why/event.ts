@@ -16,6 +16,7 @@ import {
 } from '../journal/search.ts';
 import { rpcName } from '../network/rpc-name.ts';
 import { duration, nameIn, nodeName } from '../state/format.ts';
+import type { Sent } from '../trace/calls.ts';
 import { inputOf, recordsIn } from '../trace/inputs.ts';
 import { withoutStop } from '../wording/line.ts';
 import { whyBehind, whyMembership } from './catching-up.ts';
@@ -60,8 +61,6 @@ import {
   whySlow,
 } from './scheduling.ts';
 import { commandOf, isWork, suspectsIn } from './suspects.ts';
-
-type Sent = RecordOf<'network/sent'>;
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
   const sent = withId(asked, 'network/sent', asked.world.at, id);
@@ -150,12 +149,6 @@ function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic>
     }
     case 'network/lost':
       return { question: t('Why was this message lost?'), effect: t('this message never arrived') };
-    case 'raft/became-leader':
-    case 'pd/became-leader':
-      return { question: t('Why did {node} become the leader?', { node }) };
-    case 'raft/became-candidate':
-    case 'raft/became-pre-candidate':
-      return { question: t('Why did {node} start an election?', { node }) };
     case 'raft/committed':
       return { effect: t('{node} committed {entry}', { node, entry: entryName(asked, event) }) };
     case 'raftstore/region-split':

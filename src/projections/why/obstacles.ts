@@ -11,6 +11,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { givenAlone } from '../commands/given.ts';
 import { LONE_PD, nodeName, type WithPds } from '../state/format.ts';
+import type { Sent } from '../trace/calls.ts';
 import { acted, cause, type Cause } from './cause.ts';
 import {
   during,
@@ -84,8 +85,6 @@ export interface Way {
 }
 
 const isOn = ({ from, to }: Way) => having({ from, to });
-
-type Sent = RecordOf<'network/sent'>;
 
 /** Whether somebody waited for this message. */
 export type Awaited = (sent: Sent) => boolean;

@@ -114,13 +114,11 @@ function silentLeader({ world }: Asked, region: RegionId): Root | null {
   // pd-ctl's word for a deleted store does not say whether it is alive.
   const isGone = state === 'Offline' && world.nodes[storeNode(leader)]?.status !== 'up';
   if (!isGone && state !== 'Disconnected' && state !== 'Down') return null;
-  return answer(
-    null,
-    t(
-      '{store} is {state, select, Disconnected {disconnected} Down {down} other {not running}}, but PD knows no other leader yet, so clients still try {store} first.',
-      { store, state },
-    ),
+  const sentence = t(
+    '{store} is {state, select, Disconnected {disconnected} Down {down} other {not running}}, but PD knows no other leader yet, so clients still try {store} first.',
+    { store, state },
   );
+  return answer(null, sentence);
 }
 
 /** Only a recent heartbeat that lost to what PD knows now explains the route. */

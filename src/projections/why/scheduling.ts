@@ -215,11 +215,10 @@ function whyUneven(
   const joined = drop === undefined ? joinOf(asked, at, store) : null;
   if (joined !== null && (!shares.at(-1) || joined.n > (split?.n ?? -1)))
     return commandCause(joined);
-  return split !== null && split.n > (drop?.n ?? -1) ? whySplit(asked, split) : [];
+  return split !== null && split.n > (drop?.n ?? -1)
+    ? whyOrdered(asked, split.event.region, split)
+    : [];
 }
-
-export const whySplit = (asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause[] =>
-  whyOrdered(asked, split.event.region, split);
 
 /** A split is proposed when PD answers the store's call for ids, and that call has the same cause as the wish to split. */
 function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord): Cause[] {
@@ -300,7 +299,9 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
 
 function splitCause(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause {
   const effect = t('Region {region} had split', { region: split.event.region });
-  return outcome('region-changed', split, effect, () => whySplit(asked, split));
+  return outcome('region-changed', split, effect, () =>
+    whyOrdered(asked, split.event.region, split),
+  );
 }
 
 function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
