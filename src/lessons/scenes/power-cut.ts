@@ -96,7 +96,7 @@ export const powerCut = defineScene({
       picture: 'inside',
       highlight: ['store:{{$leader}}', 'mark:vote', 'entry:{{$safe}}'],
       title: 'The stores restart from their disks.',
-      say: '[{{$leader}}](store:{{$leader}}) reads its log, its term and [its vote for itself](mark:vote). It is a follower, because no disk records who leads. The cut took ann’s unsynced row, but [entry {{$safe}}](entry:{{$safe}}) will write it again. TiKV keeps such rows in RocksDB, a sorted map on disk.',
+      say: '[{{$leader}}](store:{{$leader}}) reads its log, term and [vote for itself](mark:vote). No disk records who leads. The cut took ann’s unsynced row, but [entry {{$safe}}](entry:{{$safe}}) will write it again. TiKV keeps such rows in RocksDB, a sorted map on disk.',
     },
     {
       id: 'elected',
