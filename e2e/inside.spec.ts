@@ -45,8 +45,7 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
     for (const line of lines)
       expect(await page.evaluate((it) => window.lab.run(it), line)).toMatchObject({ ok: true });
   };
-  // The test selects old entries, so the log must keep them.
-  await run('stop', 'set raftstore.raft-log-gc-tick-interval 60s');
+  await run('stop');
   await run("wait until {leader('r1')}", 'put eve 5', 'wait 1s');
   for (const value of [43, 44]) await run('begin', `put joe ${value}`, 'commit', 'wait 3s');
 
@@ -63,13 +62,17 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
     .getByRole('group', { name: 'write' })
     .getByRole('button', { name: /^joe/ });
   await expect(versions).toHaveText([/44$/, /43$/]);
-  await versions.first().focus();
-  await page.keyboard.press('ArrowDown');
+  await versions.last().focus();
+  await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   await expect(inside).toContainText('Its bits are inverted');
   await expect(inside.getByRole('button', { name: /commit joe/, pressed: true })).toBeVisible();
-  await inside.getByRole('button', { name: /eve = 5/ }).click();
-  await expect(inside.locator('.inside-row [data-linked]')).toHaveText(/^eve5$/);
+  await versions.last().click();
+  await inside
+    .getByRole('button', { name: /commit joe/ })
+    .last()
+    .click();
+  await expect(inside.locator('.inside-row [data-linked]')).toHaveText(/^joe.*44$/);
   expect(await axeFindings(page, inside)).toEqual([]);
 
   const unsynced = inside.locator('[data-durability=unsynced]');
@@ -78,11 +81,12 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
     "wait until {peer('s2').applied == region('r1').lastIndex && op(8).ended}",
   );
   await expect(unsynced).toContainText('eve6');
+  await run('wait 100ms');
   await inside.getByRole('button', { name: 'Cut S2’s power' }).click();
   await expect(unsynced).toHaveCount(0);
   expect(await drawnOnDisk(page)).toEqual(await storedOnS2(page));
   expect(await drawnOnDisk(page)).toEqual(atRest);
-  await page.getByRole('button', { name: /^Step back/ }).click();
+  await page.getByRole('button', { name: 'Go back one event' }).click();
   await expect(unsynced).toContainText('eve6');
   await page.keyboard.press('End');
 

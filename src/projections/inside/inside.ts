@@ -43,6 +43,8 @@ export interface Inside {
   readonly isDown: boolean;
   /** This sentence replaces everything below if there is nothing to show. */
   readonly nothing: string | null;
+  /** A lesson shows this sentence below the picture. */
+  readonly verdict: string;
   readonly role: string;
   /** What a power cut would take now, or what a store that is down has still to apply. */
   readonly waiting: string | null;
@@ -98,6 +100,7 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
     keys: described && (rowNames(described)[0] ?? null),
     isDown,
     nothing: nothingWords(world, disk),
+    verdict: nothingWords(world, disk) ?? verdictOf(disk),
     role: roleWords(world, store, replica),
     waiting: isDown ? restartWords(applied, log.at(-1)?.index ?? 0) : waitingWords(disk),
     vote: voteWords(world, disk, hardState.written),
@@ -127,6 +130,13 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
 
 const isVoteSynced = ({ hardState: { written, durable } }: ReplicaDisk): boolean =>
   written?.term === durable?.term && written?.vote === durable?.vote;
+
+function verdictOf(disk: ReplicaDisk): string {
+  const name = nodeName(disk.store);
+  return isVoteSynced(disk) && disk.unsynced.entries + disk.unsynced.rows === 0
+    ? t('{name}’s vote, log and rows are all on disk.', { name })
+    : t('A power cut now would undo what {name} has not synced yet.', { name });
+}
 
 function nothingWords(world: World, { store, region, described }: ReplicaDisk): string | null {
   const name = nodeName(store);

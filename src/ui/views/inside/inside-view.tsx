@@ -17,6 +17,7 @@ import type { ViewProps } from '../../drawing/view-props.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { useLive, useModel, useStageModel } from '../../state/cluster/live.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { OnDisk } from './on-disk.tsx';
 import { useReplica, useReplicaDisk } from './use-replica.ts';
 
@@ -64,6 +65,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
         <p className="inside-nothing">{t('Reading the disk…')}</p>
       ) : (
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
+          <PictureVerdict verdict={inside.verdict} />
           <Head inside={inside} choose={choose} />
           {inside.nothing === null ? (
             <>
