@@ -87,7 +87,9 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
   expect(await drawnOnDisk(page)).toEqual(await storedOnS2(page));
   expect(await drawnOnDisk(page)).toEqual(atRest);
   await page.getByRole('button', { name: 'Go back one event' }).click();
-  await expect(unsynced).toContainText('eve6');
+  // When the client got its answer, S2 was running and had not applied the entry yet.
+  await expect(inside).toContainText('follower of S3');
+  await expect(inside.getByRole('button', { name: /eve = 6 on disk/ })).toBeVisible();
   await page.keyboard.press('End');
 
   await inside.getByRole('button', { name: 'S3' }).click();
