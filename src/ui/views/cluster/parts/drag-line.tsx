@@ -12,7 +12,13 @@ export interface Drag extends Segment {
 
 const DROP_WIDTH = 280;
 
-export function DragLine({ drag, width }: { readonly drag: Drag; readonly width: number }): ReactNode {
+export function DragLine({
+  drag,
+  width,
+}: {
+  readonly drag: Drag;
+  readonly width: number;
+}): ReactNode {
   const { from, to, tone, words } = drag;
   const left = clamp(0, to.x - DROP_WIDTH / 2, width - DROP_WIDTH);
   return (

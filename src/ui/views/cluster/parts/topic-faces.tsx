@@ -2,7 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { cutsAround, printable } from '../../../../base/printable.ts';
-import { codeWidth, fittingLength, lengthInLetters, textWidth } from '../../../../language/text-width.ts';
+import {
+  codeWidth,
+  fittingLength,
+  lengthInLetters,
+  textWidth,
+} from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import { shortKey } from '../../../../projections/picture/rows.ts';
