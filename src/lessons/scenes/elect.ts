@@ -18,7 +18,7 @@ export const elect = defineScene({
       id: 'nobody-leads',
       bind: { $old: "peer('s1').term" },
       expect: ["leader('r1') == null"],
-      picture: 'cards',
+      show: ['plain', 'only-stores'],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'Three computers need one leader.',
       say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) are computers, called stores. Each keeps a copy of the same data. To keep the copies alike, one store must decide the order of all changes. There is no leader yet.',

@@ -64,7 +64,8 @@ export function election(asked: Asked, won: Won): Cause {
   const { region, term } = won.event;
   const store = nodeName(member.store);
   const others = votersOf(asked, won);
-  const [count, voters] = [others.length, nodeNames(others)];
+  const count = others.length;
+  const voters = nodeNames(others);
   const sentence = t(
     '{store} became the leader{isOneOfMany, select, true { of Region {region}} other {}} in term {term}{count, plural, =0 {} one {, with the vote of {voters}} other {, with the votes of {voters}}}.',
     { store, isOneOfMany: hasManyRegions(asked.world), region, term, count, voters },
@@ -179,7 +180,8 @@ function timedOut(asked: Asked, asking: Campaign): Grounds {
   };
   if (heard === null || heard.at < since) return [t('it had heard from no leader'), because];
   const time = duration(asking.at - heard.at);
-  const [leader, store] = [nodeName(heard.event.sent.node), nodeName(member.store)];
+  const leader = nodeName(heard.event.sent.node);
+  const store = nodeName(member.store);
   const lastWord = t('The last heartbeat or entry from {leader} reached {store}.', {
     leader,
     store,

@@ -185,7 +185,8 @@ function commitState(asked: Asked, wanted: Entry): Root {
   if (committed === null)
     return unexplained(asked, t('{entry} is committed.', { entry: capital(entry) }));
   const { term, by, verdicts, index: highest } = committed.event;
-  const [store, time] = [nodeName(committed.id.node), clock(committed.at)];
+  const store = nodeName(committed.id.node);
+  const time = clock(committed.at);
   const statement = t(
     '{store} committed {entry} at {time} in term {term}{by, select, force { by force, for an unsafe recovery} other {}}{isLast, select, true {} other {, along with everything up to entry {highest}}}',
     { store, entry, time, term, by, isLast: highest === wanted.index, highest },
@@ -303,7 +304,8 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   ];
   const name = entryName(asked, entry);
   if (isReplaced) {
-    const [store, rival] = [nodeName(appended.id.node), nodeName(successor.id.node)];
+    const store = nodeName(appended.id.node);
+    const rival = nodeName(successor.id.node);
     const effect = t('{store} could not commit {entry} before {rival} replaced it', {
       store,
       entry: name,
@@ -357,7 +359,8 @@ export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
   if (appended === null) return [];
   const { region, index } = wanted;
   const isOurs = isOf({ store: appended.id.node, region });
-  const [store, entry] = [nodeName(appended.id.node), entryName(asked, wanted)];
+  const store = nodeName(appended.id.node);
+  const entry = entryName(asked, wanted);
   const instant = instantAt(appended.at);
   const proposed = during(asked, 'raftstore/proposed', instant, isOurs).find(having({ index }));
   if (proposed !== undefined) {

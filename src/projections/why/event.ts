@@ -130,7 +130,8 @@ function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[])
   const direct = first?.kind === 'synced' ? first.because()[0] : first;
   const trigger = direct?.kind === 'sent' ? direct.record.event : null;
   if (trigger?.type !== 'network/sent') return {};
-  const [from, node] = [nameIn(asked.world, trigger.from), nameIn(asked.world, trigger.to)];
+  const from = nameIn(asked.world, trigger.from);
+  const node = nameIn(asked.world, trigger.to);
   const step = record.event.type === 'network/delivered' ? 'arrival' : (first?.kind ?? 'sent');
   const plain = t(
     '{step, select, arrival {{from} had sent {message}} synced {{node} had finished the disk write for {message} from {from}} other {{node} was acting on {message} from {from}}}',
@@ -144,7 +145,8 @@ function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic>
   const node = nameIn(asked.world, id.node);
   switch (event.type) {
     case 'network/sent': {
-      const [message, to] = [rpcName(event.message), nameIn(asked.world, event.to)];
+      const message = rpcName(event.message);
+      const to = nameIn(asked.world, event.to);
       return { question: t('Why did {from} send {message} to {to}?', { from: node, message, to }) };
     }
     case 'network/lost':
@@ -304,13 +306,15 @@ function synced(asked: Asked, durable: RecordOf<'disk/durable'>): Cause[] {
   const isWrite = having({ queue: event.queue, write: event.write }, id.node);
   const started = last(asked, 'disk/write-started', durable, isWrite);
   if (started === null) return [];
-  const [node, time] = [nameIn(asked.world, id.node), duration(at - started.at)];
+  const node = nameIn(asked.world, id.node);
+  const time = duration(at - started.at);
   const sentence = t('{node} had to finish a disk write first, which took {time}.', { node, time });
   return [cause('synced', durable, sentence, () => triggered(asked, started))];
 }
 
 function sending(asked: Asked, sent: Sent): Cause {
-  const [from, to] = [nameIn(asked.world, sent.event.from), nameIn(asked.world, sent.event.to)];
+  const from = nameIn(asked.world, sent.event.from);
+  const to = nameIn(asked.world, sent.event.to);
   const message = rpcName(sent.event.message);
   const sentence = t('{from} sent {message} to {to}.', { from, message, to });
   return cause('sent', sent, sentence, () => whySent(asked, sent));

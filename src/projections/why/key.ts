@@ -152,7 +152,8 @@ function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null
 
 /** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
 function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
-  const [write, held] = [writes.at(-1), locks.at(-1)];
+  const write = writes.at(-1);
+  const held = locks.at(-1);
   if (write?.loss) return whyLost(asked, write.loss, { does: 'write', key });
   const isLast = held?.lock && held.applied.n > (write?.applied.n ?? -1);
   return isLast && held.loss ? whyLost(asked, held.loss, { does: 'lock', key }) : [];
@@ -208,7 +209,8 @@ function loggedOrigin(asked: Asked, { space, key, locks }: Findings, write: KeyW
     );
     return { causes, claims: [{ ...wrote, op: null }, NOT_KEPT], remark };
   }
-  const [client, name] = [nodeName(call?.client ?? ''), shown(key)];
+  const client = nodeName(call?.client ?? '');
+  const name = shown(key);
   const effect = isResolved
     ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
     : t('that made the last change to {key}', { key: name });
@@ -304,7 +306,8 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
     event.keys.includes(key),
   );
   const op = taken[0] === undefined ? onlyOperation(askers) : lockerOf(asked, taken[0]);
-  const [name, txn] = [shown(key), txnLabel(world, startTs)];
+  const name = shown(key);
+  const txn = txnLabel(world, startTs);
   const sentence = paragraph([
     t(
       '{key} is locked by {phase, select, unknown {transaction {txn}} open {{txn}, which is open} prewriting {{txn}, which is locking its keys} committing {{txn}, which is committing} committed {{txn}, which is committed} failed {{txn}, which has failed} undetermined {{txn}, which has an unknown outcome} abandoned {{txn}, which lost its client} other {{txn}, which is rolled back}}.',

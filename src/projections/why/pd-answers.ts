@@ -128,7 +128,8 @@ function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
   const since = Math.max(pd.regions[region]?.learnedAt ?? 0, at - patienceOf(settings));
   if (refused === null || refused.at < since) return null;
   const { leader, verdict } = refused.event;
-  const [store, time] = [nodeName(storeNode(leader.storeId)), clock(refused.at)];
+  const store = nodeName(storeNode(leader.storeId));
+  const time = clock(refused.at);
   const statement = t('PD ignored a heartbeat from {store} at {time}', { store, time });
   return decided(refused, statement, verdict);
 }

@@ -147,7 +147,8 @@ export function writtenAnswers(asked: Asked, store: NodeId | null): Root[] {
 export function writtenAnswer(record: RuleAsked): Root {
   const { id, event } = record;
   const store = nodeName(id.node);
-  const [said, tikvSays] = [yesOrNo(event.said), yesOrNo(event.tikvSays)];
+  const said = yesOrNo(event.said);
+  const tikvSays = yesOrNo(event.tikvSays);
   const reason = answerWords(event);
   const sentence = isStray(record)
     ? t('On {store}, your rule said {said}, where TiKV says {tikvSays}: {reason}.', {

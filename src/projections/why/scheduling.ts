@@ -317,7 +317,8 @@ export function freezeOf(asked: Asked, region: RegionId): Cause[] {
 }
 
 export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
-  const [source, target] = [merged.event.source.id, merged.event.region];
+  const source = merged.event.source.id;
+  const target = merged.event.region;
   const effect = t('Region {source} was merged into Region {target}', { source, target });
   return outcome('region-changed', merged, effect, () => whyMerged(asked, source, merged));
 }

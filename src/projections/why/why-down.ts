@@ -49,7 +49,8 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
 }
 
 function stopWords(asked: Asked, { event, at, cause }: Stop): string {
-  const [node, time] = [nameIn(asked.world, event.node), clock(at)];
+  const node = nameIn(asked.world, event.node);
+  const time = clock(at);
   const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
   const moment = trap !== null && cause?.n === trap.id.n ? commitMoment(trap.event.step) : null;
   if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });

@@ -34,7 +34,8 @@ const textIn = ({ box, texts, size }: BandProps): string =>
 export function Band(props: BandProps): ReactNode {
   const { box, kind, size } = props;
   const text = textIn(props);
-  const [x, y] = [box.x + INSET, box.y + box.height / 2];
+  const x = box.x + INSET;
+  const y = box.y + box.height / 2;
   return (
     <g className="band" data-kind={kind} data-tone={TONES[kind]}>
       <rect {...box} rx={2} />

@@ -90,7 +90,8 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
     const more = entries.length - keys.length;
-    const [name, range] = [rangeName(region), rangeWords(region)];
+    const name = rangeName(region);
+    const range = rangeWords(region);
     return { id, from, name, range, version, leader, keys, more };
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));

@@ -47,7 +47,14 @@ export function KeyPicture({ View, name, width, height, scale, isPresented }: Ke
     >
       {tools && <KeysHead name={name} />}
       <Loading>
-        <View {...{ width, height, question, step, tools, wall }} />
+        <View
+          width={width}
+          height={height}
+          question={question}
+          step={step}
+          tools={tools}
+          wall={wall}
+        />
       </Loading>
     </div>
   );

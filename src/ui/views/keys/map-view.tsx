@@ -314,7 +314,8 @@ function KeyRow({
 }
 
 // Untranslated: these are the names of an iterator’s methods.
-const [SEEK, NEXT] = ['Seek', 'Next'];
+const SEEK = 'Seek';
+const NEXT = 'Next';
 
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,

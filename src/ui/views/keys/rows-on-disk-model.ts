@@ -70,7 +70,8 @@ type Stamps = Readonly<Record<'startTs' | 'commitTs', PlainTs>>;
 
 /** The caller gives the row its place among the timestamps. */
 function newRow(kind: VersionRow['kind'], key: Bytes, stamps: Stamps, value: string): VersionRow {
-  const [startTs, commitTs] = [Number(stamps.startTs), Number(stamps.commitTs)];
+  const startTs = Number(stamps.startTs);
+  const commitTs = Number(stamps.commitTs);
   const id = rowId(kind, stamps.commitTs, key);
   return { id, key, kind, value, startTs, commitTs, suffix: '', from: 0, to: null, removed: false };
 }
@@ -86,7 +87,8 @@ export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const version = (stamps: Stamps, value: Bytes | null) =>
     value === null ? row('deleted', stamps, t('deleted')) : row('value', stamps, shown(value));
   // Untranslated: these are TiKV’s identifiers.
-  const [put, rollback] = ['Put', 'Rollback'];
+  const put = 'Put';
+  const rollback = 'Rollback';
   const rows = [
     ...writes.map((write) =>
       isVersion(write)

@@ -210,7 +210,8 @@ export function VersionBar({
   const [middle, half] = plate ? [axis.x(plate.at), plateWidth(axis, plate) / 2] : [Infinity, 0];
   const short = valueWidth(axis, value) + 16;
   const whole = short + (lengthInLetters(name ?? '') * 0.6 + 1) * axis.type;
-  const [before, after] = [Math.min(end, middle - half), Math.max(left, middle + half)];
+  const before = Math.min(end, middle - half);
+  const after = Math.max(left, middle + half);
   // Right after the plate, a value without its name would only repeat the plate.
   const isAfter = before - left < Math.min(short, 72);
   const [from, to] = isAfter ? [after, end] : [left, before];

@@ -160,7 +160,8 @@ function Rows(props: RowsProps): ReactNode {
   return (
     <ScrollingList sight={sight} name={t('Versions')} style={{ height }} {...(phone && swipe)}>
       {starts.map((start, i) => {
-        const [top, bottom] = [start * row, (starts[i + 1] ?? keys.length) * row];
+        const top = start * row;
+        const bottom = (starts[i + 1] ?? keys.length) * row;
         const region = keys[start]?.region ?? 0;
         return (
           !phone &&

@@ -15,7 +15,9 @@ interface Props {
 
 export function WriteSkew({ pair, axis, topOf }: Props): ReactNode {
   const arrows = pair.flatMap(({ id, from, to }) => {
-    const [top, end, x] = [topOf(from.key), topOf(to.key), axis.x(from.at)];
+    const top = topOf(from.key);
+    const end = topOf(to.key);
+    const x = axis.x(from.at);
     if (top === null || end === null || x < axis.left || x > axis.right) return [];
     return { id, x, y: top + axis.bar / 2, dx: axis.x(to.at) - x, dy: end - top };
   });

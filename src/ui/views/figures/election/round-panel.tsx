@@ -110,7 +110,8 @@ function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): Reac
   const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
   const { text, size } = fitted(wordings, [leastType(narrow), box.height - 4], box.width - 20);
-  const [x, y] = [box.x + box.width, box.y + box.height / 2];
+  const x = box.x + box.width;
+  const y = box.y + box.height / 2;
   const to = { x: x - textWidth(text, size, true) - 6, y };
   return (
     <Thing refs={['mark:majority']}>
@@ -175,7 +176,10 @@ function Panel(props: PanelProps): ReactNode {
           <Stack
             key={candidacy.store}
             {...props}
-            {...{ candidacy, list, slot, line }}
+            candidacy={candidacy}
+            list={list}
+            slot={slot}
+            line={line}
             foot={base}
           />
         );

@@ -128,7 +128,8 @@ export function layOutLanes(plan: LanesPlan): LanesLayout {
 
 /** The room of the bars, with the gaps between them. */
 export function areaOf({ x, top, bottom }: LanesLayout): Box {
-  const [left = 0, right = 0] = [x.range()[0], x.range().at(-1)];
+  const left = x.range()[0] ?? 0;
+  const right = x.range().at(-1) ?? 0;
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 

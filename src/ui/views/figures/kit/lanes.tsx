@@ -70,7 +70,8 @@ export function TimeAxis({ layout, y, zero = 0, named = [], avoid }: AxisProps):
   const sizes = [leastType(narrow)];
   const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };
   const pieces = pairs(x.domain()).map(([from, to], i) => {
-    const [left, right] = [x(from), x(to)];
+    const left = x(from);
+    const right = x(to);
     const isCut = i % 2 === 1;
     // A short piece between two cuts has no room for ticks.
     const isBare = zero === null || isCut || right - left < TICKS_APART;

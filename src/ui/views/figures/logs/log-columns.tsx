@@ -40,7 +40,8 @@ export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: Re
   const isShown = last >= 0 && facts.showsCommit;
   const { tab, foot, gap, narrow } = layout;
   const cells = boxOver(layout, [0, 0], [last, 0]);
-  const [x, right] = [cells.x - gap / 2, cells.x + cells.width + 2];
+  const x = cells.x - gap / 2;
+  const right = cells.x + cells.width + 2;
   const band = { x, y: tab.y, width: right - x, height: foot.y + foot.height - tab.y };
   const words = t('Committed');
   const size = leastType(narrow) + Number(!narrow);

@@ -86,10 +86,8 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
   const { client, outcome } = read.operation;
   const box = { ...data, x: layout.side.x + layout.side.width - 84, width: 84 };
   const y = data.y + data.height / 2;
-  const [store, reader] = [
-    { x: data.x + data.width + 5, y },
-    { x: box.x - 5, y },
-  ];
+  const store = { x: data.x + data.width + 5, y };
+  const reader = { x: box.x - 5, y };
   const answer = readAnswer(read);
   const hue = answer !== null ? 'commit' : outcome === null ? 'lock' : 'fault';
   const words = answer ?? (outcome === null ? t('waiting') : t('failed'));
