@@ -23,7 +23,7 @@ export const writeDone = defineScene({
       bind: { $bob: "region('r1').commit" },
       expect: ['stores().every(s => peer(s.id).persisted == $bob)'],
       highlight: ['entry:{{$bob}}'],
-      show: BEFORE_COMMIT,
+      picture: 'sides',
       title: 'Every write becomes an entry in a log.',
       say: 'The leader, S1, adds each write to its log as a numbered entry, and copies it to the other stores. A new leader’s first entry is empty. Then come c1’s two writes, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
     },

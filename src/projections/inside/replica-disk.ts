@@ -61,8 +61,14 @@ export interface ReplicaDisk extends ReplicaAsked {
 const ENTRIES_MAX = 100;
 const ROWS_MAX = 200;
 
-const stateIn = <State>(image: DiskImage, store: DiskStore, region: RegionId): State | null =>
-  (image[store]?.find(([id]) => id === region)?.[1] as State | undefined) ?? null;
+interface States {
+  readonly region_state: RegionLocalState;
+  readonly apply_state: RaftApplyState;
+  readonly raft_state: RaftLocalState;
+}
+
+const stateIn = <Store extends keyof States>(image: DiskImage, store: Store, region: RegionId): States[Store] | null =>
+  (image[store]?.find(([id]) => id === region)?.[1] as States[Store] | undefined) ?? null;
 
 const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
   rows.flatMap(([key, entry]) =>
@@ -72,9 +78,9 @@ const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
 export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDisk {
   const { durable, written } = disk;
   const { region, around = '' } = asked;
-  const state = stateIn<RegionLocalState>(written, 'region_state', region);
+  const state = stateIn(written, 'region_state', region);
   const described = state === null || state.state === 'Tombstone' ? null : state.region;
-  const applyState = stateIn<RaftApplyState>(written, 'apply_state', region);
+  const applyState = stateIn(written, 'apply_state', region);
   const entries = logOf(disk, region);
   const listed = entries.slice(-ENTRIES_MAX);
   const applied = listed.filter(({ entry }) => entry.index <= (applyState?.appliedIndex ?? 0));
@@ -98,7 +104,7 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDi
   };
   const families = { lock: family('lock'), write: family('write'), default: family('default') };
   const hardStateIn = (image: DiskImage): HardState | null =>
-    stateIn<RaftLocalState>(image, 'raft_state', region)?.hardState ?? null;
+    stateIn(image, 'raft_state', region)?.hardState ?? null;
   return {
     ...asked,
     described,

@@ -141,13 +141,13 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
 export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
   for (const cause of path) {
-    const { kind, record, gist } = cause;
+    const { kind, record } = cause;
     const node = nameIn(world, record.id.node);
     if (kind === 'elected' && has('recovery-stage'))
       return t('an unsafe recovery made {node} the leader', { node });
     if (kind === 'elected' && has('ordered-tie'))
       return t('{node} won the election after a split vote', { node });
-    const effect = gist?.effect ?? EFFECTS[kind]?.(cause, node);
+    const effect = cause.effect ?? EFFECTS[kind]?.(cause, node);
     if (effect) return effect;
   }
   return null;

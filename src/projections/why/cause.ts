@@ -70,7 +70,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly act?: Act;
   readonly claims?: readonly Claim[];
   /** The same for a brief: as a clause that says what a root led to. */
-  readonly gist?: { readonly effect?: string };
+  readonly effect?: string;
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }
@@ -95,7 +95,7 @@ export const outcome = (
   record: JournalRecord,
   effect: string,
   because: Cause['because'],
-): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), gist: { effect } });
+): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), effect });
 
 /** What a person commanded, or what PD planned. */
 export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {

@@ -48,7 +48,7 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
         ? t('that transaction wrote {key} first', { key: shown(key) })
         : t('that transaction got to {key} first', { key: shown(key) });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
-  return [{ ...cause(['conflict', key], record, sentence, because), gist: { effect } }];
+  return [{ ...cause(['conflict', key], record, sentence, because), effect }];
 }
 
 type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;

@@ -75,7 +75,7 @@ export function election(asked: Asked, won: Won): Cause {
       ? t('{node} won the Region’s first election', { node: store })
       : t('{node} won the next election', { node: store });
   const elected = cause('elected', won, sentence, () => lastCampaign(asked, member, won));
-  return { ...elected, gist: { effect } };
+  return { ...elected, effect };
 }
 
 /** The other stores whose votes the winner had counted when it won. */

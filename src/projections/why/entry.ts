@@ -390,5 +390,5 @@ export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
     { store, entry },
   );
   const effect = t('{store} began its term with the empty {entry}', { store, entry });
-  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), gist: { effect } }];
+  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), effect }];
 }

@@ -78,7 +78,7 @@ function heldSafePoint(asked: Asked, ended: Ended): Cause[] {
     { client: nodeName(begun.id.node), txn },
   );
   const effect = t('the safe point had to stay below the start of transaction {txn}', { txn });
-  return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), gist: { effect } }];
+  return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), effect }];
 }
 
 /** A statement found no open transaction, because its client lost its memory, or the `begin` before it had failed. */
@@ -113,7 +113,7 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
   const holdings = circle
     .map(({ txn, key }) => t('{txn} held {key}', { txn, key }))
     .reduce((before, next) => t('{before}; {next}', { before, next }));
-  const gist = { effect: t('there was a deadlock: {holdings}', { holdings }) };
+  const effect = t('there was a deadlock: {holdings}', { holdings });
   return circle.slice(0, -1).map(({ wait: { txn: startTs, key: wanted }, txn, key }) => {
     const waiting = last(
       asked,
@@ -128,7 +128,7 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
     });
     const because = (): Cause[] =>
       ofKind(whyLocked(asked, startTs, { from: ended.at, to: ended.at }, wanted), 'action');
-    return { ...cause('conflict', waiting ?? ended, sentence, because), gist };
+    return { ...cause('conflict', waiting ?? ended, sentence, because), effect };
   });
 }
 

@@ -228,7 +228,7 @@ export function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
   const loss = cause(['messages-lost', count], first, sentence, () =>
     set ? commandBehind(asked, set) : [],
   );
-  return [{ ...loss, gist: { effect: t('messages were lost') } }];
+  return [{ ...loss, effect: t('messages were lost') }];
 }
 
 /** The commands that make a link lose or hold messages now, even if they have met none at this instant. */

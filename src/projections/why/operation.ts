@@ -208,7 +208,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
       ? t('the operation died with it')
       : failure === 'aborted-by-gc'
         ? t('the safe point passed the timestamp of this request')
-        : (causes[0]?.gist?.effect ??
+        : (causes[0]?.effect ??
           blame.reason.effect ??
           (outcome.status === 'ok' ? null : whyWords(outcome)));
   const question =
