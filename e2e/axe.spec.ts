@@ -65,6 +65,7 @@ const STATES: readonly State[] = [
   },
   {
     name: 'the logs',
+    part: 'main',
     open: async (page) => {
       await fromPanels(page, 'Logs');
       await page.locator('[data-log=s1]').waitFor();

@@ -110,5 +110,5 @@ test('the calm workbench has its six actions and at most 36 other controls, and 
   const { width, height } = (await page.getByRole('main').boundingBox())!;
   expect((width * height) / (1440 * 900)).toBeGreaterThanOrEqual(0.5);
   await nodeOf(page, 's3').click();
-  await expect(thingBar(page).getByRole('button')).toHaveCount(5);
+  await expect(thingBar(page).getByRole('button')).toHaveCount(6);
 });

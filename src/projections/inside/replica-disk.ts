@@ -4,7 +4,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { InspectedDisk } from '../../sim/disk-inspector.ts';
-import { bytesOn, type DiskImage, type DiskStore } from '../../tikv/disk.ts';
+import { bytesOn, type DiskImage } from '../../tikv/disk.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Cf } from '../../tikv/kv/engine.ts';
 import type { Entry } from '../../tikv/raft/entry.ts';
