@@ -526,7 +526,10 @@ test('a key’s bar writes it as the kind that it is, even if it is long and bin
     await run(page, 'wait 2s');
   }
   await fromMore(row('raw'), 'Details');
-  await expect(sidePanel(page).getByRole('row', { name: 'S1 7' })).toBeVisible();
+  await expect(sidePanel(page)).toContainText('Raw key');
   await onBar(page, 'Why?').click();
   await expect(sidePanel(page)).toContainText('have this value?');
+  await page.keyboard.press('Escape');
+  await fromMore(row('raw'), 'Look inside');
+  await expect(page.locator('[data-cf=default] [aria-pressed=true] b')).toHaveText('7');
 });
