@@ -45,7 +45,8 @@ const MEASURES = {
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-const ROW = { least: 20, most: 96 };
+/** Inside its Region, a thinner tile than `inside` would look like a bar, and crowd the words around it. */
+const ROW = { least: 20, inside: 32, most: 96 };
 const HEAD = { least: 42, most: 104 };
 
 /** The axis goes on beyond the present until the newest box has room for its name. */
@@ -89,7 +90,7 @@ function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof 
   const free = room.height - (count + heads) * pad;
   const wanted = Math.max(ROW.least, Math.min(ROW.most, (free - heads * measures.head) / count));
   const rest = Math.min(HEAD.most, (free - count * wanted) / heads);
-  const head = rest < HEAD.least ? 0 : rest;
+  const head = rest < HEAD.least || wanted < ROW.inside ? 0 : rest;
   const height = Math.floor(head > 0 ? wanted : Math.max(ROW.least, free / count));
   let bottom = room.y;
   const rows = facts.rows.map((row, i) => {
