@@ -1,7 +1,7 @@
 // Look inside, on real workers and disks: the ways in and out, and that the rows drawn as on disk are those in IndexedDB.
 
 import { expect, test, type Page } from './support/test.ts';
-import { openLoom } from './support/live-page.ts';
+import { openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { type } from './support/gestures.ts';
 
@@ -40,12 +40,11 @@ const storedOnS2 = (page: Page): Promise<string[]> =>
   });
 
 test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', async ({ page }) => {
-  await openLoom(page, '?bench&seed=7&host=workers');
+  await openStopped(page, '?bench&seed=7&host=workers');
   const run = async (...lines: string[]): Promise<void> => {
     for (const line of lines)
       expect(await page.evaluate((it) => window.lab.run(it), line)).toMatchObject({ ok: true });
   };
-  await run('stop');
   await run("wait until {leader('r1')}", 'put eve 5', 'wait 1s');
   for (const value of [43, 44]) await run('begin', `put joe ${value}`, 'commit', 'wait 3s');
 

@@ -30,7 +30,7 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   expect(await ask(lab, 'why leader')).toContain('You killed S1.');
   expect(await ask(lab, 'why entry 8')).toMatch(/empty entry 8[^]*You killed S1/);
   expect(await ask(lab, 'why entry 9')).toMatch(
-    /committed entry 9[^]*acknowledged it[^]*You asked c1 to write ann = 2/,
+    /committed entry 9[^]*acknowledgment arrived[^]*You asked c1 to write ann = 2/,
   );
 });
 

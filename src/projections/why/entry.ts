@@ -344,7 +344,7 @@ function acknowledgments(asked: Asked, index: number, from: Micros, commit: Comm
   const others = (region?.peers ?? []).flatMap(({ id, storeId }) => {
     const first = words.find(({ event }) => event.peer === id && event.matched >= index);
     const store = storeNode(storeId);
-    const sentence = t('{store} acknowledged it.', { store: nodeName(store) });
+    const sentence = t('{store}’s acknowledgment arrived.', { store: nodeName(store) });
     return first && store !== leader.store ? cause('fact', first, sentence) : [];
   });
   const wrote = t('{store} wrote it to its own disk.', { store: nodeName(leader.store) });

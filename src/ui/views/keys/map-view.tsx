@@ -303,7 +303,7 @@ function KeyRow({
           if (isThing) select(keyThing(key, space));
         }}
       >
-        {tagged && <small>{space}</small>}
+        {tagged && <small>{space === 'raw' ? t('raw') : t('txn')}</small>}
         {entry?.locked === true && <span className="unseen">{t('locked')}</span>}
         <span className="keys-hex ellipsis" aria-hidden="true">
           {spacedHex(key)}
