@@ -323,5 +323,6 @@ test('a challenge offers to read what the learner wrote', async ({ page }) => {
 
 test('a Region without a leader shows which survivors are apart', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=story-survivors&step=4');
-  await expect(page.locator('.stage svg').filter({ hasText: /no link\s*to\s*S3/ })).toBeVisible();
+  await expect(page.locator('.majority-card').filter({ hasText: 'no link to S3' })).toBeVisible();
+  await expect(page.locator('.majority-cut')).toBeVisible();
 });

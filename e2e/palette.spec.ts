@@ -200,14 +200,16 @@ test('an error is marked and runs nothing; help and why stay open, and can be cl
   await expect(answers(page).getByRole('button').first()).toBeVisible();
 });
 
-test('in the course it finds lessons first, and an action leads to the workbench', async ({
+test('in the course it finds a term and its lessons, and an action leads to the workbench', async ({
   page,
 }) => {
   await openBench(page);
   await button(page, 'Course').click();
   await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
-  await expect(highlighted(page)).toContainText('Lock first, or check at the end?');
+  // The manual arrives after the lessons, and its definition of a term then goes above them.
+  await expect(highlighted(page)).toContainText('A transaction that locks a key');
+  await expect(palette(page)).toContainText('Lock first, or check at the end?');
   await shoot(page, 'palette-course');
   expect(await axeFindings(page, palette(page))).toEqual([]);
   await page.getByRole('combobox', { name: 'Search' }).fill('pause s1');
