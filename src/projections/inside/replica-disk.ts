@@ -67,7 +67,11 @@ interface States {
   readonly raft_state: RaftLocalState;
 }
 
-const stateIn = <Store extends keyof States>(image: DiskImage, store: Store, region: RegionId): States[Store] | null =>
+const stateIn = <Store extends keyof States>(
+  image: DiskImage,
+  store: Store,
+  region: RegionId,
+): States[Store] | null =>
   (image[store]?.find(([id]) => id === region)?.[1] as States[Store] | undefined) ?? null;
 
 const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>

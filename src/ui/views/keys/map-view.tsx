@@ -313,8 +313,9 @@ function KeyRow({
   );
 }
 
-// Untranslated: these are the names of an iterator’s methods.
+// Untranslated: this is the name of an iterator’s method.
 const SEEK = 'Seek';
+// Untranslated: so is this.
 const NEXT = 'Next';
 
 const KEY_STEPS: Readonly<Record<string, number>> = {

@@ -86,8 +86,9 @@ export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   });
   const version = (stamps: Stamps, value: Bytes | null) =>
     value === null ? row('deleted', stamps, t('deleted')) : row('value', stamps, shown(value));
-  // Untranslated: these are TiKV’s identifiers.
+  // Untranslated: this is TiKV’s identifier.
   const put = 'Put';
+  // Untranslated: so is this.
   const rollback = 'Rollback';
   const rows = [
     ...writes.map((write) =>
