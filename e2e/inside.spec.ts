@@ -7,7 +7,7 @@ import { type } from './support/gestures.ts';
 
 const drawnOnDisk = (page: Page): Promise<string[]> =>
   page
-    .locator('.inside-row:not([data-durability=unsynced])')
+    .locator('.inside-row:not([data-durability=unsynced], [data-durability=logged])')
     .evaluateAll((rows) =>
       rows.map(
         (row) => `${row.closest<HTMLElement>('[data-cf]')?.dataset['cf']} ${row.dataset['stored']}`,
@@ -52,7 +52,7 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
   await page.getByRole('button', { name: /^Look inside/ }).click();
   await expect(page).toHaveURL(/bench=inside&replica=s2-r1/);
   const inside = page.getByRole('region', { name: 'Inside S2' });
-  await expect(inside).toContainText('Every entry and row is synced');
+  await expect(inside).toContainText('Nothing is waiting for the disk');
   const atRest = await storedOnS2(page);
   expect(atRest.length).toBeGreaterThanOrEqual(3);
   expect(await drawnOnDisk(page)).toEqual(atRest);

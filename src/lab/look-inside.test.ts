@@ -37,6 +37,10 @@ test('an entry arrives in memory and writes its row, a power cut takes the row, 
   expect(await rowsOf(lab)).toEqual(['default ann 1 unsynced 8']);
   await runAll(lab, ['kill s1']);
   expect([(await newest())?.durability, await rowsOf(lab)]).toEqual(['synced', []]);
+  expect(await look(lab)).toMatchObject({
+    verdict: 'Entry 8 is in S1’s log, but not in its rows yet.',
+    families: [{ logged: [] }, { logged: [] }, { logged: [{ name: 'ann', says: '1', entry: 8 }] }],
+  });
   await runAll(lab, [
     'restart s1',
     "wait until {count('raftstore/store-started') == 4}",

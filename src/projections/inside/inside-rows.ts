@@ -58,7 +58,7 @@ export function insideRow(world: World, cf: Cf, row: DiskRow): InsideRow {
         ts: String(ts),
       }),
     ]);
-  const id = [cf, stored[0], durability === 'removed'].join();
+  const id = [cf, stored[0], durability === 'logged' ? entry : durability === 'removed'].join();
   return { ...decoded, id, bound, stored, parts, durability, entry };
 }
 

@@ -21,7 +21,7 @@ import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { regionOfKey } from '../transactions/key-home.ts';
 import { insideRow, type InsideRow } from './inside-rows.ts';
-import type { DiskEntry, ReplicaDisk } from './replica-disk.ts';
+import type { DiskEntry, DiskRow, ReplicaDisk } from './replica-disk.ts';
 
 export interface InsideEntry extends Omit<DiskEntry, 'content'> {
   readonly label: string;
@@ -34,6 +34,8 @@ export interface InsideFamily {
   readonly about: string;
   readonly rows: readonly InsideRow[];
   readonly unlisted: number;
+  /** These rows are not in the column family. Entries that are not applied yet carry them. */
+  readonly logged: readonly InsideRow[];
 }
 
 export interface Inside {
@@ -122,8 +124,9 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
       return { ...rest, label: entryLabel(content), state, stateWord };
     }),
     families: FAMILIES.map(([cf, about]) => {
-      const { rows, unlisted } = disk.families[cf];
-      return { cf, about: about(), rows: rows.map((row) => insideRow(world, cf, row)), unlisted };
+      const { rows, unlisted, logged } = disk.families[cf];
+      const decoded = (row: DiskRow): InsideRow => insideRow(world, cf, row);
+      return { cf, about: about(), rows: rows.map(decoded), unlisted, logged: logged.map(decoded) };
     }),
   };
 }
@@ -133,9 +136,13 @@ const isVoteSynced = ({ hardState: { written, durable } }: ReplicaDisk): boolean
 
 function verdictOf(disk: ReplicaDisk): string {
   const name = nodeName(disk.store);
-  return isVoteSynced(disk) && disk.unsynced.entries + disk.unsynced.rows === 0
+  if (!isVoteSynced(disk) || disk.unsynced.entries + disk.unsynced.rows > 0)
+    return t('A power cut now would undo what {name} has not synced yet.', { name });
+  const logged = Object.values(disk.families).flatMap((family) => family.logged);
+  const index = Math.max(...logged.map(({ entry }) => entry ?? 0));
+  return logged.length === 0
     ? t('{name}’s vote, log and rows are all on disk.', { name })
-    : t('A power cut now would undo what {name} has not synced yet.', { name });
+    : t('Entry {index} is in {name}’s log, but not in its rows yet.', { index, name });
 }
 
 function nothingWords(world: World, { store, region, described }: ReplicaDisk): string | null {
@@ -180,7 +187,7 @@ function waitingWords(disk: ReplicaDisk): string {
       : t('{rows, plural, one {# change of a row} other {# changes of rows}}', { rows }),
   ].flat();
   return things.length === 0
-    ? t('Every entry and row is synced')
+    ? t('Nothing is waiting for the disk')
     : t('Not synced yet: {things}', { things: listed(things) });
 }
 
@@ -201,6 +208,8 @@ function voteWords(
 
 /** The words on the line from an entry to its rows. */
 export function linkWords(entry: number, rows: readonly InsideRow[]): string {
+  if (rows[0]?.durability === 'logged')
+    return t('entry {index} is not applied yet', { index: entry });
   const wrote = rows.filter(({ durability }) => durability !== 'removed').length;
   const removed = rows.length - wrote;
   if (removed === 0)
@@ -229,6 +238,7 @@ export const rowlessWords = ({ index, state }: InsideEntry): string =>
 /** Null for what is safely on the disk. */
 export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): string | null {
   if (durability === 'synced') return null;
+  if (durability === 'logged') return t('only in the log so far');
   return durability === 'unsynced' ? t('not synced yet') : t('removed, but still on disk');
 }
 
@@ -260,10 +270,10 @@ export function insideSections(inside: Inside): InsideSection[] {
         ),
       ],
     ],
-    ...inside.families.map(({ cf, about, rows, unlisted }): InsideSection => [
+    ...inside.families.map(({ cf, about, rows, unlisted, logged }): InsideSection => [
       cf,
       about,
-      known(...rows.map(rowLine), unlistedWords(rows.length, unlisted)),
+      known(...rows.map(rowLine), unlistedWords(rows.length, unlisted), ...logged.map(rowLine)),
     ]),
   ];
 }

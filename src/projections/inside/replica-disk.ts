@@ -26,8 +26,11 @@ export interface ReplicaAsked {
   readonly around?: Bytes | undefined;
 }
 
-/** A power cut takes what is `unsynced`, and brings back what is `removed`, because that removal is not synced yet. */
-export type Durability = 'synced' | 'unsynced' | 'removed';
+/**
+ * A power cut takes what is `unsynced`, and brings back what is `removed`, because that removal is not synced yet. A `logged`
+ * row exists only inside an entry that is not applied yet.
+ */
+export type Durability = 'synced' | 'unsynced' | 'removed' | 'logged';
 
 export interface DiskRow {
   /** The key and the value are the bytes on the disk. */
@@ -45,6 +48,12 @@ export interface DiskEntry {
   readonly durability: Durability;
 }
 
+interface DiskFamily {
+  readonly rows: readonly DiskRow[];
+  readonly unlisted: number;
+  readonly logged: readonly DiskRow[];
+}
+
 export interface ReplicaDisk extends ReplicaAsked {
   /** Null until the replica has had its first snapshot, and after its removal. */
   readonly described: Region | null;
@@ -53,7 +62,7 @@ export interface ReplicaDisk extends ReplicaAsked {
   readonly log: readonly DiskEntry[];
   /** How many older entries are on the disk, but not listed. */
   readonly earlier: number;
-  readonly families: Readonly<Record<Cf, { rows: readonly DiskRow[]; unlisted: number }>>;
+  readonly families: Readonly<Record<Cf, DiskFamily>>;
   /** These counts include what is not listed. */
   readonly unsynced: { readonly entries: number; readonly rows: number };
 }
@@ -92,8 +101,9 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDi
     applied.map(({ entry }) => entry),
     described?.epoch.version ?? 0,
   );
+  const unapplied = listed.slice(applied.length).flatMap(loggedRows);
   let unsyncedRows = 0;
-  const family = (cf: Cf): ReplicaDisk['families'][Cf] => {
+  const family = (cf: Cf): DiskFamily => {
     const all = described === null ? [] : rowsOf(disk, cf, described);
     unsyncedRows += all.filter(({ durability }) => durability !== 'synced').length;
     const sought = countWhile(all, ({ key }) => key < around);
@@ -104,7 +114,8 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDi
         last?.value === row.value ? row.durability !== 'removed' : row.durability === 'removed';
       return { ...row, entry: last !== undefined && isIts ? last.index : null };
     });
-    return { rows, unlisted: all.length - rows.length };
+    const logged = unapplied.filter((row) => row.cf === cf).slice(-ROWS_MAX);
+    return { rows, unlisted: all.length - rows.length, logged };
   };
   const families = { lock: family('lock'), write: family('write'), default: family('default') };
   const hardStateIn = (image: DiskImage): HardState | null =>
@@ -127,8 +138,23 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDi
   };
 }
 
+interface StoredEntry {
+  readonly entry: Entry;
+  readonly durability: Durability;
+}
+
+const hasCommand = ({ data, entryType }: Entry): boolean =>
+  data !== '' && entryType === 'EntryNormal';
+
+function loggedRows({ entry, durability }: StoredEntry): (DiskRow & { cf: Cf })[] {
+  if (durability === 'removed' || !hasCommand(entry)) return [];
+  return commandOf(entry)
+    .ops.filter((op) => op.type === 'put')
+    .map(({ cf, key, value }) => ({ cf, key, value, durability: 'logged', entry: entry.index }));
+}
+
 /** An entry that a conflict has replaced is left out, so that each index has one place. */
-function logOf(disk: InspectedDisk, region: RegionId): { entry: Entry; durability: Durability }[] {
+function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
   const durable = new Map(logIn(disk.durable, region).map((entry) => [entry.index, entry]));
   const written = logIn(disk.written, region).map((entry) => {
     const isSynced = durable.get(entry.index)?.term === entry.term;
@@ -160,7 +186,7 @@ function writersOf(applied: readonly Entry[], newestVersion: number) {
   const writers = new Map<string, { index: number; value: Bytes | null }>();
   let version = newestVersion;
   for (const entry of applied.toReversed()) {
-    if (entry.data === '' || entry.entryType !== 'EntryNormal') continue;
+    if (!hasCommand(entry)) continue;
     const { epoch, ops, admin } = commandOf(entry);
     // A merge brings rows that another log wrote.
     if (admin?.type === 'commit-merge') break;

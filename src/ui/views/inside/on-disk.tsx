@@ -12,6 +12,8 @@ import {
   unlistedWords,
   type Inside,
 } from '../../../projections/inside/inside.ts';
+import type { Durability } from '../../../projections/inside/replica-disk.ts';
+import type { KeyState } from '../../../projections/picture/parts.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
@@ -30,20 +32,25 @@ interface Props {
 
 export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const { store, log, before, families } = inside;
-  const rows = families.flatMap((family) => family.rows);
+  const rows = families.flatMap((family) => [...family.rows, ...family.logged]);
   const [picked, setPicked] = useState<Picked>(
     rows.find(({ bound }) => bound === sought)?.id ?? null,
   );
   const pick = (thing: Picked): void => setPicked(thing === picked ? null : thing);
   const open = rows.find(({ id }) => id === picked);
   const named = useScene((state) => highlightShown(state).find((ref) => ref.startsWith('entry:')));
-  // Until something is selected, the lines follow the entry that a lesson names, or else the newest that wrote a row.
+  // Until something is selected, the lines follow the entry that a lesson names, or else the newest that has a row.
   const selected = log.find(({ index }) => index === picked);
   const usual = named
     ? Number(named.split(':')[1])
     : Math.max(...rows.map(({ entry }) => entry ?? 0));
   const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : usual));
   const linked = rows.filter((row) => row.entry === entry?.index);
+  // A row that is only in the log is drawn for the linked entry alone, so that a long backlog does not bury the real rows.
+  const drawn = families.map((family) => ({
+    ...family,
+    rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows],
+  }));
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
   const labels = useId();
   const root = useRef<HTMLDivElement>(null);
@@ -110,7 +117,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
                 onClick={() => pick(each.index)}
               />
             ))}
-            {log.length === 0 && !before && <LogCell state="missing" note={t('empty')} />}
+            {log.length === 0 && !before && <LogCell state="missing" note={t('no entries')} />}
           </LogStrip>
         </div>
       </div>
@@ -123,7 +130,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
         <h3>
           {t('Sorted map')} <span>{t('three column families')}</span>
         </h3>
-        {families.map(({ cf, about, rows: own, unlisted }) => (
+        {drawn.map(({ cf, about, rows: own, unlisted }) => (
           <div
             key={cf}
             className="inside-family"
@@ -157,6 +164,8 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   );
 }
 
+const TILE_STATES: Partial<Record<Durability, KeyState>> = { unsynced: 'memory', logged: 'absent' };
+
 interface RowProps {
   readonly row: InsideRow;
   /** The open row of this column family. The other versions of its key show their bytes too, for comparison. */
@@ -178,8 +187,8 @@ function Row({ row, open, isLinked, isFirst, pick }: RowProps): ReactNode {
         name={name}
         value={says}
         title={says}
-        state={durability === 'unsynced' ? 'memory' : lock ? 'locked' : 'applied'}
-        lock={lock && { ...lock, isLogged: durability === 'unsynced' }}
+        state={TILE_STATES[durability] ?? (lock ? 'locked' : 'applied')}
+        lock={lock && { ...lock, isLogged: durability in TILE_STATES }}
         data-tone={lock && 'lock'}
         data-linked={isLinked || undefined}
         data-names={`${lock ? 'lock' : 'key'}:${userKey}`}
