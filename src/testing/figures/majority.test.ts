@@ -9,6 +9,7 @@ import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
 import { fourStores } from '../../lessons/scenes/four-stores.ts';
+import { storeDies } from '../../lessons/scenes/store-dies.ts';
 import { twoStores } from '../../lessons/scenes/two-stores.ts';
 import { twoLists } from '../../lessons/stories/two-lists.ts';
 
@@ -44,6 +45,17 @@ test('of four stores, two are in both majorities, and one more failure stops all
   ]);
   expect(MAJORITY.text(overlap, false).join(' ')).toMatch(/in both groups.*4 replicas survive 1/);
   expect(MAJORITY.text(overlap, true).join(' ')).not.toMatch(/surviv/);
+});
+
+test('a snapshot and a lone candidate’s requests are shown, except beside an open question', async () => {
+  const copying = (await stepsOf(storeDies))(storeDies.script[4]!.id);
+  expect(copying.exchange).toEqual({ kind: 'snapshot', from: 's1', to: ['s4'] });
+  const at = await stepsOf(twoStores);
+  expect(at(twoStores.script[0]!.id).exchange).toBeNull();
+  const alone = at(twoStores.script[3]!.id);
+  expect(alone.exchange).toEqual({ kind: 'votes', from: 's1', to: ['s2'] });
+  expect(MAJORITY.text(alone, false)).toContain('S1 asks for votes, and has only its own.');
+  expect(MAJORITY.text(alone, true).join(' ')).not.toContain('asks for votes');
 });
 
 test('an outline says that its write is an earlier one once a card inside shows a newer value', async () => {

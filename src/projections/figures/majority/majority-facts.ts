@@ -12,6 +12,7 @@ import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { cardsOf, type StoreCard } from './majority-cards.ts';
 import { countOf, listsOf, regionsByRisk, type Count, type MemberList } from './majority-count.ts';
+import { exchangeOf, type Exchange } from './majority-exchange.ts';
 import { electedOf, lastPut, savedOf, type Elected, type Saved } from './majority-groups.ts';
 
 export type MajorityPart =
@@ -64,6 +65,7 @@ export interface MajorityFacts {
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
   readonly request: Request | null;
+  readonly exchange: Exchange | null;
   /** The last two numbers of replicas that were asked for. */
   readonly wishes: readonly number[];
   /** The last thing done to the cluster was to ask for other members, and there was no majority for that. */
@@ -157,6 +159,7 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
     ...groupsIn(run, region, committed && savedOf(run, region, committed)),
     lists: listsOf(world, region),
     request,
+    exchange: exchangeOf(world, region),
     wishes,
     isChangeBlocked: isWishLast && isUnmet && count !== null && count.spare < 0,
     move: moveOf(world, region),

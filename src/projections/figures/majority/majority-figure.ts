@@ -11,7 +11,7 @@ const PARTS: Readonly<Record<MajorityPart, () => string>> = {
   saved: () => t('an outline around the stores that saved the last committed write'),
   elected: () => t('an outline around the stores that elected the leader'),
   voters: () => t('an outline around the voters, or two while they change'),
-  lists: () => t('an outline for each list of voters that a replica has'),
+  lists: () => t('the list of voters, or a row for each if the replicas disagree'),
   stacks: () => t('how many failures each number of replicas survives'),
   client: () => t('the newest read or write of a client'),
   'all-stores': () => t('cards for the stores that have no replica, too'),

@@ -5,6 +5,7 @@ import { standingWord } from '../../raft/replica-words.ts';
 import { nodeName, nodeNames, series, shown } from '../../state/format.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { StoreCard } from './majority-cards.ts';
+import { exchangeSentence } from './majority-exchange.ts';
 import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
@@ -136,7 +137,7 @@ const stacksText = (facts: MajorityFacts): string =>
   );
 
 export function majorityText(facts: MajorityFacts, isSecret: boolean): string[] {
-  const { request } = facts;
+  const { request, exchange } = facts;
   const heading = headingOf(facts);
   const both = isSecret ? [] : (overlapOf(facts) ?? []);
   const said = (who: string, { text }: Remark): string => t('{who}: {what}.', { who, what: text });
@@ -144,6 +145,7 @@ export function majorityText(facts: MajorityFacts, isSecret: boolean): string[] 
     heading && t('The figure shows {region}.', { region: heading.title }),
     ...facts.cards.map((card) => cardSentence(facts, card)),
     ...outlinesOf(facts).map(({ sentence }) => sentence),
+    exchange === null || isSecret ? null : exchangeSentence(exchange),
     both.length === 0
       ? null
       : t('{stores} {count, plural, one {is} other {are}} in both groups, so the write survives.', {

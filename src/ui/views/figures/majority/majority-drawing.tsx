@@ -28,6 +28,7 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import { HtmlThing } from '../kit/sheet.tsx';
 import { MajorityCard } from './majority-card.tsx';
+import { ExchangeLines, VoterList } from './majority-rows.tsx';
 import { Stacks, stacksHeight } from './majority-stacks.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
@@ -135,6 +136,8 @@ export function MajorityDrawing(props: Props): ReactNode {
   const heading = headingOf(facts);
   const client = request?.client ?? 'c1';
   const hasStacks = shows(facts, 'stacks') && !isSecret;
+  const outlines = outlinesOf(facts).slice(0, 2);
+  const hasLists = shows(facts, 'lists') && outlines[1]?.mark === 'old-voters';
   const column = Math.min(WIDEST_COLUMN, (room.width - 4) / Math.max(1, cards.length));
   const margin = Math.round(Math.min(18, Math.max(5, column / 13)));
   const width = column - 2 * margin;
@@ -142,28 +145,25 @@ export function MajorityDrawing(props: Props): ReactNode {
   const size = Math.floor(
     Math.max(leastType(narrow), Math.min(24, width / 10.5, free / (hasStacks ? 20 : 25))),
   );
-  const style = { ...room, fontSize: size, '--margin': `${margin}px` };
+  const style = {
+    ...room,
+    fontSize: size,
+    '--margin': `${margin}px`,
+    '--width': `${column * cards.length}px`,
+    '--columns': `repeat(${cards.length}, minmax(0, 1fr))`,
+  };
   return (
     <div className="majority" style={style}>
       {heading && bounds && (
-        <HtmlThing
-          refs={[`region:r${region}`]}
-          className="majority-heading"
-          aria-hidden="true"
-          style={{ width: column * cards.length }}
-        >
+        <HtmlThing refs={[`region:r${region}`]} className="majority-heading" aria-hidden="true">
           <RegionName keys={rowNames(bounds)[0] ?? ''} region={region}>
             {heading.about && <span>· {heading.about}</span>}
           </RegionName>
         </HtmlThing>
       )}
-      <div
-        className="majority-grid"
-        style={{ gridTemplateColumns: `repeat(${cards.length}, ${column}px)` }}
-      >
-        {outlinesOf(facts)
-          .slice(0, 2)
-          .map((outline, i) => (
+      <div className="majority-grid">
+        {!hasLists &&
+          outlines.map((outline, i) => (
             <Comb key={i} {...props} outline={outline} isLower={i === 1} />
           ))}
         {cards.map((card) => (
@@ -172,6 +172,8 @@ export function MajorityDrawing(props: Props): ReactNode {
         {facts.leaders.length <= 1 && <Cuts {...props} />}
         {!isSecret && <Overlap {...props} />}
       </div>
+      {!isSecret && !hasStacks && outlines.length < 2 && <ExchangeLines {...props} />}
+      {hasLists && outlines.map((list) => <VoterList key={list.mark} {...props} list={list} />)}
       {shows(facts, 'pd') && <Actor {...props} name={t('PD')} of="pd" remark={moveRemark(facts)} />}
       {shows(facts, 'client') && (
         <Actor
