@@ -24,7 +24,11 @@ export function NodeName({ node, className = '', ...rest }: NameProps & { node: 
   );
 }
 
-export function RegionName({ region, className = '', ...rest }: NameProps & { region: RegionId }) {
+export function RegionButton({
+  region,
+  className = '',
+  ...rest
+}: NameProps & { region: RegionId }) {
   const { chooseRegion } = useTouch();
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,

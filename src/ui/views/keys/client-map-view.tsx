@@ -39,7 +39,7 @@ import {
   useSight,
   type PictureProps,
 } from './picture-parts.tsx';
-import { Leads, RegionBox } from './region-parts.tsx';
+import { Leads, NamedRegion } from './region-parts.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -244,7 +244,7 @@ function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): Reac
   const holds = sought !== null && rows[0] <= sought.row && sought.row <= rows[1];
   const border = rows[0] < rows[1] ? regions[rows[0] + 1]?.from : null;
   return (
-    <RegionBox
+    <NamedRegion
       className="routes-region"
       region={id}
       keys={name}
@@ -266,7 +266,7 @@ function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): Reac
             })
           : border && t('{client} has not heard of the split at {border}', { client, border })}
       </p>
-    </RegionBox>
+    </NamedRegion>
   );
 }
 
@@ -281,7 +281,7 @@ function Real({ region, row, model: { sought, cache }, onPick }: RealProps): Rea
   const { id, name, from, keys, more } = region;
   const isCut = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
   return (
-    <RegionBox className="routes-region" region={id} keys={name} tools={onPick !== null}>
+    <NamedRegion className="routes-region" region={id} keys={name} tools={onPick !== null}>
       <Route region={region} isTrue />
       {isCut && <mark className="ellipsis">{t('split at {from}', { from })}</mark>}
       <div className="routes-keys">
@@ -301,7 +301,7 @@ function Real({ region, row, model: { sought, cache }, onPick }: RealProps): Rea
         ))}
         {more > 0 && <small>{t('{count} more', { count: more })}</small>}
       </div>
-    </RegionBox>
+    </NamedRegion>
   );
 }
 

@@ -25,7 +25,7 @@ import { Grip, KeyField, RunButton, ScrollingList, useDrag, useSight } from './p
 import type { PictureProps, Sight } from './picture-parts.tsx';
 import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { Leads, RegionBox, ReplicaCard } from './region-parts.tsx';
+import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { isSameThing, keyThing, thingOf } from '../../state/selection/things.ts';
@@ -204,7 +204,7 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
   const isWide = at.size === 'wide';
   const asked = isAsked ? 'mark:asked' : undefined;
   return (
-    <RegionBox
+    <NamedRegion
       className="keys-band"
       region={id}
       keys={
@@ -256,7 +256,7 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
           </p>
         </div>
       )}
-    </RegionBox>
+    </NamedRegion>
   );
 }
 

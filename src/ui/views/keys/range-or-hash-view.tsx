@@ -22,7 +22,7 @@ import { useReducedMotion } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { KeyField, useChoice, type PictureProps } from './picture-parts.tsx';
-import { RegionBox } from './region-parts.tsx';
+import { NamedRegion } from './region-parts.tsx';
 import { useTrials } from './use-trials.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { t } from '../../../language/translate.ts';
@@ -226,7 +226,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
   return (
     <div className="keys-regions" ref={ref}>
       {placement.regions.map(({ id, keys, asked }, i) => (
-        <RegionBox
+        <NamedRegion
           key={id}
           className="keys-column"
           region={id}
@@ -250,7 +250,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
           {asked && !keys.some((key) => found.has(key)) && (
             <small>{t('asked, but has no match')}</small>
           )}
-        </RegionBox>
+        </NamedRegion>
       ))}
     </div>
   );

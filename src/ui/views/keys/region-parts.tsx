@@ -7,11 +7,12 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { leadWords } from '../../../projections/status/lead-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { button } from '../../drawing/press.ts';
+import { RegionBox } from '../../drawing/region-box.tsx';
 import { RegionName } from '../../drawing/region-name.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
-import { RegionName as RegionButton } from '../controls/named-thing.tsx';
+import { RegionButton } from '../controls/named-thing.tsx';
 import { useTouch } from '../controls/use-touch.ts';
 
 interface BoxProps extends ComponentProps<'div'> {
@@ -23,18 +24,18 @@ interface BoxProps extends ComponentProps<'div'> {
   readonly tools?: boolean;
 }
 
-export function RegionBox(props: BoxProps): ReactNode {
-  const { region, keys, detail, tools, className, children, ...rest } = props;
+export function NamedRegion(props: BoxProps): ReactNode {
+  const { region, keys, detail, tools, children, ...rest } = props;
   const name = (
     <RegionName region={region} keys={keys} title={keys} isStacked>
       {detail}
     </RegionName>
   );
   return (
-    <div className={`region-box ${className}`} data-band={region} {...rest}>
+    <RegionBox data-band={region} {...rest}>
       {tools ? <RegionButton region={region}>{name}</RegionButton> : name}
       {children}
-    </div>
+    </RegionBox>
   );
 }
 

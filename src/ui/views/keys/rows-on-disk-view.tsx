@@ -186,6 +186,11 @@ export function RowsOnDiskView(props: PictureProps) {
               ),
           )}
         </ul>
+        {bars && landing?.outcome === 'rejected' && (
+          <div className="keys-line" style={{ top, pointerEvents: 'none' }} aria-hidden="true">
+            <Plate axis={axis} plate={{ at: position, word: t('rejected') }} tone="fault" />
+          </div>
+        )}
         {landing !== null && (
           <SeekMarks rows={rows} tops={tops} place={place} landing={landing} at={at} />
         )}
@@ -336,6 +341,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       </div>
       <p
         className="keys-step keys-landing"
+        data-tone={isRejected ? 'fault' : 'ink'}
         data-outcome={landing.outcome}
         style={{ top: topOf(place) + at.rowHeight / 2 + Math.max(22, at.pitch - 18) }}
       >

@@ -160,7 +160,7 @@ const plateWidth = (axis: TimeAxis, { word }: Found): number =>
 interface PlateProps extends ComponentProps<'b'> {
   readonly axis: TimeAxis;
   readonly plate: Found;
-  readonly tone: 'commit' | 'lock' | 'cloth';
+  readonly tone: 'commit' | 'lock' | 'cloth' | 'fault';
 }
 
 export function Plate({ axis, plate, tone, ...rest }: PlateProps): ReactNode {

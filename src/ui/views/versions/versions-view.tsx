@@ -12,7 +12,7 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { ScrollingList, useDrag, useSight } from '../keys/picture-parts.tsx';
-import { RegionBox } from '../keys/region-parts.tsx';
+import { NamedRegion } from '../keys/region-parts.tsx';
 import { ReadLine, SafeGround, SafeWords, type ReadProps } from '../keys/time-axis.tsx';
 import { VersionsControls, VersionsHead } from './versions-head.tsx';
 import {
@@ -166,7 +166,7 @@ function Rows(props: RowsProps): ReactNode {
         return (
           !phone &&
           sight.shows(top, bottom) && (
-            <RegionBox
+            <NamedRegion
               key={start}
               className="chronicle-region"
               region={region}

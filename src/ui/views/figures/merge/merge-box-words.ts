@@ -18,10 +18,7 @@ export function remarksOf({ subject, show, from }: MergeFacts, box: PlacedBox): 
   const { origin, region, leader, refs } = box;
   if (show.includes('leaders') && leader !== null)
     return [t('led by {store}', { store: nodeName(leader) })];
-  if (refs.includes('mark:source') && subject?.kind === 'merge') {
-    const { target } = subject;
-    return [t('the source, to join Region {target}', { target }), t('the source'), t('source')];
-  }
+  if (refs.includes('mark:source')) return [t('the source'), t('source')];
   if (refs.includes('mark:target')) return [t('the target'), t('target')];
   if (box.from === from) return [];
   if (origin === 'thawed') return [t('serves the same keys again'), t('serves again')];

@@ -2,11 +2,13 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { KeyRow } from '../../../../projections/figures/merge/merge-boxes.ts';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { KeyRow, Origin } from '../../../../projections/figures/merge/merge-boxes.ts';
 import { MERGE } from '../../../../projections/figures/merge/merge-figure.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
+import { RegionBox } from '../../../drawing/region-box.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
@@ -17,6 +19,8 @@ import { Arrow, Badge, Line, Placed, Sheet, Thing, Tile, Title } from '../kit/sh
 import { layOutMerge, type MergeProps } from './merge-layout.ts';
 import { marksOf } from './merge-marks.ts';
 import { milestonesOf, wordsOf, type PlacedTally } from './merge-words-layout.ts';
+
+const TONES: Partial<Record<Origin, Hue>> = { frozen: 'lock', merged: 'commit' };
 
 function aboutWords({ facts: { subject } }: MergeProps): string {
   if (subject === null) return t('each box is a Region');
@@ -31,7 +35,7 @@ export function MergeDrawing(props: MergeProps): ReactNode {
   const marks = marksOf(props, layout);
   const { clients, boxes, handles } = layout;
   const { names, tallies, notes } = wordsOf(props, layout, marks);
-  const { lease, attempts, doubt } = marks;
+  const { lease, attempts, doubt, join } = marks;
   const strokes = doubt === null ? attempts : [...attempts, doubt];
   const controls = handles.map(({ held, spot }) => (
     <Handle key={held.name} held={held} spot={spot} narrow={narrow} within={room.width} />
@@ -43,13 +47,13 @@ export function MergeDrawing(props: MergeProps): ReactNode {
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (
         <Thing key={`${region} ${epoch}`} refs={refs}>
-          <Tile
-            {...box}
-            hue={origin === 'frozen' ? 'lock' : origin === 'merged' ? 'commit' : 'ink'}
-            look={origin === 'frozen' || origin === 'merged' ? 'soft' : 'outline'}
-            isMarked={isMarked}
-            radius={8}
-          />
+          <Placed box={box} size={leastType(narrow)}>
+            <RegionBox
+              data-tone={TONES[origin] ?? (isMarked ? 'ink' : undefined)}
+              isFilled={origin in TONES}
+              style={isMarked ? { borderWidth: 3 } : undefined}
+            />
+          </Placed>
         </Thing>
       ))}
       {handles.map(({ held, stem }) => (
@@ -72,6 +76,7 @@ export function MergeDrawing(props: MergeProps): ReactNode {
           {badge && <Badge {...to} {...badge} hue={hue} />}
         </Thing>
       ))}
+      {join !== null && <Arrow {...join} weight={narrow ? 2 : 4} />}
       <Lanes layout={clients} />
       {marks.endings.map((ending, i) => (
         <Badge key={i} {...ending} />
@@ -82,7 +87,12 @@ export function MergeDrawing(props: MergeProps): ReactNode {
       {names.map((name, i) => (
         <g key={i} pointerEvents="none">
           <Placed box={name} size={name.size}>
-            <RegionName keys={name.keys} region={name.region} isStacked={name.isStacked} />
+            <RegionName
+              keys={name.keys}
+              region={name.region}
+              isStacked={name.isStacked}
+              data-by-id
+            />
           </Placed>
         </g>
       ))}
@@ -106,7 +116,10 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
   const { width, height } = row.box;
   const size = Math.max(
     leastType(narrow),
-    Math.min(row.key === null ? 16 : 26, Math.floor(Math.min(height / 2, width / 7))),
+    Math.min(
+      row.key === null ? 16 : 26,
+      Math.floor(Math.min(height / 2, width / (rowName(row, narrow).length + 1))),
+    ),
   );
   return (
     <Thing refs={refs}>

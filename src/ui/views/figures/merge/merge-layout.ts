@@ -46,7 +46,7 @@ const MEASURES = {
 };
 
 /** Inside its Region, a thinner tile than `inside` would look like a bar, and crowd the words around it. */
-const ROW = { least: 20, inside: 32, most: 96 };
+const ROW = { least: 20, inside: 32, most: 72 };
 const HEAD = { least: 42, most: 104 };
 
 /** The axis goes on beyond the present until the newest box has room for its name. */
@@ -57,7 +57,10 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const last = Math.max(from + 1, to, ...held);
   const isBusy = facts.isUnderWay || facts.errands.length > 0;
   const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
-  return from + Math.max((last - from) / (narrow ? 0.95 : 0.97), (newest - from) / before);
+  // A stage that has just begun has no width yet, so its words need room after it.
+  const isOpen = facts.errands.some((errand) => errand.to === null && errand.stages.length > 0);
+  const share = isOpen ? 0.8 : narrow ? 0.95 : 0.97;
+  return from + Math.max((last - from) / share, (newest - from) / before);
 }
 
 /** A store's name leads to the Regions that it leads only where the figure names leaders. */

@@ -44,6 +44,8 @@ export interface MergeMarks {
   readonly endings: readonly Ending[];
   /** From the frozen source to the target that it finds changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
+  /** This arrow leads from the source to the target that it is to join. */
+  readonly join: Stroke | null;
   readonly locks: readonly Band[];
   readonly lease: Band | null;
   readonly keys: readonly (KeyRow & { readonly box: Box })[];
@@ -94,6 +96,8 @@ function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): Band[]
   });
 }
 
+const WIDEST_KEY = 200;
+
 /** Each Region holds the tiles of the keys that it serves, wherever no band takes their place. */
 function keyTiles(
   { narrow }: MergeProps,
@@ -105,12 +109,17 @@ function keyTiles(
   const pad = narrow ? 3 : 10;
   return boxes.flatMap(({ box, origin, first, last }) =>
     rows.slice(first, origin === 'frozen' ? first : last + 1).flatMap((row) => {
+      // In a Region of several rows, “no keys” would seem to speak of all of them.
+      if (row.count === 0 && last > first) return [];
       const covers = bands
         .filter((band) => band.box.y === row.box.y)
         .map((band) => ({ from: band.box.x - 3, to: band.box.x + band.box.width + 3 }));
       return uncovered({ from: box.x + pad, to: box.x + box.width - pad }, covers)
         .filter(({ from, to }) => to - from >= 24)
-        .map(({ from, to }) => ({ ...row, box: { ...row.box, x: from, width: to - from } }));
+        .map(({ from, to }) => ({
+          ...row,
+          box: { ...row.box, x: from, width: Math.min(WIDEST_KEY, to - from) },
+        }));
     }),
   );
 }
@@ -166,10 +175,26 @@ function doubtOf(
   };
 }
 
+function joinOf({ narrow }: MergeProps, { boxes }: MergeLayout): Stroke | null {
+  const [source, target] = ['mark:source', 'mark:target'].map(
+    (ref) => boxes.find(({ refs }) => refs.includes(ref))?.box,
+  );
+  if (source === undefined || target === undefined) return null;
+  const width = Math.min(source.width, target.width);
+  if (width < 48) return null;
+  // In a narrow box, the arrow keeps to the edge and leaves the rest to the Region's name.
+  const x = source.x + (width > 600 ? width / 2 : width - 10);
+  const border = Math.max(source.y, target.y) - 4;
+  const reach = Math.sign(target.y - source.y) * (narrow ? 14 : width > 600 ? 64 : 22);
+  const from = { x, y: border - reach };
+  return { from, to: { x, y: border + reach }, hue: 'replication', refs: [] };
+}
+
 export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
   const locks = lockBands(props, layout);
+  const join = joinOf(props, layout);
   const endings = facts.errands.flatMap((errand): Ending[] => {
     const lane = layout.clients.lanes.find(({ key }) => key === errand.client);
     if (errand.to === null || lane === undefined) return [];
@@ -180,6 +205,7 @@ export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
     attempts: attemptStrokes(props, layout, lease),
     endings,
     doubt: doubtOf(props, layout),
+    join,
     locks,
     lease,
     keys: keyTiles(props, layout, [...locks, ...(lease === null ? [] : [lease])]),

@@ -45,7 +45,7 @@ const upright = ({ from, to }: Segment): Box => ({
 });
 
 function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
-  const strokes = [...marks.attempts, marks.doubt].filter((each) => each !== null);
+  const strokes = [...marks.attempts, marks.doubt, marks.join].filter((each) => each !== null);
   return [
     ...[...strokes, ...handles.map(({ stem }) => stem)].map(upright),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
@@ -61,8 +61,8 @@ function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
   const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 19, 16, 14];
   return rowNames(bounds).flatMap((keys) =>
     sizes.flatMap((size) => {
-      const first = textWidth(keys, 1.07 * size, true) + 2;
-      const second = textWidth(t('Region {region}', { region }), size);
+      const first = textWidth(keys, 1.07 * size) + 2;
+      const second = textWidth(t('Region {region}', { region }), size, true);
       const name = { keys, region, size };
       return [
         { ...name, isStacked: false, width: first + 0.6 * size + second, height: 1.3 * size },
@@ -155,7 +155,7 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
   say({ ...epochWords(props, each), spots: inside(area, edge) });
   say({
     texts: remarksOf(facts, each),
-    sizes: [leastType(narrow) + 1, leastType(narrow)],
+    sizes: [leastType(narrow) + (box.width < 300 ? 1 : 4), leastType(narrow)],
     spots: inside(area, { x: area.x, y: area.y + (name?.height ?? 0) }, 36),
   });
 }
@@ -174,6 +174,13 @@ function doubtWishes({ facts: { subject }, narrow }: MergeProps, { doubt }: Merg
     t('Not epoch {epoch}', { epoch }),
   ];
   return [{ texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) }];
+}
+
+function joinWishes({ narrow }: MergeProps, { join }: MergeMarks): Wish[] {
+  if (join === null || narrow) return [];
+  const beside = { ...join.from, x: join.from.x - 8 };
+  const spots = inside({ x: beside.x - 200, y: beside.y - 16, width: 200, height: 40 }, beside, 12);
+  return [{ texts: [t('should merge into'), t('to join')], sizes: [20, 16], hue: join.hue, spots }];
 }
 
 function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): string {
@@ -248,6 +255,8 @@ export function wordsOf(props: MergeProps, layout: MergeLayout, marks: MergeMark
     placer.avoid(lease.box);
   }
   for (const box of layout.boxes) placeBox(props, box, placer, words);
-  notes.push(...placeNotes(placer, doubtWishes(props, marks), narrow));
+  notes.push(
+    ...placeNotes(placer, [...doubtWishes(props, marks), ...joinWishes(props, marks)], narrow),
+  );
   return words;
 }

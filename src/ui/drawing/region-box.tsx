@@ -1,0 +1,12 @@
+// The box around a Region's keys, in every picture that does not draw its replicas as cards.
+
+import type { ComponentProps, ReactNode } from 'react';
+
+interface Props extends ComponentProps<'div'> {
+  /** The tone colors the whole box, and not only its border. */
+  readonly isFilled?: boolean;
+}
+
+export const RegionBox = ({ isFilled, className, ...rest }: Props): ReactNode => (
+  <div className={`region-box ${className ?? ''}`} data-filled={isFilled || undefined} {...rest} />
+);
