@@ -107,3 +107,15 @@ test('a store without a replica or without a disk says so', async () => {
     'S3 has no replica of Region 9.',
   );
 });
+
+test('a store knows no leader while it still reads its disk, whatever arrives meanwhile', async () => {
+  const lab = await ledByS1();
+  await runAll(lab, ['hold all from s1', 'wait 300ms', 'kill s2', 'restart s2', 'release all']);
+  const leaders: unknown[] = [null];
+  for (let i = 0; i < 150; i++) {
+    await runAll(lab, ['wait 2ms']);
+    const leader = lab.world.replicas['s2']?.[1]?.leader;
+    if (leader !== leaders.at(-1)) leaders.push(leader);
+  }
+  expect(leaders).toEqual([null, 's1']);
+});

@@ -211,6 +211,8 @@ export function hear(world: World, at: Micros, flight: Flight): void {
   const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';
   const replica = fromLeader ? ownReplica(world, flight.to, message.regionId) : undefined;
   if (replica === undefined || term < replica.term) return;
+  // A restarted replica has no timer until its store has started it, and takes no message before that.
+  if (replica.timer === null && (world.nodes[flight.to]?.incarnation ?? 1) > 1) return;
   replica.heardAt = at;
   // A follower that knew no leader of its term learns it in this way, without an event of its own.
   if (term === replica.term && replica.role === 'follower') {
