@@ -120,3 +120,15 @@ test('a paused leader that was replaced long ago does not decide who the voters 
   await lab.run(`kill ${store}`);
   expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
 });
+
+test('a dead leader is not called harmless before its successor is elected', async () => {
+  const lab = await ready();
+  await runAll(lab, [
+    `kill ${leaderOf(lab.world, 1)?.store}`,
+    'begin',
+    'put a 1',
+    'commit',
+    'wait 10ms',
+  ]);
+  expect(JSON.stringify(told(lab))).not.toContain('needs only a majority');
+});

@@ -16,7 +16,14 @@ import { lockedKeys } from '../transactions/transaction.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 import { isFault } from './faults.ts';
 import { claiming, telling, type Claim, type Told } from './told.ts';
-import { isSound, isVacant, missingStores, outClaims, regionClaims } from './troubles.ts';
+import {
+  isSound,
+  isVacant,
+  missingStores,
+  outClaims,
+  regionClaims,
+  troublesOf,
+} from './troubles.ts';
 
 export function leaderAwaited(world: World, region: RegionId, what: string): Told {
   const old = missingStores(world).filter(
@@ -65,16 +72,20 @@ export const pdCutOff = (world: World, client: NodeId): Told | null =>
         outClaims(world, [client]),
       )(t('{client} can’t reach PD.', { client }));
 
-/** Says that the stores which the visitor has taken out since then do not matter. */
+/** Names the stores that the visitor has taken out since then, and says so if they do not matter. */
 export function despite(world: World, since: Micros, told: Told): Told {
   const faults = world.deeds.list.filter((deed) => deed.at >= since && isFault(deed));
   const out = missingStores(world).filter((store) =>
     faults.some(({ command }) => !('node' in command) || command.node === store),
   );
   if (out.length === 0) return told;
-  const then = t('{trouble}, but each step needs only a majority of the stores.', {
-    trouble: troubleWords(world, out),
-  });
+  // A majority is not enough for a Region that has lost its leader.
+  const then =
+    troublesOf(world).vacant.length > 0
+      ? troubleSentence(world, out)
+      : t('{trouble}, but each step needs only a majority of the stores.', {
+          trouble: troubleWords(world, out),
+        });
   return claiming({ ...told, then }, outClaims(world, out));
 }
 
