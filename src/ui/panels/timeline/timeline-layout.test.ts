@@ -62,3 +62,9 @@ test('two commands of one instant read in the order in which they were given', (
   const places = placeTexts(wishes, { from: 0, to: 600 }, []).toSorted((a, b) => a.x - b.x);
   expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
 });
+
+test('they keep that order where only the shorter wording fits on the right', () => {
+  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, widths: [120, 50] }));
+  const places = placeTexts(wishes, { from: 0, to: 380 }, []).toSorted((a, b) => a.x - b.x);
+  expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
+});

@@ -136,8 +136,9 @@ export function placeTexts(
     const choices = widths.map((width, wording) => ({ key, wording, width, height: 1 }));
     // Of two words on one mark, the later one goes right, so that they read in their order.
     const isLater = wishes.find((other) => other.x === x)?.key !== key;
-    const sides = isLater ? (['right', 'left'] as const) : (['left', 'right'] as const);
-    return placer.place(choices, beside(boxOver({ from, to }), ...sides)) ?? [];
+    const mark = boxOver({ from, to });
+    const right = isLater ? placer.place(choices, beside(mark, 'right')) : null;
+    return right ?? placer.place(choices, beside(mark, 'left', 'right')) ?? [];
   });
 }
 
