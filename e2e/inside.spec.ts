@@ -97,6 +97,11 @@ test('the rows drawn as on disk are in IndexedDB, at rest and after a kill', asy
   await expect(inside).toContainText('Nothing, because S2 is down.');
   await page.getByRole('heading').getByRole('button', { name: 'Region 1' }).click();
   await expect(page).toHaveURL(/bench=region/);
+  await page.locator('[data-cell="s1 1"] [data-key=joe]').click();
+  await page.getByRole('button', { name: /^More/ }).click();
+  await page.getByRole('menuitem', { name: /^Look inside/ }).click();
+  await expect(page).toHaveURL(/replica=s1-r1/);
+  await page.goBack();
   await type(page, 'mvcc joe');
   await expect(page.locator('.inside-row [aria-pressed=true]')).toHaveText(/^joe.*44$/);
 });

@@ -4,7 +4,9 @@ import type { RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
+import { isSameThing } from '../state/selection/things.ts';
 import { setViewer, type InsideWanted, type KeyThing } from '../state/selection/viewer-store.ts';
+import { targetOf, touched } from './thing-element.ts';
 
 /** The view chooses what is left out, and then completes the address. */
 export function lookInside({
@@ -17,5 +19,12 @@ export function lookInside({
   setViewer({ view: 'inside', inside, selection: null, ...(region && { region }) });
 }
 
-export const lookAtRows = ({ key, space }: KeyThing): void =>
-  lookInside({ key: boundOf(space ?? 'txn', key) });
+/** A key that was picked on a replica's card opens that replica. */
+export function lookAtRows(thing: KeyThing): void {
+  const [picked, tile] = touched.current?.isConnected ? (targetOf(touched.current) ?? []) : [];
+  const card = isSameThing(picked, thing) ? targetOf(tile?.parentElement ?? null)?.[0] : null;
+  lookInside({
+    key: boundOf(thing.space ?? 'txn', thing.key),
+    ...(card?.type === 'node' && card.region && { store: card.node, region: card.region }),
+  });
+}

@@ -54,15 +54,17 @@ function selectorsOf(thing: Target): string[] {
   }
 }
 
+/** A view may draw a thing several times, such as a key on every store. This is the element that was used last. */
+export const touched: { current: Element | null } = { current: null };
+
 const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
 
-/** A view may draw a thing several times, such as a key on every store. `touched` is the one that was used last. */
 export function elementOf(
   thing: Target,
   within: Element,
-  touched?: Element | null,
+  preferred?: Element | null,
 ): Element | null {
-  const [target, element] = targetOf(touched ?? null) ?? [];
+  const [target, element] = targetOf(preferred ?? null) ?? [];
   if (element && within.contains(element) && isSameThing(target, thing) && isDrawn(element))
     return element;
   for (const selector of selectorsOf(thing)) {

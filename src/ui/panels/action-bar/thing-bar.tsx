@@ -1,9 +1,9 @@
 // The bar of actions on the selected thing, in every view of the workbench. A client opens its form instead.
 
-import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
-import { elementOf } from '../../actions/thing-element.ts';
+import { elementOf, touched } from '../../actions/thing-element.ts';
 import { clientToAsk } from '../../actions/key-requests.ts';
 import { openForm } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';
@@ -35,7 +35,7 @@ function OnPicture({ frame }: { readonly frame: Element }) {
   const hasTool = useViewer(({ tool }) => tool !== null);
   const isTyping = usePalette(({ opened }) => opened !== null);
   const thing = useMemo(() => thingOf(selection), [selection]);
-  const touched = usePictureGestures(frame);
+  usePictureGestures(frame);
   useDraftOpensForm();
   useSampleStaysSelected(thing);
   const isShown = thing !== null && !hasTool && !isTyping;
@@ -46,7 +46,7 @@ function OnPicture({ frame }: { readonly frame: Element }) {
         (isClient ? (
           <OpenClient key={thing.node} frame={frame} thing={thing} />
         ) : (
-          <Bar key={thingId(thing)} frame={frame} thing={thing} touched={touched} />
+          <Bar key={thingId(thing)} frame={frame} thing={thing} />
         ))}
       <AimMark frame={frame} />
     </>
@@ -88,7 +88,6 @@ function useDraftOpensForm(): void {
 interface BarProps {
   readonly frame: Element;
   readonly thing: Target;
-  readonly touched: RefObject<Element | null>;
 }
 
 /**
@@ -108,7 +107,7 @@ const COLUMN = { width: 148, button: 34, padding: 21 };
 /** Text can appear under a bar that stands still, so its place is checked at this interval too. */
 const CHECK_MS = 1000;
 
-function Bar({ frame, thing, touched }: BarProps) {
+function Bar({ frame, thing }: BarProps) {
   const { phone } = useScreenKind();
   const bar = useRef<HTMLDivElement>(null);
   const element = useRef<Element | null>(null);

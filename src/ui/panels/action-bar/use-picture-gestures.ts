@@ -1,8 +1,8 @@
 // The gestures that are the same in every view: a double-click opens Details, and a click on empty space clears the selection.
 
-import { useEffect, useRef, type RefObject } from 'react';
+import { useEffect } from 'react';
 import { STILL_PX } from '../../views/cluster/use-drag.ts';
-import { targetOf } from '../../actions/thing-element.ts';
+import { targetOf, touched } from '../../actions/thing-element.ts';
 import { showDetails } from '../../actions/touch.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useAim } from '../../state/selection/aim-store.ts';
@@ -15,11 +15,10 @@ import { watchKeys } from '../../navigation/keys.ts';
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
 
-/** Returns the element of the picture that was last pressed or focused. */
-export function usePictureGestures(frame: Element): RefObject<Element | null> {
+/** The gestures also note which element of the picture was last pressed or focused. */
+export function usePictureGestures(frame: Element): void {
   const live = useLive();
   const { phone } = useScreenKind();
-  const touched = useRef<Element | null>(null);
   useEffect(() => {
     let down: { x: number; y: number; selection: Selection | null } | null = null;
     let usedTool = false;
@@ -61,5 +60,4 @@ export function usePictureGestures(frame: Element): RefObject<Element | null> {
       useAim.setState({ asksFirst: false });
     };
   }, [frame, live, phone]);
-  return touched;
 }

@@ -23,7 +23,7 @@ export function PictureToggle(): ReactNode {
   return (
     <Button
       look="plain"
-      icon={isFigure ? 'stage' : 'versions'}
+      icon={isFigure ? 'map' : 'versions'}
       title={isFigure ? t('Show this moment in the cluster') : t('Show this moment in the figure')}
       onClick={toggle}
     >

@@ -23,6 +23,9 @@ import { drawLinks, revealLinked, revealRow } from './links.ts';
 /** An entry by its index, or a row by its id. */
 type Picked = number | string | null;
 
+const byStoredKey = ({ stored: [a] }: InsideRow, { stored: [b] }: InsideRow): number =>
+  Number(a > b) - Number(a < b);
+
 interface Props {
   readonly inside: Inside;
   /** The first row of this encoded key starts open. */
@@ -49,7 +52,9 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   // A row that is only in the log is drawn for the linked entry alone, so that a long backlog does not bury the real rows.
   const drawn = families.map((family) => ({
     ...family,
-    rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows],
+    rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows].toSorted(
+      byStoredKey,
+    ),
   }));
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
   const labels = useId();
@@ -60,7 +65,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   );
   useLayoutEffect(() => {
     // Between such changes, the lists stay where you scrolled them.
-    const occasion = [entry?.index, picked, log.at(-1)?.index, width].join();
+    const occasion = [entry?.index, linked[0]?.id, picked, log.at(-1)?.index, width].join();
     if (occasion !== revealed.current) revealLinked(root.current, picked === null);
     revealed.current = occasion;
     drawLinks(root.current);
@@ -124,7 +129,9 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
       <p className="inside-link" data-tone={tone} role="status">
         {entry && linked.length > 0 && <span>{linkWords(entry.index, linked)}</span>}
         {entry && linked.length === 0 && <span>{rowlessWords(entry)}</span>}
-        {open && !entry && <span>{t('no entry shown here wrote this row')}</span>}
+        {open && !entry && (
+          <span>{t('the entry that wrote this row is not in the log above')}</span>
+        )}
       </p>
       <div className="inside-box inside-map" data-names="mark:rows">
         <h3>
