@@ -37,7 +37,7 @@ export const txnDeadlock = defineScene({
       do: ['c1: lock bob'],
       until: "txn('A').waits == 'B'",
       within: '5s',
-      highlight: ['lock:bob'],
+      highlight: ['lock:bob', 'mark:wait'],
       title: 'c1 waits for c2.',
       say: 'Now c1 wants bob, too. c2 holds that [pessimistic lock](lock:bob), so c1 waits.',
     },

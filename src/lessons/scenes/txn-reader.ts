@@ -10,7 +10,7 @@ export const txnReader = defineScene({
   minutes: 4,
   seed: 3,
   ...RACE_IN_BANK,
-  show: ['keys'],
+  show: ['keys', 'timestamps'],
   script: [
     ...ACCOUNTS_APART,
     {

@@ -6,9 +6,11 @@ import type { FigureRun } from '../../projections/figures/kit/run.ts';
 import { RACE } from '../../projections/figures/race/race-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
+import { atEachStep, playTry, sceneOf, scenesWith } from '../harness/figure-runs.ts';
 import { txnDeadlock } from '../../lessons/scenes/txn-deadlock.ts';
 import { txnLockFirst } from '../../lessons/scenes/txn-lock-first.ts';
+import { txnReader } from '../../lessons/scenes/txn-reader.ts';
+import { txnSkew } from '../../lessons/scenes/txn-skew.ts';
 import { txnSameKey } from '../../lessons/scenes/txn-same-key.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
@@ -77,6 +79,27 @@ test('without the check for conflicts, both commit and one withdrawal is lost', 
     script: [...txnSameKey.script.slice(0, 3), ...world],
   });
   expect(steps['forgotten']?.verdict).toBe('c1 and c2 commit without a conflict. Now ann = 70.');
+});
+
+test('the reader’s timestamp lies between the refused commit and the next', async () => {
+  const { released } = await stepsOf(txnReader);
+  expect(released?.text).toMatch(/commit timestamp 6.*commit timestamp 9.*\nc2.*start timestamp 7/);
+});
+
+test('a reset is drawn only if the step asks for it', async () => {
+  const { again, remedy } = await stepsOf(txnSkew);
+  expect(again?.text).toMatch(/, amy = on.*, amy = off.*, amy = on/);
+  expect(remedy?.stages[0]).toHaveLength(2);
+});
+
+test('a cleanup lasts until the last lock is gone', async () => {
+  const open: Record<string, boolean[] | undefined> = {};
+  for (const scene of scenesWith('race').filter(({ id }) => id === 'story-transfer'))
+    await atEachStep(scene, 'race', ({ where, run, ask }) => {
+      const lane = RACE.facts(run, ask).rounds[0]?.clients[0];
+      open[where.slice(scene.id.length + 1)] = lane?.cleanups.map(({ to }) => to === null);
+    });
+  expect(open).toMatchObject({ lost: [], back: [true], race: [false] });
 });
 
 test.each([[[]], [['compare', 'keys']]])('an empty cluster has a verdict with %j', (show) => {

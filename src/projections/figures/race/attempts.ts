@@ -34,6 +34,7 @@ export interface Stage {
   values: readonly Pair[];
   /** The transaction whose lock is in its way. */
   readonly lockTs: number | null;
+  readonly commitTs?: number;
   /** What the primary said to an `ask`. */
   answer: Of<'client/lock-settled'>['status'] | null;
   /** `late` is a commit that needs a later timestamp, and `silence` is a request that has had no answer. */
@@ -227,7 +228,8 @@ function goOn(attempt: Attempt, at: Micros, event: LoomEvent, request: ClientReq
     open(attempt, at, { does: attempt.isPessimistic ? 'write' : 'check', keys: event.keys });
   else if (event.type === 'client/txn-committing') {
     if (stage !== undefined) stage.trouble = stage.does === 'commit' ? 'late' : null;
-    open(attempt, at, { does: 'commit', keys: event.keys, values: attempt.writes });
+    const { keys, commitTs } = event;
+    open(attempt, at, { does: 'commit', keys, commitTs, values: attempt.writes });
   } else if (stage === undefined) return;
   else if (event.type === 'client/backed-off') {
     if (event.error.type === 'timed-out' || event.error.type === 'unreachable')

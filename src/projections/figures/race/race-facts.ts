@@ -20,7 +20,7 @@ export type Outcome =
       readonly client: NodeId;
       readonly hasGivenUp: boolean;
       /** The client that waits for it, and holds the key that it asked for. Null in a cycle of more than two. */
-      readonly rival: { readonly client: NodeId; readonly key: Bytes } | null;
+      readonly rival: NodeId | null;
     }
   | { readonly kind: 'waiting'; readonly client: NodeId; readonly key: Bytes }
   | { readonly kind: 'died' | 'unknown'; readonly client: NodeId; readonly fate: Fate }
@@ -87,10 +87,10 @@ function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: Round) {
   const waiters = attempts.filter((each) =>
     each.stages.some(({ does, lockTs }) => does === 'wait' && lockTs === startTs),
   );
-  for (const { key, locks } of keys.filter((lane) => asked.keys.includes(lane.key))) {
+  for (const { locks } of keys.filter((lane) => asked.keys.includes(lane.key))) {
     const held = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
     if (held !== undefined && waiters.some((each) => each.startTs === held.startTs))
-      return { client: held.client, key };
+      return held.client;
   }
   return null;
 }

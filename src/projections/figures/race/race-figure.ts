@@ -12,6 +12,8 @@ export const RACE: Figure<RaceFacts> = {
   parts: {
     keys: () => t('A lane for each key, even if only one client uses it'),
     expiry: () => t('Which locks have expired'),
+    timestamps: () => t('The timestamp of each start and each commit'),
+    resets: () => t('Draws a `reset…` transaction, instead of beginning a new round'),
     way: () => t('Whether the round checks at the end or locks first, and when it is done'),
     compare: () => t('The two newest rounds, one above the other, each from its own start'),
   },
@@ -31,6 +33,7 @@ export const RACE: Figure<RaceFacts> = {
     unknown: { hue: 'lock', about: () => t('An attempt whose client does not know its outcome') },
     lost: { hue: 'fault', about: () => t('The messages of a client that the network lost') },
     dead: { hue: 'fault', about: () => t('The time since a client died') },
+    timestamps: { hue: 'ink', about: () => t('The timestamp of each start and each commit') },
     time: { hue: 'commit', about: () => t('How long a round took, with `way` or `compare`') },
   },
   handles: {

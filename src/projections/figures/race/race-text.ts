@@ -5,7 +5,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { seconds, shown } from '../../state/format.ts';
 import type { RaceFacts, RaceRound } from './race-facts.ts';
 import type { ClientLane, KeyLane, RaceAttempt } from './rounds.ts';
-import { stageWords, valueWords, wayWords } from './stage-words.ts';
+import { stageWords, stampWords, valueWords, wayWords } from './stage-words.ts';
 
 type Clock = (at: Micros) => string;
 
@@ -34,6 +34,9 @@ function attemptText(attempt: RaceAttempt, round: RaceRound, clock: Clock): stri
         stage: stageWords(stage, attempt, round)[0] ?? '',
       }),
     ),
+    ...attempt.stamps.map((stamp) =>
+      t('From {time}: {stage}.', { time: clock(stamp.stage.from), stage: stampWords(stamp)[0] }),
+    ),
     to === null || end === 'died'
       ? null
       : t(
@@ -43,7 +46,7 @@ function attemptText(attempt: RaceAttempt, round: RaceRound, clock: Clock): stri
   ]);
 }
 
-function clientText({ client, diedAt, losses }: ClientLane, clock: Clock): string[] {
+function clientText({ client, diedAt, losses, cleanups }: ClientLane, clock: Clock): string[] {
   const answers = losses.filter(({ what }) => what === 'answer').length;
   const lost = t(
     'The network lost {requests, plural, one {# request} other {# requests}} from {client} and {answers, plural, one {# answer} other {# answers}} to it.',
@@ -51,6 +54,9 @@ function clientText({ client, diedAt, losses }: ClientLane, clock: Clock): strin
   );
   return [
     ...(losses.length === 0 ? [] : [lost]),
+    ...cleanups.map(({ from }) =>
+      t('{client} starts to roll back its locks at {time}.', { client, time: clock(from) }),
+    ),
     ...(diedAt === null ? [] : [t('{client} dies at {time}.', { client, time: clock(diedAt) })]),
   ];
 }

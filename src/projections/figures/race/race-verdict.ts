@@ -204,7 +204,7 @@ function afterDeadlock({
         })
       : rich(
           '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
-          { client, rival: rival.client },
+          { client, rival },
         ),
     'fault',
   );

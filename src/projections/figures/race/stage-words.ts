@@ -24,6 +24,8 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
   const keys = series(stage.keys.filter(hasLane).map(shown));
   // With one key in the picture, a bar need not name it.
   const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
+  const stack = (verb: string): string =>
+    [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
   const trouble = troubleWords(stage, attempt, keys);
   if (trouble !== null) return trouble;
   switch (stage.does) {
@@ -33,9 +35,11 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
       if (values === '') return [...named(t('Read {what}', { what: keys })), t('Read')];
       return [
         ...named(t('Read {what}', { what: pairsWords(pairs) })),
+        ...named(stack(t('Read'))),
         round.keys.length > 1 && pairs.length === 1
           ? pairsWords(pairs)
           : t('Read {what}', { what: values }),
+        [t('Read'), ...pairs.map(([, value]) => valueWords(value))].join('\n'),
         values,
       ];
     case 'meet':
@@ -56,9 +60,13 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
     case 'write':
       return [t('Write')];
     case 'commit':
+      if (stage.to === null && !attempt.isCommitted) return [t('Commit: on its way'), t('Commit')];
       if (values === '' || !attempt.isCommitted) return [t('Commit')];
+      // The values would tell what becomes of a lock that is left.
+      if (round.keys.length > 1 && round.keys.some(({ locks }) => locks.at(-1)?.to === null))
+        return [t('Commit')];
       if (round.keys.length > 1)
-        return [t('Commit {what}', { what: pairsWords(pairs) }), t('Commit')];
+        return [t('Commit {what}', { what: pairsWords(pairs) }), stack(t('Commit')), t('Commit')];
       return [t('Commit {what}', { what: values }), t('Commit')];
     case 'rollback':
       return [t('Give up'), t('Undo (context: a transaction)')];
@@ -90,7 +98,12 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
 
 function askWords({ keys: [primary = ''], answer }: Stage): string[] {
   const key = shown(primary);
-  const short = [t('Ask {key}', { key }), t('Ask (context: the primary)')];
+  const short = [
+    t('Ask the primary: {key}', { key }),
+    t('Ask\nprimary'),
+    t('Ask {key}', { key }),
+    t('Ask (context: the primary)'),
+  ];
   if (answer === null || answer === 'unlocked') return short;
   if (answer === 'committed') return [t('Ask {key}: committed', { key }), ...short];
   if (answer === 'rolled-back') return [t('Ask {key}: rolled back', { key }), ...short];
@@ -106,6 +119,11 @@ function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): st
     t('Wait'),
   ];
 }
+
+export const stampWords = ({ stage, ts }: RaceAttempt['stamps'][number]): [string, string] => [
+  stage.does === 'commit' ? t('commit timestamp {ts}', { ts }) : t('start timestamp {ts}', { ts }),
+  t('timestamp {ts}', { ts }),
+];
 
 /** A round's heading, and the term for it. */
 export const wayWords = (way: 'optimistic' | 'pessimistic'): [title: string, term: string] =>

@@ -98,7 +98,11 @@ function requestLabels({ request, from, to, state }: Request): string[] {
   const time = duration(to - from);
   const words = requestWords(request);
   if (state === 'waiting') return [t('waits to {request}', { request: words }), t('waits')];
-  return [t('{time} to {request}', { time, request: words }), time];
+  return [
+    t('{time} to {request}', { time, request: words }),
+    t('{time}\nto {request}', { time, request: words }),
+    time,
+  ];
 }
 
 export function clientBars({ facts, isMarked }: ElectionProps): Bar[] {

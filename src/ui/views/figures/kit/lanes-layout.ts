@@ -164,6 +164,7 @@ export function labelLanes(
       else
         outside.push({
           ...wish,
+          texts: labels.filter((text) => text.split('\n').length <= 2),
           ...(note !== null && { sizes: large, otherwise: note }),
           spots: beside(box, ...sides),
         });

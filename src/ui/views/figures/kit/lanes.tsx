@@ -2,7 +2,7 @@
 
 import { pairs, ticks } from 'd3';
 import type { ReactNode } from 'react';
-import { fitted } from '../../../../language/text-width.ts';
+import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -39,11 +39,16 @@ const VALUE = 1.15;
 /** A key over a stretch of time, in which it has one value or one lock. */
 export function KeyBar(props: KeyBarProps): ReactNode {
   const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
-  const most = Math.min(box.height - 8, (isMarked ? 26 : 20) * (narrow ? 0.7 : 1));
-  const { text, size } = fitted([...labels, ''], [leastType(narrow), most], box.width * 0.96 - 6);
+  const most = Math.min(box.height - 8, (isMarked ? 24 : 18) * (narrow ? 0.7 : 1));
+  // The padlock reaches into a low bar.
+  const room = box.width * 0.96 - (hue === 'lock' && box.width > 50 ? 22 : 6);
+  const { text, size } = fitted([...labels, ''], [leastType(narrow), most], room);
+  // A value's tile is only as long as its words, so that the locks stand out.
+  const width =
+    hue === 'lock' ? box.width : Math.min(box.width, textWidth(text, size, true) + 1.5 * size);
   return (
     <Thing refs={refs}>
-      <Placed box={box} size={size / VALUE} isMarked={isMarked}>
+      <Placed box={{ ...box, width }} size={size / VALUE} isMarked={isMarked}>
         <KeyTile value={text} lock={hue === 'lock' ? { isPrimary } : undefined} />
       </Placed>
     </Thing>
@@ -57,6 +62,8 @@ interface AxisProps {
   readonly zero?: Micros | null;
   /** These get a dot and their words, the most important first. */
   readonly named?: readonly { readonly at: Micros; readonly text: string }[];
+  /** There are no ticks after this instant. */
+  readonly until?: Micros;
   /** No label is drawn between these two x, because something else is there. */
   readonly avoid?: readonly [number, number];
 }
@@ -65,7 +72,14 @@ interface AxisProps {
 export const AXIS = 28;
 const TICKS_APART = 170;
 
-export function TimeAxis({ layout, y, zero = 0, named = [], avoid }: AxisProps): ReactNode {
+export function TimeAxis({
+  layout,
+  y,
+  zero = 0,
+  named = [],
+  until = Infinity,
+  avoid,
+}: AxisProps): ReactNode {
   const { x, narrow } = layout;
   const sizes = [leastType(narrow)];
   const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };
@@ -81,7 +95,8 @@ export function TimeAxis({ layout, y, zero = 0, named = [], avoid }: AxisProps):
       at: time + (zero ?? 0),
       text: time === 0 ? '0' : duration(time),
     }));
-    return { left, right, isCut, marks, time: duration(to - from) };
+    const past = marks.filter(({ at }) => at <= until);
+    return { left, right, isCut, marks: past, time: duration(to - from) };
   });
   const below =
     (at: Micros): Spots =>

@@ -98,11 +98,11 @@ export function Label({ x, y, size, weight = 400, anchor, ink, hue, children }: 
   );
 }
 
-export type Look = 'solid' | 'soft' | 'outline' | 'dashed' | 'wash';
+export type Look = 'solid' | 'soft' | 'outline' | 'dashed' | 'wash' | 'frame';
 
 interface TileProps extends Box {
   readonly hue: Hue;
-  /** `soft` is a pale fill with an outline, and `wash` is the same without one. */
+  /** `soft` is a pale fill with an outline, and `wash` is the same without one. A `frame` has no fill. */
   readonly look: Look;
   readonly isMarked?: boolean;
   readonly radius?: number;

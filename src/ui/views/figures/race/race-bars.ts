@@ -10,10 +10,15 @@ import type {
   KeyLane,
   RaceAttempt,
 } from '../../../../projections/figures/race/rounds.ts';
-import { stageWords, valueWords } from '../../../../projections/figures/race/stage-words.ts';
-import { HUNDREDTH, seconds, shown } from '../../../../projections/state/format.ts';
-import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import { uncovered, type Bar } from '../kit/lanes-layout.ts';
+import {
+  stageWords,
+  stampWords,
+  valueWords,
+} from '../../../../projections/figures/race/stage-words.ts';
+import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { uncovered, type Bar, type Stretch } from '../kit/lanes-layout.ts';
+import { stacked } from '../kit/notes.tsx';
 
 type IsMarked = (ref: string) => boolean;
 
@@ -27,6 +32,44 @@ export interface Caption {
   readonly ref: string;
   /** A frame goes around the stretch and the words. */
   readonly isFramed?: boolean;
+}
+
+/** What is still going on is drawn at least this long, so that it has room for its words. */
+export type DrawnRound = RaceRound & { readonly least: Micros };
+
+const spanOf = ({ from, to }: Pick<Stage, 'from' | 'to'>, round: DrawnRound): Stretch => ({
+  from,
+  to: to ?? Math.max(round.to + round.least / 4, from + round.least),
+});
+
+/** An arrow leads from this stretch of a client's lane to the lock that it is about. */
+export interface Aim extends Stretch {
+  readonly lane: KeyLane;
+  readonly hue: Hue;
+}
+
+export function aimsOf(ref: string, round: DrawnRound, isMarked: IsMarked): Aim[] {
+  const stages = round.attempts.flatMap((each) =>
+    `client:${each.client}` === ref ? each.stages : [],
+  );
+  return stages.flatMap((stage): Aim[] => {
+    const { does, trouble, keys } = stage;
+    const isSent = does === 'commit' && stage.to === null && trouble === null;
+    const isAsking = does === 'ask' && (stage.to === null || isMarked('mark:ask'));
+    if (!isSent && !isAsking && does !== 'wait' && trouble !== 'deadlock') return [];
+    const span = spanOf(stage, round);
+    const hue = isSent ? 'commit' : trouble === null ? 'lock' : 'fault';
+    for (const lane of round.keys.filter(({ key }) => keys.includes(key))) {
+      const lock = lane.locks.find(
+        ({ from, to }) => from < span.to && span.from < (to ?? Infinity),
+      );
+      if (lock === undefined || (isSent ? !lock.isPrimary : `client:${lock.client}` === ref))
+        continue;
+      const from = Math.max(span.from, lock.from);
+      return [{ lane, hue, from, to: Math.min(span.to, lock.to ?? Infinity) }];
+    }
+    return [];
+  });
 }
 
 const isRead = ({ does, values }: Stage): boolean =>
@@ -59,25 +102,32 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
   if (does === 'commit') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
   return isMarked && isRead(stage)
     ? { hue: 'replication', look: 'soft' }
-    : { hue: 'cloth', look: 'outline' };
+    : { hue: 'cloth', look: 'solid' };
 }
 
-export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarked): Bar[] {
+export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMarked): Bar[] {
   const attempts = round.attempts.filter(({ client }) => client === lane.client);
   const bars = attempts.flatMap((attempt, i) =>
     attempt.stages.map((stage, k): Bar => {
       const refs = refsOf(stage, attempt, round);
       return {
         key: `${i}-${k}`,
-        from: stage.from,
-        to: stage.to ?? round.to,
+        ...spanOf(stage, round),
         ...lookOf(stage, attempt, refs.some(isMarked)),
-        labels: stageWords(stage, attempt, round),
+        labels: stageWords(stage, attempt, round).flatMap((text) => [text, stacked(text)]),
         ...(refs.length > 0 && { refs }),
         isMarked: refs.some(isMarked),
       };
     }),
   );
+  for (const cleanup of lane.cleanups) {
+    const { from, to } = spanOf(cleanup, round);
+    const next = attempts.find((each) => each.from >= from)?.from ?? lane.diedAt ?? Infinity;
+    const labels = [t('Roll back'), t('Undo (context: a transaction)')];
+    const look = from < round.to ? 'solid' : 'dashed';
+    const span = { from, to: Math.min(to, next) };
+    if (next > from) bars.push({ ...span, key: `${from}`, hue: 'fault', look, labels });
+  }
   if (lane.diedAt === null) return bars;
   const dead: Bar = {
     key: 'dead',
@@ -92,12 +142,15 @@ export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarke
   return [...bars, dead];
 }
 
-/** A key is a row of tiles: one for each lock, and between them one for each value. */
+/** A key is a line of tiles: one for each lock, and between them one for each value. */
 export function keyBars(
   { key, locks, values }: KeyLane,
   round: RaceRound,
   isMarked: IsMarked,
 ): Bar[] {
+  // The primary only matters once a commit goes to it.
+  const namesPrimary =
+    round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
   const lockRef = `lock:${textOf(key)}`;
   const locked = locks.map(({ from, to }) => ({ from, to: to ?? Infinity }));
   const valueBars = values.flatMap(({ at, value, isKept }, i) => {
@@ -107,7 +160,13 @@ export function keyBars(
       key: `${i} ${part.from}`,
       hue: 'cloth',
       look: 'key',
-      labels: isKept ? [t('still {value}', { value: plain }), plain] : [plain],
+      labels: isKept
+        ? [
+            t('rolled back to {value}', { value: plain }),
+            t('still {value}', { value: plain }),
+            plain,
+          ]
+        : [plain],
       refs: [`key:${textOf(key)}`],
       isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
     }));
@@ -115,14 +174,17 @@ export function keyBars(
   const lockBars = locks.map(({ client, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
     key: `${startTs}/${from}`,
     from,
-    to: to ?? round.to,
+    to: to ?? Infinity,
     hue: 'lock',
     look: 'key',
     isPrimary,
     labels: [
+      ...(isPrimary && to === null && !isExpired && namesPrimary
+        ? [t('primary, locked by {client}', { client })]
+        : []),
       ...(isExpired
         ? [t('locked by {client}, expired', { client }), t('expired')]
-        : [t('locked by {client}', { client })]),
+        : [t('locked by {client}', { client }), t('{client}’s lock', { client })]),
       client,
     ],
     refs: [lockRef],
@@ -132,12 +194,14 @@ export function keyBars(
 }
 
 /** A wait that has only just begun has no length to tell. */
-const waitLabels = (length: Micros): string[] =>
-  length < HUNDREDTH
-    ? [t('Waits')]
-    : [t('Waits {time}', { time: seconds(length) }), seconds(length)];
+function waitLabels(stage: Stage, round: RaceRound): string[] {
+  const length = lengthOf(stage, round);
+  if (length >= HUNDREDTH) return [t('Waits {time}', { time: seconds(length) }), seconds(length)];
+  const holder = round.attempts.find(({ startTs }) => startTs === stage.lockTs)?.client;
+  return holder === undefined ? [t('Waits')] : [t('Waits for {holder}', { holder }), t('Waits')];
+}
 
-function framesOf(attempt: RaceAttempt, round: RaceRound): Caption[] {
+function framesOf(attempt: RaceAttempt, round: DrawnRound): Caption[] {
   const span = { from: attempt.from, to: attempt.to ?? round.to };
   const time = seconds(lengthOf(attempt, round));
   if (attempt.isWasted) {
@@ -155,41 +219,28 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Caption[] {
   return attempt.stages
     .filter(({ does }) => does === 'wait')
     .map((stage) => ({
-      from: stage.from,
-      to: stage.to ?? round.to,
+      ...spanOf(stage, round),
       hue: 'lock',
-      labels: waitLabels(lengthOf(stage, round)),
+      labels: waitLabels(stage, round),
       ref: 'mark:wait',
     }));
 }
 
-/** The request that would close a cycle says whose lock it wanted, as the wait in the other lane does. */
-function refusalOf(client: NodeId, round: RaceRound): Caption[] {
-  const { outcome, attempts } = round;
-  if (outcome.kind !== 'deadlock' || outcome.client !== client) return [];
-  const stage = attempts
-    .flatMap(({ stages }) => stages)
-    .findLast(({ trouble }) => trouble === 'deadlock');
-  if (stage === undefined || outcome.rival === null || outcome.hasGivenUp) return [];
-  const key = shown(outcome.rival.key);
-  const rival = outcome.rival.client;
-  const labels = [
-    t('asked for {key}, which {rival} holds', { key, rival }),
-    t('{rival} holds {key}', { key, rival }),
-  ];
-  return [
-    { from: stage.from, to: stage.to ?? round.to, hue: 'fault', labels, ref: 'mark:refused' },
-  ];
-}
-
 export function captionsOf(
   { client, losses }: ClientLane,
-  round: RaceRound,
+  round: DrawnRound,
   isTimed: boolean,
 ): Caption[] {
   const attempts = round.attempts.filter((attempt) => attempt.client === client);
   const frames = attempts.flatMap((attempt) => framesOf(attempt, round));
-  const plain: Caption[] = [];
+  const plain = attempts
+    .flatMap(({ stamps }) => stamps)
+    .map((stamp): Caption => ({
+      ...spanOf(stamp.stage, round),
+      hue: 'ink',
+      labels: stampWords(stamp),
+      ref: 'mark:timestamps',
+    }));
   const { last, outcome } = round;
   if (isTimed && last?.client === client) {
     const label =
@@ -200,7 +251,6 @@ export function captionsOf(
       outcome.kind === 'committed' ? last.from : (attempts.at(-1)?.stages.at(-1)?.from ?? last.to);
     plain.push({ from, to: last.to, hue: 'commit', labels: [label], ref: 'mark:time' });
   }
-  plain.push(...refusalOf(client, round));
   const lost = losses.at(-1);
   if (lost !== undefined) {
     const run = losses.slice(losses.findLastIndex(({ what }) => what !== lost.what) + 1);

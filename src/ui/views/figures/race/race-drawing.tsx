@@ -10,7 +10,7 @@ import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { Handle, handleBox } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
-import { Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { layOutRace, type RoundLayout } from './race-layout.ts';
 
 type Props = DrawingProps<RaceFacts>;
@@ -44,7 +44,7 @@ export function RaceDrawing(props: Props): ReactNode {
 
 function Round(props: Props & { layout: RoundLayout; held: Held | undefined; hasPill: boolean }) {
   const { facts, room, narrow, isSecret, isMarked, layout, held, hasPill } = props;
-  const { round, titleY, lanes, frames, notes, losses, axisY } = layout;
+  const { round, titleY, lanes, frames, arrows, notes, losses, axisY } = layout;
   const [title, about] =
     facts.isTimed && !isSecret && round.way !== null
       ? wayWords(round.way)
@@ -54,31 +54,39 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
   const pill =
     hasPill && held && handleBox(held.label(held.value ?? ''), start, narrow, room.width);
   const avoid = pill ? ([pill.x - 4, pill.x + pill.width + 4] as const) : ([0, 0] as const);
+  const x = lanes.x(round.to);
+  const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };
   const radius = isMarked('mark:lost') && !narrow ? 11 : 8;
   return (
     <g data-round={round.way ?? undefined}>
       <Title y={titleY} width={room.width} narrow={narrow} about={about}>
         {title}
       </Title>
-      <TimeAxis layout={lanes} y={axisY} zero={round.from} avoid={avoid} />
+      <TimeAxis layout={lanes} y={axisY} zero={round.from} avoid={avoid} {...now} />
+      {now && <Line from={{ x, y: lanes.top }} to={{ x, y: axisY }} kind="thin" />}
       {started && <Line from={start} to={{ x: start.x, y: started.y }} kind="strong" />}
       {frames.map(({ box, hue, ref }, i) => (
         <Thing key={i} refs={[ref]}>
-          <Tile {...box} hue={hue} look="soft" radius={8} isMarked={isMarked(ref)} />
+          <Tile {...box} hue={isMarked(ref) ? hue : 'cloth'} look="wash" radius={8} />
         </Thing>
       ))}
-      {lanes.lanes.map(
-        ({ key, y, bars }) =>
-          bars.length === 0 && (
-            <Line
-              key={key}
-              from={{ x: lanes.x(0), y }}
-              to={{ x: lanes.x(Infinity), y }}
-              kind="faint"
-            />
-          ),
-      )}
+      {lanes.lanes
+        .filter(({ named, bars }) => bars.length === 0 || named.look === 'key')
+        .map(({ key, y }) => (
+          <Line
+            key={key}
+            from={{ x: lanes.x(0), y }}
+            to={{ x: lanes.x(Infinity), y }}
+            kind="thin"
+          />
+        ))}
       <Lanes layout={lanes} />
+      {frames.map(({ box, hue, ref }, i) => (
+        <Tile key={i} {...box} hue={hue} look="frame" radius={8} isMarked={isMarked(ref)} />
+      ))}
+      {arrows.map((arrow, i) => (
+        <Arrow key={i} {...arrow} weight={narrow ? 2 : 3} />
+      ))}
       <Notes notes={notes} />
       <Thing refs={['mark:lost']}>
         {losses.map((point, i) => (

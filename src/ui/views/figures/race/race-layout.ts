@@ -1,6 +1,6 @@
 // Where everything of the figure Race goes. Its rounds share the height, and one scale of time.
 
-import { pairs } from 'd3';
+import { greatest, pairs } from 'd3';
 import { textOf } from '../../../../base/bytes.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -8,7 +8,14 @@ import type { RaceFacts, RaceRound } from '../../../../projections/figures/race/
 import type { ClientLane, KeyLane } from '../../../../projections/figures/race/rounds.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { sidesOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import {
+  centreOf,
+  sidesOf,
+  within,
+  type Box,
+  type Point,
+  type Segment,
+} from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import {
@@ -21,14 +28,23 @@ import {
   type PlacedLane,
   type Stretch,
 } from '../kit/lanes-layout.ts';
-import type { Note, Wish } from '../kit/notes.tsx';
-import { captionsOf, clientBars, keyBars, type Caption } from './race-bars.ts';
+import { sizesOf, type Note, type Wish } from '../kit/notes.tsx';
+import {
+  aimsOf,
+  captionsOf,
+  clientBars,
+  keyBars,
+  type Aim,
+  type Caption,
+  type DrawnRound,
+} from './race-bars.ts';
 
 export interface RoundLayout {
   readonly round: RaceRound;
   readonly titleY: number;
   readonly lanes: LanesLayout;
   readonly frames: readonly (Caption & { readonly box: Box })[];
+  readonly arrows: readonly (Segment & Pick<Aim, 'hue'>)[];
   readonly notes: readonly Note[];
   /** Where messages were lost. Those that would cover each other are drawn once. */
   readonly losses: readonly Point[];
@@ -45,8 +61,8 @@ type Row =
 const HEIGHTS = {
   title: [24, 64],
   client: [24, 104],
-  key: [19, 76],
-  keyGap: [10, 40],
+  key: [19, 54],
+  keyGap: [10, 56],
   /** Below a client's lane, for the labels of its short bars. */
   labels: [18, 48],
   /** The same, if the lane may have captions too. */
@@ -66,7 +82,7 @@ function heightsAt(share: number, narrow: boolean): Heights {
 }
 
 /** The keys lie between the first client and the others. */
-function rowsOf(round: RaceRound, { facts }: Props): Row[] {
+function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   const clients = round.clients.map((client) => ({
     client,
     captions: captionsOf(client, round, facts.isTimed),
@@ -83,7 +99,10 @@ function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
 
 export function layOutRace(props: Props): { rounds: RoundLayout[]; height: number } {
   const { facts, room, narrow } = props;
-  const plans = facts.rounds.map((round) => ({ round, rows: rowsOf(round, props) }));
+  const span = spanOf(props);
+  const plans = facts.rounds
+    .map((round) => ({ ...round, least: Math.floor(span * PRESENT) }))
+    .map((round) => ({ round, rows: rowsOf(round, props) }));
   const needed = (heights: Heights): number =>
     plans
       .flatMap(({ rows }) => [
@@ -94,7 +113,6 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
   const [least = 0, most = 1] = [0, 1].map((share) => needed(heightsAt(share, narrow)));
   const share = Math.max(0, Math.min(narrow ? 0.6 : 1, (room.height - least) / (most - least)));
   const heights = heightsAt(share, narrow);
-  const span = spanOf(props);
   let top = Math.max(0, Math.floor((room.height - needed(heights)) / 2.5));
   const rounds = plans.map((plan) => {
     const placed = layOutRound(plan, { props, heights, top, span });
@@ -109,6 +127,9 @@ const AXIS_LEAD = 18;
 const SHORTEST_AXIS: Micros = 800_000;
 /** A longer stretch in which nothing changes is cut, so that the rest stays readable. */
 const LONGEST: Micros = 1_000_000;
+
+/** While a round goes on, this share of the axis lies after the present. */
+const PRESENT = 0.22;
 
 function cutsOf({ from, to, attempts, keys }: RaceRound): Stretch[] {
   const spans = [
@@ -128,7 +149,7 @@ function spanOf({ facts, handles, narrow }: Props): Micros {
     (round) => round.to - round.from - cutBefore(cutsOf(round), round.to),
   );
   const end = Math.max(...ends, 0);
-  const tail = end * (narrow ? 1.17 : 1.1);
+  const tail = facts.rounds.at(-1)?.isGoingOn ? end / (1 - PRESENT) : end * (narrow ? 1.17 : 1.1);
   return Math.max(axisEnd(0, Math.max(SHORTEST_AXIS, end, ...latest)), tail);
 }
 
@@ -139,7 +160,7 @@ interface Placing {
   readonly span: Micros;
 }
 
-function laneOf(row: Row, round: RaceRound, { props, heights }: Placing): Omit<Lane, 'gap'> {
+function laneOf(row: Row, round: DrawnRound, { props, heights }: Placing): Omit<Lane, 'gap'> {
   const { isMarked } = props;
   if ('key' in row) {
     const ref = `key:${textOf(row.key.key)}`;
@@ -148,6 +169,7 @@ function laneOf(row: Row, round: RaceRound, { props, heights }: Placing): Omit<L
       named: { name: shown(row.key.key), status: null, look: 'key', refs: [ref] },
       isMarked: isMarked(ref),
       height: heights.key,
+      barHeight: Math.max(19, heights.key * 0.8),
       bars: keyBars(row.key, round, isMarked),
     };
   }
@@ -181,8 +203,8 @@ function placeCaption(
   isMarked: boolean,
 ) {
   const { from, to, hue, labels, ref, isFramed = false } = caption;
-  const width = Math.max(6, x(to) - x(from) + 2);
-  const bars = { x: x(from) - 2, y: lane.card.y - FRAME, width, height: lane.height + FRAME };
+  const width = Math.max(6, x(to) - x(from));
+  const bars = { x: x(from), y: lane.card.y - FRAME, width, height: lane.height + FRAME };
   const height = Math.min(lane.gap - FRAME, isMarked ? 44 : 32);
   const row = { x: bars.x + FRAME, y: bars.y + bars.height, width: width - 2 * FRAME, height };
   const isHeld = isFramed && textWidth(labels.at(-1) ?? '', leastType(narrow), true) <= row.width;
@@ -193,14 +215,33 @@ function placeCaption(
         beside(box, 'below'),
         inside({ ...row, x: row.x - 90, width: width + 180 }, { x: x(to), y: row.y }, 60),
       );
-  const wish: Wish = { texts: labels, hue, refs: [ref], isMarked, isCentered: true, spots };
+  // The largest type would leave room only for the shortest wording.
+  const sizes = sizesOf(narrow, isMarked).filter((size) => size <= 22);
+  const wish: Wish = { texts: labels, sizes, hue, refs: [ref], isMarked, isCentered: true, spots };
   return { ...caption, box, wish };
+}
+
+/** An arrow starts at the edge of its bar or frame, and keeps away from the words of the lanes that it crosses. */
+function placeArrow(aim: Aim, lane: PlacedLane, { x, lanes }: LanesLayout, frames: readonly Box[]) {
+  const target = lanes.find(({ key }) => key === `key:${textOf(aim.lane.key)}`) ?? lane;
+  const crossed = lanes.filter(({ y }) => (y - lane.y) * (y - target.y) < 0);
+  const words = crossed.flatMap(({ bars }) => bars.map(({ box }) => centreOf(box).x));
+  const spots = [0.5, 0.85, 0.15].map((part) => x(aim.from + (aim.to - aim.from) * part));
+  const at =
+    greatest(spots, (spot) => Math.min(120, ...words.map((each) => Math.abs(each - spot)))) ?? 0;
+  const edge = ({ y, bars, card }: PlacedLane, isBottom: boolean): Point => {
+    const dot = { x: at, y, width: 0, height: 0 };
+    const box =
+      [...frames, ...bars.map((bar) => bar.box)].find((each) => within(dot, each)) ?? card;
+    return { x: at, y: box.y + (isBottom ? box.height : 0) };
+  };
+  return { from: edge(lane, lane.y < target.y), to: edge(target, lane.y > target.y), hue: aim.hue };
 }
 
 const LOSSES_APART = 22;
 
 function layOutRound(
-  { round, rows }: { round: RaceRound; rows: readonly Row[] },
+  { round, rows }: { round: DrawnRound; rows: readonly Row[] },
   placing: Placing,
 ): RoundLayout {
   const { props, heights, top, span } = placing;
@@ -227,13 +268,18 @@ function layOutRound(
     return row.captions.map((each) => placeCaption(each, lane, lanes, isMarked(each.ref)));
   });
   const frames = captions.filter(({ isFramed }) => isFramed);
+  const boxes = frames.map(({ box }) => box);
+  const arrows = lanes.lanes.flatMap((lane) =>
+    aimsOf(lane.key, round, isMarked).map((aim) => placeArrow(aim, lane, lanes, boxes)),
+  );
+  // Only the part of a frame below the bars is in the way of words.
+  const sides = boxes.flatMap((box) =>
+    sidesOf({ ...box, y: box.y + heights.client, height: box.height - heights.client }),
+  );
   const notes = labelLanes(lanes, {
-    // Only the part of a frame below the bars is in the way of words.
-    lines: frames.flatMap(({ box }) =>
-      sidesOf({ ...box, y: box.y + heights.client, height: box.height - heights.client }),
-    ),
+    lines: [...sides, ...arrows],
     wishes: captions.map(({ wish }) => wish),
   });
   const titleY = top + (heights.title - 6) / 2;
-  return { round, titleY, lanes, frames, notes, losses, axisY: lanes.bottom + AXIS_LEAD };
+  return { round, titleY, lanes, frames, arrows, notes, losses, axisY: lanes.bottom + AXIS_LEAD };
 }
