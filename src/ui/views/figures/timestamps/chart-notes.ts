@@ -135,6 +135,8 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
     ...(start === null ? [] : startWishes(ask, start, plot)),
     ...fallen,
     ...dots
+      // A takeover is about the timestamps on its two sides.
+      .filter(({ refs }) => start === null || refs.length > 0)
       .slice(-LABELED)
       .toReversed()
       .map((dot) => valueWish(ask, dot)),

@@ -31,7 +31,7 @@ import {
   type LanesLayout,
 } from '../kit/lanes-layout.ts';
 import type { Named } from '../kit/name-card.tsx';
-import type { Note, Wish } from '../kit/notes.tsx';
+import { stacked, type Note, type Wish } from '../kit/notes.tsx';
 import type { Look } from '../kit/sheet.tsx';
 
 export interface LanesAsk extends DrawingProps<TimestampsFacts> {
@@ -142,7 +142,9 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
         to: Math.min(deed.to, next?.from ?? Infinity),
         hue: isPast ? 'cloth' : deedHue(deed),
         look: deed.state === 'ok' && deed.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
-        labels: deedWords(deed, ask.narrow),
+        labels: deedWords(deed, ask.narrow).flatMap((text) =>
+          isMarked && ask.pitch >= 56 ? [stacked(text), text] : text,
+        ),
         refs,
         isMarked,
       },

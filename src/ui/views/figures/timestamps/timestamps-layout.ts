@@ -20,18 +20,24 @@ const LEAST_SPAN: Micros = 2_000_000;
 /** The axis leaves this much time after a handle's last value, so that it does not grow during a drag. */
 const AFTERMATH: Micros = 1_200_000;
 
-function partiesOf({ facts, room, isMarked }: Props): Party[] {
+function partiesOf({ facts, handles, isMarked }: Props): Party[] {
   const { servers, clients, spans, oracle } = facts;
   // The first client lies next to the first store, which is where lessons begin.
   if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
   const isBusy = ({ node }: Party): boolean => spans.some((span) => span.node === node);
-  const hasRoom = room.height >= 560 || isMarked('pd');
-  return [...servers.filter((each) => hasRoom || isBusy(each) || isMarked(each.node)), ...clients];
+  const members = servers.filter((each) => isMarked('pd') || isBusy(each) || isMarked(each.node));
+  // A step about the jump alone leaves the clients' room to the chart.
+  const refs = facts.deeds.flatMap(({ kind, client }) => [`mark:${kind}`, `client:${client}`]);
+  const isNeeded = refs.some(isMarked) || handles.some(({ place }) => place === 'time');
+  return isMarked('mark:jump') && !isNeeded ? members : [...members, ...clients];
 }
 
-function endOf({ from, now, spans }: TimestampsFacts, moment: Held | undefined): Micros {
+function endOf({ facts, narrow, isMarked }: Props, moment: Held | undefined): Micros {
+  const { from, now, spans, oracle } = facts;
+  // A marked read needs room for its words after it. Before it, they would make it seem earlier.
+  const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
   const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
-  const last = Math.max(from + LEAST_SPAN, now + (now - from) / 20, ...spans.map(({ to }) => to));
+  const last = Math.max(from + LEAST_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
   return axisEnd(from, Math.max(last, ...reach));
 }
 
@@ -49,7 +55,7 @@ export function layOutTimestamps(props: Props) {
   const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 124 : 66));
   const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
   const axis = head + chartHeight;
-  const to = endOf(facts, moment);
+  const to = endOf(props, moment);
   const top = axis + AXIS + 4;
   const lanes = layOutTimestampsLanes({ ...props, parties, top, pitch, to });
   const { x, bottom } = lanes.layout;
