@@ -100,6 +100,7 @@ export const disruptive = defineScene({
       until: 'op(2).ended',
       within: '15s',
       expect: ['op(2).ok'],
+      show: ['store-terms', 'client', 'no-ballots'],
       highlight: ['mark:request'],
       title: 'A needless election made the client wait.',
       say: 'No data was in danger, but [c1’s write](mark:request) had to wait for a leader. The safeguard that prevents this is called PreVote, and it has a lesson of its own.',

@@ -141,13 +141,14 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const { facts, room, narrow } = props;
   const count = Math.max(1, facts.stores.length);
   // The lanes stay where they are when a drag makes the only round disappear.
-  const hasStacks = facts.opened.length > 0 || props.handles.length > 0;
+  const mayOpen = props.handles.length > 0 && !facts.show.includes('no-ballots');
+  const hasStacks = facts.opened.length > 0 || mayOpen;
   const at = (part: number) => {
     const between = (least: number, most: number): number => least + (most - least) * part;
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
     const gap = between(narrow ? 4 : 8, hasStacks ? 32 : 40);
     const head = between(narrow ? 16 : 20, 32);
-    const client = facts.client === null ? 0 : Math.min(lane, 56);
+    const client = facts.client === null ? 0 : Math.min(lane, hasStacks ? 56 : 84);
     const funnel = between(4, 26);
     const stacks =
       between(narrow ? 62 : 76, 120) +
