@@ -60,7 +60,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
     case 'write':
       return [t('Write')];
     case 'commit':
-      if (stage.to === null && !attempt.isCommitted) return [t('Commit: on its way'), t('Commit')];
+      if (stage.to === null && !attempt.isCommitted) return [t('Commit: in progress'), t('Commit')];
       if (values === '' || !attempt.isCommitted) return [t('Commit')];
       // The values would tell what becomes of a lock that is left.
       if (round.keys.length > 1 && round.keys.some(({ locks }) => locks.at(-1)?.to === null))
