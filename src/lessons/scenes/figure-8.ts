@@ -79,7 +79,7 @@ export const figure8 = defineScene({
       expect: ["entry('s3', 'r1', $x).term == $first", '$third > $second'],
       highlight: ['store:s1', 'entry:{{$x}}'],
       title: 'The older entry spreads.',
-      say: '[S1](store:s1) wins [term {{$third}}](term:{{$third}}) and adds its empty entry. But first it copies [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
+      say: '[S1](store:s1) wins [term {{$third}}](term:{{$third}}) and adds its no-op. But first it copies [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
     },
     {
       id: 'on-most',

@@ -45,7 +45,7 @@ export const newLeaderRead = defineScene({
       expect: ["peer('s2').applied < $write", "entry('s2', 'r1', $empty).type == 'empty'"],
       highlight: ['entry:s2/{{$empty}}'],
       title: 'S2 is the new leader.',
-      say: 'Like every new leader, it appends [an empty entry](entry:s2/{{$empty}}) of its own term, {{$term}}. We hold that entry on its way to S3.',
+      say: 'Like every new leader, it appends a no-op: [an empty entry](entry:s2/{{$empty}}) of its own term, {{$term}}. We hold that entry on its way to S3.',
     },
     {
       id: 'waits',

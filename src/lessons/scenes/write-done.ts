@@ -106,7 +106,7 @@ export const writeDone = defineScene({
       expect: ["leader('r1') == 's2'"],
       highlight: ['entry:s3/{{$joe}}'],
       title: 'The new leader fills the gaps.',
-      say: 'S2 copies [joe to S3](entry:s3/{{$joe}}), and S1 comes back. S2’s own first entry is the empty one from [term {{$term}}](term:{{$term}}). All three logs are equal again.',
+      say: 'S2 copies [joe to S3](entry:s3/{{$joe}}), and S1 comes back. S2’s own first entry is the no-op from [term {{$term}}](term:{{$term}}). All three logs are equal again.',
     },
     {
       id: 'by-hand',

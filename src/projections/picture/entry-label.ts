@@ -41,7 +41,7 @@ const TXN_STEPS = {
 };
 
 const LABELS: ByType<EntryContent, string, [most: number]> = {
-  empty: () => t('empty'),
+  empty: () => t('no-op'),
   put: ({ key, value }, most) => `${clipped(key, most)} = ${clipped(value, most)}`,
   delete: ({ key }, most) => t('delete {keys}', { keys: clipped(key, most) }),
   cas: ({ key }, most) => t('swap {key}', { key: clipped(key, most) }),
@@ -58,6 +58,6 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
-/** `ann = 5`, `lock ann`, `split`, `empty`. A raw key and its value each keep `most` letters. */
+/** `ann = 5`, `lock ann`, `split`, `no-op`. A raw key and its value each keep `most` letters. */
 export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
   byType(LABELS, content, most);

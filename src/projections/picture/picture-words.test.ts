@@ -166,7 +166,7 @@ test('a move and the faults of stores have their remarks', async () => {
 
 test('an entry has a short label', () => {
   expect(entryLabel({ type: 'put', key: 'ann', value: '5' })).toBe('ann = 5');
-  expect(entryLabel({ type: 'empty' })).toBe('empty');
+  expect(entryLabel({ type: 'empty' })).toBe('no-op');
   expect(entryLabel({ type: 'admin', command: 'compact-log' })).toBe('compact the log');
   expect(entryLabel({ type: 'admin', command: 'change-peer' })).toBe('change members');
   expect(entryLabel({ type: 'txn', does: 'collect', keys: [], startTs: 0, commitTs: null })).toBe(

@@ -39,7 +39,7 @@ test('a cell has its entry’s words, and a store without a disk has no entries'
   await runAll(lab, ['wait 3s', 'put ann 100', 'wait 1s']);
   await lab.run('destroy s3');
   const rows = logRows(lab.world, 1, 5, 3);
-  expect(rows[0]?.cells.map(({ label }) => label)).toEqual(['compacted', 'empty', 'ann = 100']);
+  expect(rows[0]?.cells.map(({ label }) => label)).toEqual(['compacted', 'no-op', 'ann = 100']);
   const destroyed = rows.find(({ store }) => store === 's3');
   expect(destroyed).toMatchObject({ under: 'no disk' });
   expect(destroyed?.cells.map(({ state }) => state)).toEqual(['missing', 'missing', 'missing']);

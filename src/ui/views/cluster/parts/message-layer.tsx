@@ -165,7 +165,7 @@ function messageOf(
   const tone = flight.doomed === null ? look.tone : 'fault';
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
-  const words = flight.heldAt === null ? message : t('{message} (held)', { message });
+  const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words, true)) };
 }
 
