@@ -50,7 +50,7 @@ export const txnTimestamps = defineScene({
       picture: 'locks',
       highlight: ['mark:records'],
       title: 'The transfer commits at a second timestamp.',
-      say: 'It started at {{$transfer}}, and the report at {{$report}}. Its [commit records](mark:records) say {{$commit}}.',
+      say: 'The transfer (A) started at {{$transfer}}, and the report (B) at {{$report}}. A’s [commit records](mark:records) say {{$commit}}.',
     },
     {
       id: 'reads',

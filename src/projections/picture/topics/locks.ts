@@ -18,9 +18,10 @@ import {
 import { rowAt } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
 import { versionsOfKey } from '../../transactions/key-home.ts';
+import { txnOf } from '../../transactions/transaction.ts';
 import { withTiles, type Card, type Tile } from '../cards.ts';
 import { brief } from '../entry-label.ts';
-import type { ClientCard, SmallPrint } from '../parts.ts';
+import type { ClientCard, SmallPrint, Step } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
 import { stepOf } from '../txn-work.ts';
 import type { Topic } from './topic.ts';
@@ -100,7 +101,9 @@ function printOf(
     };
   // Untranslated: this is TiKV’s identifier.
   const field = `commit_ts ${position(world, write.commitTs)}`;
-  return { kind: 'commit', lines: [[t('Commit record')], [field]] };
+  // Untranslated: this is TiKV’s identifier.
+  const both = `start_ts ${position(world, txn.startTs)} → ${field}`;
+  return { kind: 'commit', lines: [[t('Commit record')], [both, field]] };
 }
 
 function checkOf(
@@ -194,6 +197,18 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
   return { ...card, doing, steps };
 }
 
+/** A transaction's steps begin with its timestamp. An async commit also shows where among them it answered. */
+function withMoments(world: World, card: ClientCard): ClientCard {
+  const txn = card.startTs === null ? null : txnOf(world, card.startTs);
+  if (txn === null) return card;
+  // Untranslated: this is TiKV’s identifier.
+  const words = `start_ts ${position(world, txn.startTs)}`;
+  const steps: Step[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
+  if (txn.path === 'async' && txn.phase === 'committed' && card.status === 'up')
+    steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed', t('committed')));
+  return { ...card, steps };
+}
+
 export const LOCKS: Topic = {
   name: 'locks',
   heading(world) {
@@ -231,7 +246,7 @@ export const LOCKS: Topic = {
     faults: usual.faults.filter(
       ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
     ),
-    clients: usual.clients.map((card) => inRecovery(world, card)),
+    clients: usual.clients.map((card) => inRecovery(world, withMoments(world, card))),
   }),
   rows(world, now, { rows, cards }) {
     const txn = newestWriter(world);

@@ -61,7 +61,8 @@ export function PrintedFace(props: Props): ReactNode {
   const lines = tile.print?.lines ?? [tile.news, role].filter((wordings) => wordings.length > 0);
   const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
   const height = box.height - (hasCheck ? 26 : 0);
-  const size = box.width < 140 ? 12 : height >= 90 ? 16 : 14;
+  const grown = Math.floor(clamp(16, Math.min(height / 6, box.width / 15), 24));
+  const size = box.width < 140 ? 12 : height >= 90 ? grown : 14;
   const room = box.width - (tile.print ? 6 : 16);
   const name = shortKey(shown(tile.key), 8);
   const { before, main, after } = valuesOf(tile);
@@ -70,7 +71,7 @@ export function PrintedFace(props: Props): ReactNode {
   const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
   return (
     <span className="tile-face" style={{ fontSize: size }}>
-      <b style={{ fontSize: Math.floor(clamp(14, largest, tile.print ? 30 : 48)) }}>
+      <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>
         <code>{name}</code> {before && <small>{before}</small>}
         {main}
         {after && <small>{after}</small>}
