@@ -4,7 +4,10 @@ import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { World } from '../state/world.ts';
 import { clientCard } from './client-card.ts';
+import type { Move } from './parts.ts';
 import { pdCard } from './pd-card.ts';
+import { movesOf } from './remarks.ts';
+import { FRESH_FOR } from './store-keys.ts';
 import { rowAt, tableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
 
@@ -12,6 +15,19 @@ export type { Overview };
 
 /** Who is drawn beside the stores. With `clients`, PD appears only as a group or while it is not running. */
 export type Cast = 'all' | 'clients' | 'stores';
+
+/** A finished move stays for a moment, so that the old replica does not just vanish. */
+function movesAt({ pd }: World, now: Micros): Move[] {
+  const done = pd.ended.filter(
+    (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,
+  );
+  return [...done, ...Object.values(pd.operators)].flatMap(({ plan }) => {
+    const { added, removed } = movesOf(plan);
+    return removed.flatMap((from, i) =>
+      added[i] ? { region: plan.regionId, from, to: added[i] } : [],
+    );
+  });
+}
 
 /** With `only`, it has the rows of that Region alone. */
 export function overviewOf(
@@ -31,6 +47,7 @@ export function overviewOf(
     ...stores,
     clients: cast === 'stores' ? [] : clients,
     pd: cast === 'all' || isPdNews ? pd : null,
+    moves: movesAt(world, now),
     inUse,
     eventful: [...new Set([...stores.eventful, ...used])],
   };

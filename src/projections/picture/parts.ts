@@ -84,6 +84,13 @@ export type StoreRemark = Remark<
   'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
 >;
 
+/** PD moves a Region's replica from one store to another. */
+export interface Move {
+  readonly region: RegionId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
 /** One step of a request or a transaction. */
 export interface Step {
   readonly words: string;

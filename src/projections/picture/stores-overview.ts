@@ -7,7 +7,7 @@ import { replicaStatus, type ReplicaStatus } from '../raft/replica-status.ts';
 import type { World } from '../state/world.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import { columnsOf, type Columns } from './columns.ts';
-import type { ClientCard, PdCard, RegionRemark } from './parts.ts';
+import type { ClientCard, Move, PdCard, RegionRemark } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
 import { tableOf, type Row } from './rows.ts';
@@ -21,6 +21,7 @@ export interface Overview extends Columns {
   readonly minor?: readonly NodeId[];
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
+  readonly moves?: readonly Move[];
   readonly rows: readonly Row[];
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */

@@ -45,7 +45,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = linesOf(drawn, step, options.arrows).filter(
+  const lines = linesOf(drawn, step, options.arrows, extras?.moveLines(drawn)).filter(
     ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
   );
   const tags = options.tagsOf?.(cards) ?? options.tags;
@@ -81,6 +81,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       {rows.length < overview.rows.length && extras && (
         <extras.Stripes {...drawn} remarks={remarks} />
       )}
+      {extras && <extras.MoveEnds {...drawn} />}
       {extras && <extras.Actors {...drawn} />}
       <Passing {...frame} />
       <TopicFaces value={extras}>

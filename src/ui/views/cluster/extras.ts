@@ -9,5 +9,6 @@ export { KeyZoom } from './key-zoom.tsx';
 export { Actors } from './parts/actors.tsx';
 export { RowBands, StoreGroups } from './parts/backdrop.tsx';
 export { DragLine } from './parts/drag-line.tsx';
+export { MoveEnds, moveLines } from './parts/moves.tsx';
 export { closedRows, Stripes } from './parts/stripes.tsx';
 export { CheckAbove, Cut, PrintedFace, SmallFace } from './parts/topic-faces.tsx';

@@ -1,12 +1,10 @@
 // The lines that stand still: each Raft group's thread, links, and what clients wait for.
 
 import { cross, least, pairs } from 'd3';
-import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import { joins } from '../../../../projections/picture/columns.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
-import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
@@ -52,6 +50,7 @@ export function linesOf(
   drawn: Drawn,
   step: ShownStep | null,
   arrows: readonly Arrow[] = [],
+  moves: readonly Line[] = [],
 ): Line[] {
   const { routes } = drawn;
   const taken: Box[] = [];
@@ -59,7 +58,7 @@ export function linesOf(
     ...stepLines(drawn, step),
     ...arrowLines(drawn, arrows),
     ...waitLines(drawn),
-    ...snapshotLines(drawn),
+    ...moves,
     ...linkLines(drawn),
     ...requestLines(drawn),
   ];
@@ -209,23 +208,6 @@ function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[]
     });
   });
 }
-
-/** A snapshot's way stays drawn until it is installed. */
-const snapshotLines = ({ layout: { cards }, routes }: Drawn): Line[] =>
-  cards.flatMap((card): Line | [] => {
-    const { snapshotFrom, store, region } = card;
-    const lane = snapshotFrom === null ? null : routes.between(snapshotFrom, store, region);
-    if (snapshotFrom === null || lane === null) return [];
-    const words = t('Snapshot from {store}', { store: nodeName(snapshotFrom) });
-    return {
-      id: idOf.card(card),
-      lane,
-      words,
-      tone: 'replication',
-      mark: 'message',
-      isDashed: false,
-    };
-  });
 
 /** The arrows lie below one another, so that they are read in their order. */
 const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>

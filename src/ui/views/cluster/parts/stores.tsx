@@ -21,10 +21,11 @@ import { hasSign, Meter, RemarkWords } from './remark.tsx';
 export const useSelectedNode = (): NodeId | null =>
   useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
 
-export function StoreFrames({ overview, layout: { boxes, cards } }: Drawn): ReactNode {
+export function StoreFrames({ overview, layout: { plan, boxes, cards } }: Drawn): ReactNode {
   const selected = useSelectedNode();
   const isEmpty = (node: NodeId): boolean =>
     overview.rows.length > 0 &&
+    (plan.shape === 'ring' || !overview.moves?.some(({ from, to }) => [from, to].includes(node))) &&
     !cards.some(({ store }) => store === node) &&
     !overview.stripes[node]?.some(Boolean);
   return overview.heads.map(
