@@ -49,7 +49,7 @@ function cluster({ world }: Lab, { picture }: Scene) {
   const tiles = cards
     .filter(({ status }) => status === 'leader')
     .flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
-  return { ...overview, rows, cards, tiles, verdict: textOf(topic.verdict(world)) };
+  return { ...overview, rows, cards, tiles, verdict: textOf(topic.verdict!(world)) };
 }
 
 function logs(lab: Lab, scene: Scene) {

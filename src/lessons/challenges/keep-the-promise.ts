@@ -18,7 +18,7 @@ export const keepThePromise = defineScene({
   minutes: 10,
   seed: 5,
   cluster: { stores: 5 },
-  picture: 'cards',
+  picture: 'stores',
   steer: [
     { electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms', s4: '1900ms', s5: '1900ms' } },
   ],

@@ -22,6 +22,7 @@ export const emptyRegions = defineScene({
       'schedule.split-merge-interval': 3_600_000,
     },
   },
+  picture: 'stores',
   script: [
     {
       id: 'table',

@@ -10,6 +10,7 @@ export const replaceStore = defineScene({
   minutes: 4,
   seed: 1,
   cluster: { stores: 3, config: SMALL_REGIONS },
+  picture: 'stores',
   script: [
     {
       ...THREE_REGIONS,
@@ -23,7 +24,7 @@ export const replaceStore = defineScene({
       until: '200ms',
       highlight: ['store:s3'],
       title: 'Only two replicas are left.',
-      say: '[S3’s disk](store:s3) is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
+      say: '[S3’s disk](store:s3) is destroyed, and PD has not noticed yet. One more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
     },
   ],
   challenge: {

@@ -20,6 +20,7 @@ export const rollingRestart = defineScene({
   minutes: 8,
   seed: 1,
   cluster: { stores: 3, config: SMALL_REGIONS },
+  picture: 'stores',
   script: [
     {
       ...THREE_REGIONS,

@@ -10,12 +10,13 @@ export const scaleIn = defineScene({
   minutes: 4,
   seed: 1,
   cluster: { stores: 4, config: SMALL_REGIONS },
+  picture: 'stores',
   script: [
     {
       ...THREE_REGIONS,
       highlight: ['store:s3'],
       title: 'Three of the four stores are enough.',
-      say: 'The machine that runs [S3](store:s3) is needed elsewhere. “store delete” asks PD to empty a store, and “store” shows the progress.',
+      say: 'The machine that runs [S3](store:s3) is needed elsewhere, and PD has only begun to fill S4. “store delete” asks PD to empty a store, and “store” shows the progress.',
     },
   ],
   challenge: {

@@ -21,6 +21,7 @@ export const hotRegion = defineScene({
     },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'load',
   script: [
     {
       id: 'one',
@@ -39,6 +40,7 @@ export const hotRegion = defineScene({
       until:
         "regions().length == 3 && regions().every(r => r.leader == 's1') && operators().length == 0",
       within: '10s',
+      picture: 'stores',
       highlight: ['store:s1'],
       title: 'One store leads three Regions.',
       say: 'PD had the Region split at two keys. Now there are three Regions, and [S1](store:s1) is the leader of all three.',
@@ -90,6 +92,8 @@ export const hotRegion = defineScene({
         'store($to).regions.includes($hot)',
         'ops().every(o => !o.ended || o.ok)',
       ],
+      // The meters of `load` would answer the question that follows.
+      picture: 'stores',
       highlight: ['region:r{{$hot}}'],
       title: 'The hot Region has moved.',
       say: 'A replica of [Region {{$hot}}](region:r{{$hot}}) went from {{$from}} to {{$to}}, and {{$led}} now leads that Region. The client never had to stop.',

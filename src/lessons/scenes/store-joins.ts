@@ -10,6 +10,7 @@ export const storeJoins = defineScene({
   seed: 12,
   cluster: { stores: 3, config: { 'replication.max-replicas': 3 } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'stores',
   script: [
     {
       id: 'three',

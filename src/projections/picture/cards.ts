@@ -34,7 +34,7 @@ import { lastLeadership } from '../status/region-status.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
 import { type Fate, fateOf, overrules } from './fate.ts';
-import type { HeldKey, KeyName, ListedKey, SmallPrint } from './parts.ts';
+import type { HeldKey, KeyName, ListedKey, Remark, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
@@ -78,6 +78,8 @@ export interface Card extends Bounds {
   readonly isFrozen: boolean;
   /** These words take the place of tiles if it has none. */
   readonly instead: string;
+  /** A topic without tiles shows this instead. */
+  readonly amount?: Remark;
   /** How much of a snapshot has arrived, from 0 to 1. */
   readonly received: number | null;
   /** This leader's snapshot has arrived, and is being installed. */
@@ -141,7 +143,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
   const cards: Card[] = [];
   for (const [i, row] of table.rows.entries()) {
     if (!options.open.includes(row.startKey)) continue;
-    const all = keysIn(world, row);
+    const all = options.tiles === 0 ? [] : keysIn(world, row);
     const cuts = splitKeys(world, row.region);
     const keys = keysThatFit(all, cuts, options);
     const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);

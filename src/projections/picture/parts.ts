@@ -81,7 +81,16 @@ export type RegionRemark = Remark<
 >;
 
 export type StoreRemark = Remark<
-  'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
+  | 'down'
+  | 'destroyed'
+  | 'paused'
+  | 'disk'
+  | 'lying'
+  | 'clock'
+  | 'cut-off'
+  | 'retiring'
+  | 'evicted'
+  | 'load'
 >;
 
 /** PD moves a Region's replica from one store to another. */

@@ -7,7 +7,7 @@ import { replicaStatus, type ReplicaStatus } from '../raft/replica-status.ts';
 import type { World } from '../state/world.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import { columnsOf, type Columns } from './columns.ts';
-import type { ClientCard, Move, PdCard, RegionRemark } from './parts.ts';
+import type { ClientCard, Move, PdCard, RegionRemark, Remark } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
 import { tableOf, type Row } from './rows.ts';
@@ -26,6 +26,8 @@ export interface Overview extends Columns {
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
+  /** For each store, what its stripe says in each row. */
+  readonly amounts?: Readonly<Record<NodeId, readonly Remark[]>>;
   readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
   /** The encoded keys that clients are working with. */
   readonly inUse: readonly Bytes[];

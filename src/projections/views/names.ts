@@ -66,7 +66,7 @@ export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
 
 /** On a phone, a lesson's words make room for such a picture. */
 export const isTall = (name: DemoView | null): boolean =>
-  replacesCluster(name) || named(name).topic !== undefined;
+  replacesCluster(name) || (named(name).topic ?? 'stores') !== 'stores';
 
 /** Whether a demo shows this name in Present, and not on the workbench. */
 export const isLarge = (name: DemoView): boolean => named(name).isLarge ?? replacesCluster(name);

@@ -127,6 +127,12 @@ export const VIEWS = {
         about: () => t('the distances between zones'),
         hasPower: true,
       },
+      stores: {
+        namedIn: 'lessons',
+        topic: 'stores',
+        about: () => t('replicas without their keys'),
+      },
+      load: { ...WITH_TOPIC, topic: 'load', about: () => t('the load on each store') },
       transactions: {
         namedIn: 'demos',
         about: () => t('the same as `cluster`'),

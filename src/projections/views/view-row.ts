@@ -16,7 +16,7 @@ interface Name {
   readonly marks?: Readonly<Record<string, () => string>>;
 }
 
-export type TopicName = 'sizes' | 'locks' | 'zones';
+export type TopicName = 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
 
 /** An alias asks for its view with these options. */
 export interface Alias extends Name {
@@ -28,7 +28,7 @@ export interface Alias extends Name {
   readonly hasSides?: true;
   /** The stores are columns even before the first split. */
   readonly isWhole?: true;
-  /** The cluster's picture also shows this, under a heading of its own. */
+  /** The cluster's picture also shows this. */
   readonly topic?: TopicName;
   /** A click on a store moves its handle `power`. */
   readonly hasPower?: true;

@@ -3,8 +3,9 @@
 import { named, type DemoView } from '../../views/names.ts';
 import { LOCKS } from './locks.ts';
 import { SIZES } from './sizes.ts';
+import { LOAD, STORES } from './stores.ts';
 import type { Topic } from './topic.ts';
 import { ZONES } from './zones.ts';
 
 export const topicOf = (picture: DemoView | null): Topic | undefined =>
-  [LOCKS, SIZES, ZONES].find(({ name }) => name === named(picture).topic);
+  [LOCKS, SIZES, ZONES, STORES, LOAD].find(({ name }) => name === named(picture).topic);

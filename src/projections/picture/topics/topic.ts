@@ -10,8 +10,9 @@ import type { Overview } from '../overview.ts';
 
 export interface Topic {
   readonly name: TopicName;
-  heading(world: World): { readonly title: string; readonly about: string };
-  verdict(world: World): Verdict;
+  /** Without these two, the picture keeps its usual words. */
+  heading?(world: World): { readonly title: string; readonly about: string };
+  verdict?(world: World): Verdict;
   /** These encoded keys always have tiles. */
   keys?(world: World): readonly Bytes[];
   overview?(world: World, usual: Overview): Overview;

@@ -75,9 +75,11 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isFocused =
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
+  // These stripes say as much as cards would.
+  const prefersStripes = topic?.name === 'stores' && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const room = Math.min(
     rowsThatFit(overview, { width, height }),
-    isFocused ? new Set(chosen).size : Infinity,
+    isFocused || prefersStripes ? new Set(chosen).size : Infinity,
   );
   const open = useOpenRows({
     rows: inSight.map(({ startKey }) => startKey),

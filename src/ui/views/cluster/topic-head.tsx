@@ -7,12 +7,14 @@ import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { ClusterHead } from './cluster-head.tsx';
 
 export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
-  const heading = useModel((world) => topic.heading(world), [topic]);
-  const verdict = useModel((world) => topic.verdict(world), [topic]);
+  const heading = useModel((world) => topic.heading?.(world), [topic]);
+  const verdict = useModel((world) => topic.verdict?.(world), [topic]);
   const refused = useScene((state) => state.refused);
   const { phone } = useScreenKind();
+  if (!heading || !verdict) return <ClusterHead phone={phone} />;
   // A phone needs the heading's height for the picture.
   if (phone) return <PictureVerdict verdict={refused ?? verdict} />;
   return (

@@ -31,7 +31,11 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   const marks = useScene(highlightShown);
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
-  const topic = topicOf(demo ?? (hasTools ? null : picture));
+  const asked = topicOf(demo ?? (hasTools ? null : picture));
+  const isOpened = useViewer(({ view }) => view === 'ring');
+  // Somebody who opens a Region wants to see its keys.
+  const topic =
+    isOpened && (asked?.name === 'stores' || asked?.name === 'load') ? undefined : asked;
   const marksMajority = !useIsSecret() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),
@@ -39,9 +43,10 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   );
   return useMemo(() => {
     if (topic === undefined) return {};
-    const cast = (
-      { sizes: 'clients', zones: 'all', locks: isCramped ? 'stores' : 'clients' } as const
-    )[topic.name];
+    const locks = isCramped ? 'stores' : 'clients';
+    const cast = ({ sizes: 'clients', zones: 'all', stores: 'all', load: 'all', locks } as const)[
+      topic.name
+    ];
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
       Object.fromEntries(

@@ -20,6 +20,7 @@ export function cardHeights(
   isNarrow = false,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
+  if (topic === 'stores') return { lowest: 54, highest: 110 };
   if (topic === 'zones') return { lowest: 70, highest: 270 };
   return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 220 : 300 } : null;
 }
@@ -29,6 +30,7 @@ export function topicGrid(
   topic: TopicName | undefined,
   { width, height }: Size,
 ): { perLine: number; tiles: number; perCut: number } | null {
+  if (topic === 'stores' || topic === 'load') return { perLine: 1, tiles: 0, perCut: 0 };
   if (topic !== 'sizes' && topic !== 'locks') return null;
   const small = width > 200 && height >= 6 * SMALL.height ? SMALL.width : SMALL.narrowest;
   const tile = topic === 'locks' ? LARGE : { ...SMALL, width: small };

@@ -14,6 +14,7 @@ import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { ReplicaLog } from './replica-log.tsx';
 import { styleOf } from './place.ts';
+import { Meter } from './remark.tsx';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 
@@ -43,7 +44,7 @@ interface Props extends CardStyle {
 
 export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const { card, box, places, room, indent } = props;
-  const { store, region, status, role, notes, log, parts, received } = card;
+  const { store, region, status, role, notes, log, parts, received, amount } = card;
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
   const inner = box.width - 2 * room.padding - 4 - indent;
@@ -64,7 +65,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       role="gridcell"
       tabIndex={-1}
       style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize }}
-      aria-label={series([name, role, ...notes])}
+      aria-label={series([name, role, ...notes].concat(amount?.words ?? []))}
       aria-colindex={props.column}
       aria-rowspan={parts.length}
       aria-selected={props.isSelected}
@@ -100,7 +101,12 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
           style={{ top: (box.height * (i + 1)) / parts.length }}
         />
       ))}
-      {tiles.length === 0 && <p className="replica-empty ellipsis">{card.instead}</p>}
+      {tiles.length === 0 && (
+        <p className="replica-empty ellipsis" data-amount={amount?.kind}>
+          {amount?.words ?? card.instead}
+        </p>
+      )}
+      {amount?.share !== undefined && <Meter share={amount.share} tone={amount.tone} />}
       {hasGap ? (
         <p className="log-gap" data-names={`log:${store}`}>
           {card.gap}

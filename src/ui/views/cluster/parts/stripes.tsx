@@ -74,6 +74,7 @@ export function Stripes(props: Props): ReactNode {
       places,
       overview.stripes,
       overview.locked,
+      overview.amounts,
       remarks,
     ];
     const context = canvas.current?.getContext('2d');
@@ -151,6 +152,7 @@ function paint(
     if (thickness < 4) paths.get(color)?.rect(x, top, width, thickness);
     else paths.get(color)?.roundRect(x, top, width, thickness, 3);
   };
+  const texts: [color: string, words: string, x: number, y: number][] = [];
   for (const store of stores) {
     const x = boxIn(layout.boxes, store).x + card.inset;
     const width = boxIn(layout.boxes, store).width - 2 * card.inset;
@@ -161,7 +163,12 @@ function paint(
       const flag = FLAGS[remark?.tone ?? 'plain'];
       if (flag && store === stores[0]) add(flag, x - card.inset - 7, 5, box);
       if (!status) continue;
-      add(FILLS[status], x, width, box);
+      const amount = overview.amounts?.[store]?.[index];
+      const fill = amount?.kind === 'empty' && status === 'follower' ? '--line' : FILLS[status];
+      add(fill, x, width, box);
+      const ink = fill.startsWith('--line') ? '--ink' : '--inv-text';
+      if (amount && gutter > 0 && box.height >= 20)
+        texts.push([ink, amount.words, x + width / 2, box.y + box.height / 2]);
       if (locked.has(row.region)) add('--lock', x + width - 16, 16, box);
       if (remark?.kind === 'hot' && status === 'leader') add('--fault', x, width / 3, box);
     }
@@ -170,5 +177,11 @@ function paint(
   for (const [color, path] of paths) {
     context.fillStyle = style.getPropertyValue(color);
     context.fill(path);
+  }
+  context.font = `14px ${style.fontFamily}`;
+  context.textAlign = 'center';
+  for (const [color, words, x, y] of texts) {
+    context.fillStyle = style.getPropertyValue(color);
+    context.fillText(words, x, y + 4.5);
   }
 }
