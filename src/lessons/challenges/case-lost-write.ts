@@ -33,13 +33,13 @@ export const caseLostWrite = defineScene({
       id: 'dark',
       do: ['destroy s1', 'kill s2', 'disk s2 ok'],
       until: '100ms',
-      highlight: ['store:s1'],
+      highlight: ['key:joe'],
       say: 'A moment later the power fails everywhere, and S1’s disk is destroyed. There is no trace of joe, and even ann may be lost.',
     },
     {
       id: 'who',
       ask: {
-        question: 'S2 and S3 start again, and joe is gone. Which rule did they break?',
+        question: 'joe is gone, even once S2 and S3 restart. Which rule did they break?',
         options: [
           {
             id: 'vote',

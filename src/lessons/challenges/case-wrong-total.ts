@@ -22,7 +22,7 @@ export const caseWrongTotal = defineScene({
         "client('c1').open.length == 0 && client('c2').open.length == 0 && locks().length == 0",
       within: '20s',
       expect: ['op(5).ok && op(6).ok', "seen('client/lock-met', e => e.node == 'c2')"],
-      highlight: ['client:c1', 'client:c2'],
+      highlight: ['client:c1', 'client:c2', 'key:ann'],
       say: 'c1 moves 30 from ann to bob, and c2 moves 50, at the same moment. Both transfers succeed.',
     },
     {

@@ -64,7 +64,7 @@ export const changedPast: TrueStory = {
         picture: 'bank',
         highlight: ['key:ann', 'key:bob'],
         title: 'The transfer commits.',
-        say: 'The prewrite finds S2, and the transfer commits. [ann](key:ann) has 70, and [bob](key:bob) has 130.',
+        say: 'The prewrite finds S2, and the transfer commits. [ann](key:ann) has 70, and [bob](key:bob) has 130. c2 has read only ann so far.',
       },
       {
         id: 'half',

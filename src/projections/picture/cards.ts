@@ -4,6 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Bounds } from '../../tikv/raftstore/region.ts';
 import {
@@ -143,7 +144,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
   const cards: Card[] = [];
   for (const [i, row] of table.rows.entries()) {
     if (!options.open.includes(row.startKey)) continue;
-    const all = options.tiles === 0 ? [] : keysIn(world, row);
+    const all = listedKeys(world, row, options);
     const cuts = splitKeys(world, row.region);
     const keys = keysThatFit(all, cuts, options);
     const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
@@ -171,6 +172,16 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
     }
   }
   return { rows, cards };
+}
+
+/** On a plain card, a chosen key that no store has gets a tile too, so that its loss can be seen. */
+function listedKeys(world: World, row: Row, { tiles, detail, chosen }: CardOptions) {
+  const held = tiles === 0 ? [] : keysIn(world, row);
+  const bound = chosen.find((it) => regionHolds(row, it) && held.every((key) => key.bound !== it));
+  const name = bound && detail === 'plain' && row.space === null && keyOfBound(bound);
+  if (!name) return held;
+  const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
+  return [...held, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
 }
 
 function tonedDown(tile: Tile, options: CardOptions): Tile {

@@ -17,6 +17,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { SpanKind } from '../../../projections/trace/trace.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useIsPast, useSessionState, usePacedModel } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { FittedPicture } from '../cluster/fitted-picture.tsx';
 import type { Arrow } from '../cluster/layout/lines.ts';
@@ -134,6 +135,7 @@ export function ProgramPicture(): ReactNode {
   const { chosen } = useChosen();
   const { playing, playground } = useSessionState();
   const isPast = useIsPast();
+  const isInScene = useInScene();
   // At real speed a message is gone before the next frame.
   const flies = playground?.link === 'following' && !playground.paused && playing && !isPast;
   const { verdict, arrows, ...options } = usePacedModel(
@@ -148,6 +150,8 @@ export function ProgramPicture(): ReactNode {
         {...options}
         {...(!flies && { arrows })}
         hasMessages={!flies}
+        favorsLeaders={isInScene}
+        hasLogMarks={!isInScene}
         hasSentence={false}
       />
     </div>
