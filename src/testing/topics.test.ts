@@ -1,10 +1,11 @@
-// The pictures `splits`, `locks`, `zones` and `reads`, at the steps of their lessons.
+// The pictures `splits`, `locks`, `zones`, `stores`, `load` and `reads`, at the steps of their lessons.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import type { Lab } from '../lab/lab.ts';
 import { firstSplit } from '../lessons/scenes/first-split.ts';
 import { followerRead } from '../lessons/scenes/follower-read.ts';
+import { hotRegion } from '../lessons/scenes/hot-region.ts';
 import { newLeaderRead } from '../lessons/scenes/new-leader-read.ts';
 import { threeZones } from '../lessons/scenes/three-zones.ts';
 import { txnAsyncRecovery } from '../lessons/scenes/txn-async-recovery.ts';
@@ -163,4 +164,19 @@ test('a reader’s own total is drawn only when it is wrong', async () => {
   expect(story('commit')).toBeNull();
   expect(story('half')).toEqual({ client: 'c2', sum: '100 + 130 = 230' });
   expect((await pictures(txnTwoKeys, total))('total')).toBeNull();
+});
+
+test('the load is what PD has compared, and it follows a move', async () => {
+  const at = await pictures(hotRegion, ({ world }) => {
+    const usual = overviewOf(world, world.at, null);
+    const loads = overviewOn(topicOf('load'), world, usual).heads.map((it) => it.remark?.words);
+    const { amounts, remarks } = overviewOn(topicOf('stores'), world, usual);
+    return { loads, moves: usual.moves, remarks, keys: amounts?.['s1']?.map((it) => it.words) };
+  });
+  expect(at('three').keys).toEqual(['1 key', 'no keys', 'no keys']);
+  expect(at('ordered').loads).toEqual(['770 B/s', '770 B/s', '770 B/s', '0 B/s']);
+  expect(at('moved').moves).toEqual([{ region: 1005, from: 's1', to: 's4' }]);
+  // The next question asks whether the Region is still hot.
+  expect(at('moved').remarks).toEqual({});
+  expect(at('cooler')).toMatchObject({ loads: { 0: '78 B/s', 3: '939 B/s' }, moves: [] });
 });

@@ -9,7 +9,7 @@ export const noWinner = defineScene({
   minutes: 5,
   seed: 6,
   cluster: { stores: 4, config: { 'raftstore.prevote': false } },
-  picture: 'cards',
+  picture: 'stores',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms', s4: '1900ms' } }],
   script: [
     {

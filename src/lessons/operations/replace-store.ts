@@ -24,7 +24,7 @@ export const replaceStore = defineScene({
       until: '200ms',
       highlight: ['store:s3'],
       title: 'Only two replicas are left.',
-      say: '[S3’s disk](store:s3) is destroyed, and PD has not noticed yet. One more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
+      say: '[S3’s disk](store:s3) is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
     },
   ],
   challenge: {

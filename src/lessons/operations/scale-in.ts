@@ -16,7 +16,7 @@ export const scaleIn = defineScene({
       ...THREE_REGIONS,
       highlight: ['store:s3'],
       title: 'Three of the four stores are enough.',
-      say: 'The machine that runs [S3](store:s3) is needed elsewhere, and PD has only begun to fill S4. “store delete” asks PD to empty a store, and “store” shows the progress.',
+      say: 'The machine that runs [S3](store:s3) is needed elsewhere. PD fills S4 by itself, but does not empty S3. “store delete” asks PD to empty a store, and “store” shows the progress.',
     },
   ],
   challenge: {

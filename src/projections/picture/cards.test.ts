@@ -143,3 +143,13 @@ test('a follower’s lock is decided only once the leader has applied its commit
   await runAll(lab, ['kill s1', 'isolate s2']);
   expect(ann()).toEqual(['100 locked', '100 locked', '70 committed']);
 });
+
+test('a plain card has a tile for a chosen key that no store has', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
+  const { cards } = opened(lab.world, { detail: 'plain', chosen: [boundOf('raw', 'joe')] });
+  expect(cards[0]?.parts[0]?.tiles).toMatchObject([
+    { key: 'ann' },
+    { key: 'joe', state: 'absent' },
+  ]);
+});

@@ -205,7 +205,7 @@ function withMoments(world: World, card: ClientCard): ClientCard {
   const words = `start_ts ${position(world, txn.startTs)}`;
   const steps: Step[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
   if (txn.path === 'async' && txn.phase === 'committed' && card.status === 'up')
-    steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed', t('committed')));
+    steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed'));
   return { ...card, steps };
 }
 

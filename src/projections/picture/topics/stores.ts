@@ -1,11 +1,12 @@
 // Where the subject is stores and Regions, a replica shows one amount in place of its keys: their count, or its load.
 
-import { max, sum } from 'd3';
 import { t } from '../../../language/translate.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import type { Bounds } from '../../../tikv/raftstore/region.ts';
-import { isAlive } from '../../cluster/questions.ts';
+import { hasManyRegions, isAlive } from '../../cluster/questions.ts';
+import { nodeName, series } from '../../state/format.ts';
 import { newestValue } from '../../state/mvcc.ts';
+import type { Replica } from '../../state/raft.ts';
 import { rawRowsIn, rowsIn } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
 import type { Card, OpenRows } from '../cards.ts';
@@ -28,19 +29,23 @@ function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   return { kind: count === 0 ? 'empty' : 'keys', words, tone: 'plain' };
 }
 
-const withAmounts = (
-  world: World,
-  { rows, cards }: OpenRows,
-  of: (card: Card) => Remark,
-): OpenRows => ({
-  rows: rows.map((row) => ({ ...row, more: 0 })),
-  cards: cards.map((card) =>
-    world.replicas[card.store]?.[card.region]?.initialized ? { ...card, amount: of(card) } : card,
-  ),
-});
+/** With one Region, no keys are spread over the stores, and what matters is who may lead. */
+function voteOf({ term, votedFor }: Replica): Remark {
+  const vote = votedFor === null ? [] : [t('voted for {store}', { store: nodeName(votedFor) })];
+  return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };
+}
+
+function withAmounts(world: World, usual: OpenRows, of: (replica: Replica, card: Card) => Remark) {
+  const cards = usual.cards.map((card) => {
+    const replica = world.replicas[card.store]?.[card.region];
+    return replica?.initialized ? { ...card, amount: of(replica, card) } : card;
+  });
+  return { ...usual, cards };
+}
 
 export const STORES: Topic = {
   name: 'stores',
+  hasNoTiles: true,
   overview(world, usual) {
     const rows = usual.rows.length > MOST_COUNTED ? [] : usual.rows;
     const amounts = usual.heads.map(({ node }) => [
@@ -53,23 +58,25 @@ export const STORES: Topic = {
     return { ...usual, amounts: Object.fromEntries(amounts), remarks: Object.fromEntries(remarks) };
   },
   rows: (world, _now, usual) =>
-    withAmounts(world, usual, (card) => keysOn(world, card.store, card)),
+    withAmounts(world, usual, (replica, card) =>
+      hasManyRegions(world) || card.status === 'down'
+        ? keysOn(world, card.store, card)
+        : voteOf(replica),
+    ),
 };
 
 /** As in PD, a write weighs on every replica, and a read only on the leader. */
-function rateOn(world: World, store: NodeId, region: RegionId): number {
-  const { writtenBytesRate = 0, readBytesRate = 0 } = world.pd.flow[region] ?? {};
-  const replica = world.replicas[store]?.[region];
-  if (!replica?.initialized || !isAlive(world, store)) return 0;
-  return writtenBytesRate + (replica.role === 'leader' ? readBytesRate : 0);
+function rateOf(world: World, { store, region, role, initialized }: Replica): number {
+  const flow = initialized && isAlive(world, store) && world.pd.flow[region];
+  return flow ? flow.writtenBytesRate + (role === 'leader' ? flow.readBytesRate : 0) : 0;
 }
 
 const totalOn = (world: World, store: NodeId): number =>
-  sum(replicasOn(world, store), ({ region }) => rateOn(world, store, region));
+  replicasOn(world, store).reduce((sum, replica) => sum + rateOf(world, replica), 0);
 
 /** All meters have one scale, which the busiest store fills. */
 function meterOf(world: World): (rate: number, isHot?: boolean) => Remark<'load'> {
-  const most = max(Object.keys(world.replicas), (store) => totalOn(world, store)) || 1;
+  const most = Math.max(1, ...Object.keys(world.replicas).map((store) => totalOn(world, store)));
   return (rate, isHot) => ({
     kind: 'load',
     words: t('{rate, number} B/s', { rate }),
@@ -80,6 +87,7 @@ function meterOf(world: World): (rate: number, isHot?: boolean) => Remark<'load'
 
 export const LOAD: Topic = {
   name: 'load',
+  hasNoTiles: true,
   overview(world, usual) {
     const meter = meterOf(world);
     const heads = usual.heads.map((it) => ({
@@ -90,8 +98,8 @@ export const LOAD: Topic = {
   },
   rows(world, _now, usual) {
     const meter = meterOf(world);
-    return withAmounts(world, usual, ({ store, region }) =>
-      meter(rateOn(world, store, region), world.pd.flow[region]?.hot),
+    return withAmounts(world, usual, (replica) =>
+      meter(rateOf(world, replica), world.pd.flow[replica.region]?.hot),
     );
   },
 };

@@ -10,6 +10,7 @@ import type { Overview } from '../overview.ts';
 
 export interface Topic {
   readonly name: TopicName;
+  readonly hasNoTiles?: true;
   /** Without these two, the picture keeps its usual words. */
   heading?(world: World): { readonly title: string; readonly about: string };
   verdict?(world: World): Verdict;

@@ -78,7 +78,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
         />
       </div>
       <div className="present-state" data-across={isAcross || undefined}>
-        {topic ? (
+        {topic?.verdict ? (
           <TopicLine topic={topic} />
         ) : accounts.length > 0 ? (
           <Totals keys={accounts} />
@@ -118,7 +118,7 @@ function ClientLine(): ReactNode {
 /** A verdict might answer an open question, so the heading takes its place then. */
 function TopicLine({ topic }: { readonly topic: Topic }): ReactNode {
   const isSecret = useScene((state) => isQuestionOpen(state) || state.phase === 'running');
-  const { title } = useModel((world) => topic.heading(world), [topic]);
-  const { parts } = useModel((world) => topic.verdict(world), [topic]);
-  return isSecret ? title : parts.map(({ text }) => text);
+  const title = useModel((world) => topic.heading?.(world).title, [topic]);
+  const parts = useModel((world) => topic.verdict?.(world).parts, [topic]);
+  return isSecret ? title : parts?.map(({ text }) => text);
 }

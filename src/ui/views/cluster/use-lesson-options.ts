@@ -68,7 +68,10 @@ export function useLessonOptions(): Partial<PictureOptions> {
       isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
       // The writes that fill many Regions are only the lesson's setting.
       marksNews:
-        !isPlain && !isSwitched(state) && (!hasMany || state.scene.cluster.accounts.length > 0),
+        !isPlain &&
+        !(isAboutRaft && state.scene.challenge) &&
+        !isSwitched(state) &&
+        (!hasMany || state.scene.cluster.accounts.length > 0),
       onNode(node) {
         const isAnswer = asking && node in tags;
         if (isAnswer) (isTalk ? choose : answer)(node);

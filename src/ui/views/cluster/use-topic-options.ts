@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { Card } from '../../../projections/picture/cards.ts';
+import type { Cast } from '../../../projections/picture/overview.ts';
 import { topicOf } from '../../../projections/picture/topics/all.ts';
 import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
@@ -18,6 +19,7 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
+import { useManyRegions } from '../../state/view/use-view.ts';
 import { idOf } from './layout/layout.ts';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
@@ -32,10 +34,10 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const asked = topicOf(demo ?? (hasTools ? null : picture));
+  const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
   // Somebody who opens a Region wants to see its keys.
-  const topic =
-    isOpened && (asked?.name === 'stores' || asked?.name === 'load') ? undefined : asked;
+  const topic = isOpened && hasMany && asked?.hasNoTiles ? undefined : asked;
   const marksMajority = !useIsSecret() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),
@@ -43,10 +45,8 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   );
   return useMemo(() => {
     if (topic === undefined) return {};
-    const locks = isCramped ? 'stores' : 'clients';
-    const cast = ({ sizes: 'clients', zones: 'all', stores: 'all', load: 'all', locks } as const)[
-      topic.name
-    ];
+    const hasPd = topic.name === 'zones' || (hasMany && topic.hasNoTiles);
+    const cast: Cast = hasPd ? 'all' : topic.name === 'locks' && isCramped ? 'stores' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
       Object.fromEntries(
@@ -58,9 +58,10 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       // Green would single out nothing while a Region fills, and elsewhere it is for a record or a majority.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
-      // Unless a step names a kind of message, only a late prewrite has to do with its sentence.
+      // Unless a step names a kind of message, only a vote or a late prewrite has to do with its sentence.
       isMeant: ({ kind, message }: Flight) =>
         marks.includes(`message:${kind}`) ||
+        (topic.name === 'stores' && !hasMany && kind.includes('vote')) ||
         (topic.name === 'locks' &&
           message.type === 'txn-request' &&
           message.request.type === 'prewrite'),
@@ -78,5 +79,5 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, isCramped, marks, majority]);
+  }, [source, topic, tried, isCramped, marks, majority, hasMany]);
 }

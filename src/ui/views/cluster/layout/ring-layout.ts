@@ -85,6 +85,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const y = top + height + gap - MIDDLE.height;
   return {
     shape: 'ring',
+    ...(overview.topic === 'stores' && { topic: overview.topic }),
     detail,
     width: room.width,
     height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + foot)),

@@ -20,7 +20,6 @@ export function cardHeights(
   isNarrow = false,
 ): { lowest: number; highest: number } | null {
   if (topic === 'sizes') return { lowest: 78, highest: 364 };
-  if (topic === 'stores') return { lowest: 54, highest: 110 };
   if (topic === 'zones') return { lowest: 70, highest: 270 };
   return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 220 : 300 } : null;
 }
