@@ -45,7 +45,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = linesOf(drawn, step, options.arrows, extras?.moveLines(drawn)).filter(
+  const lines = linesOf(drawn, step, options.arrows, extras).filter(
     ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
   );
   const tags = options.tagsOf?.(cards) ?? options.tags;

@@ -6,6 +6,7 @@ export { dropOf } from '../../actions/drops.ts';
 export { choose, touch } from '../../actions/touch.ts';
 export { costsOf } from './costs.ts';
 export { KeyZoom } from './key-zoom.tsx';
+export { requestLines, waitLines } from './layout/client-lines.ts';
 export { Actors } from './parts/actors.tsx';
 export { RowBands, StoreGroups } from './parts/backdrop.tsx';
 export { DragLine } from './parts/drag-line.tsx';

@@ -4,17 +4,15 @@ import { cross, least, pairs } from 'd3';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import { joins } from '../../../../projections/picture/columns.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
-import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
+import type { Tone } from '../../../../projections/picture/parts.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
-import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
-import { boxIn, idOf, isNarrow, LABEL_HEIGHT } from './layout.ts';
-import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
+import { LABEL_HEIGHT } from './layout.ts';
+import { labelWidth, type Routes } from './routes.ts';
 
 export interface Line {
   readonly id: string;
@@ -50,17 +48,17 @@ export function linesOf(
   drawn: Drawn,
   step: ShownStep | null,
   arrows: readonly Arrow[] = [],
-  moves: readonly Line[] = [],
+  later: Record<'waitLines' | 'moveLines' | 'requestLines', (drawn: Drawn) => Line[]> | null = null,
 ): Line[] {
   const { routes } = drawn;
   const taken: Box[] = [];
   const lines = [
     ...stepLines(drawn, step),
     ...arrowLines(drawn, arrows),
-    ...waitLines(drawn),
-    ...moves,
+    ...(later?.waitLines(drawn) ?? []),
+    ...(later?.moveLines(drawn) ?? []),
     ...linkLines(drawn),
-    ...requestLines(drawn),
+    ...(later?.requestLines(drawn) ?? []),
   ];
   const labeled = lines.map((line): Line => {
     if (line.words === undefined) return line;
@@ -138,75 +136,6 @@ function linkLines({
     return line(a.node, b.node, { tone: 'plain', mark, isDashed, isIdle });
   });
   return [...faulty, ...healthy];
-}
-
-/** A ring joins each client to the store that it has asked, or else to the leader, unless that line would be hard to follow. */
-function requestLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
-  const { clients, groups, faults, stripes } = overview;
-  if (plan.shape !== 'ring') return [];
-  const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
-  const ends = clients.flatMap((client) =>
-    cross([client], client.asked ? [client.asked] : leaders),
-  );
-  return ends.flatMap(([{ node: from, status, waits }, to]): Line | [] => {
-    const lane = routes.link(from, to);
-    const isApart = groups.some(
-      (it) => it.stores.includes(to) && it.actors?.includes(from) === false,
-    );
-    const isFaulty = faults.some((it) => joins(it, from, to));
-    if (lane === null || status !== 'up' || waits.length > 0 || isApart || isFaulty) return [];
-    const { y, height } = boxIn(boxes, from);
-    const isBehindOthers = y + 2 * height < plan.laneY;
-    const winds = lane.length > 2 && lane[1]?.y !== plan.laneY;
-    if (isBehindOthers || winds) return [];
-    return {
-      id: `${from}-${to}`,
-      lane,
-      link: { from, to },
-      tone: 'plain',
-      mark: 'link',
-      isDashed: false,
-    };
-  });
-}
-
-const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
-  'no-answer': 'lock',
-  holds: 'lock',
-  left: 'lock',
-  waits: 'fault',
-};
-
-function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
-  return overview.clients.flatMap(({ node: client, steps, waits }) => {
-    const card = boxIn(boxes, client);
-    const placed = placeSteps(steps, card.width);
-    return waits.flatMap(({ kind, words, step, node, lock }, i): Line | [] => {
-      const chip = placed.find(({ index }) => index === step) ?? { x: 0, width: card.width };
-      const from = { x: card.x + chip.x + chip.width / 2, y: card.y + card.height };
-      const tile = lock && boxes.get(idOf.tile(node, boundOf('txn', lock.key)));
-      const link = routes.link(client, node);
-      const door = link?.at(-1);
-      if (link === null || door === undefined) return [];
-      // In a narrow picture, this line would cross the rows' names.
-      if (kind === 'left' && isNarrow(plan.width)) return [];
-      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
-      if (tile === undefined) {
-        const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
-        return { ...look, lane, isDashed: true };
-      }
-      // The owner's line and the waiter's end side by side.
-      const side = kind === 'waits' ? 1 : -1;
-      const end = { x: topOf(tile).x + 10 * side, y: tile.y };
-      const store = boxIn(boxes, node);
-      // A line to a lower row runs down the store's edge, where it crosses no other key.
-      const isBelow = tile.y > store.y + plan.storeHead + plan.card.height;
-      const x = isBelow ? store.x + store.width - 2 + 2 * side : end.x;
-      const curve = curveThrough(across(from, plan.laneY, { x, y: plan.laneY + 40 }));
-      const [, ...last] = across({ x, y: 0 }, tile.y - (isBelow ? 35 - 2 * side : 0), end);
-      return { ...look, lane: [...curve, ...last], isDashed: false };
-    });
-  });
 }
 
 /** The arrows lie below one another, so that they are read in their order. */
