@@ -15,6 +15,7 @@ import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
 import { layoutCards, sharedRoom } from './layout/cards-layout.ts';
 import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layout.ts';
+import { isNarrow } from './layout/layout.ts';
 import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
@@ -75,8 +76,9 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isFocused =
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
-  // These stripes say as much as cards would.
-  const prefersStripes = topic?.name === 'stores' && rows.length > 2 * MOST_BESIDE_TAUGHT;
+  // Stripes with room for their words say as much as cards would.
+  const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
+  const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const room = Math.min(
     rowsThatFit(overview, { width, height }),
     isFocused || prefersStripes ? new Set(chosen).size : Infinity,

@@ -46,10 +46,13 @@ function distanceOf({ groups }: Overview, width: number, delay: number | null): 
 }
 
 /** What the minor stores give up goes to the others. */
-function widthsOf({ groups, minor = [] }: Overview, even: number): number[] {
+function widthsOf(overview: Overview, even: number): number[] {
+  const { groups, minor = [] } = overview;
+  // A program's cards are low, so two keys have to fit side by side.
+  const least = isAboutRequests(overview) ? 120 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;
-  const narrow = major === 0 ? even : Math.min(even, Math.max(NARROWEST_MINOR, even * MINOR));
+  const narrow = major === 0 ? even : Math.min(even, Math.max(least, even * MINOR));
   const wide = even + ((even - narrow) * minor.length) / major;
   return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }

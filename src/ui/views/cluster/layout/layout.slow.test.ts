@@ -12,6 +12,8 @@ import { layoutCards, sharedRoom } from './cards-layout.ts';
 import { planColumns, rowsThatFit } from './columns-layout.ts';
 import { boxesAt, glideBetween, tileIds } from './glide.ts';
 import { boxIn, idOf, type Room } from './layout.ts';
+import { moveLines } from '../parts/moves.tsx';
+import { requestLines, waitLines } from './client-lines.ts';
 import { linesOf } from './lines.ts';
 import { nextOpened } from './open-rows.ts';
 import { planRing } from './ring-layout.ts';
@@ -54,7 +56,9 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
   for (const store of plan.stores)
     check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
   for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));
-  const labels = linesOf(drawn, null).flatMap(({ label }) => label ?? []);
+  const labels = linesOf(drawn, null, [], { waitLines, moveLines, requestLines }).flatMap(
+    ({ label }) => label ?? [],
+  );
   check('label', [...labels, ...of(cards.map(idOf.card))], whole);
   if (cards.length === 0) faults.push('no card');
   return faults;

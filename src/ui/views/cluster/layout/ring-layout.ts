@@ -37,7 +37,8 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const left = (room.width - across) / 2;
   const apart = across * (detail === 'plain' ? 0.3 : 0.2);
   const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : apart;
-  const widest = detail !== 'plain' ? 440 : stores.length > 4 ? 260 : 340;
+  const widest =
+    detail !== 'plain' && overview.topic !== 'stores' ? 440 : stores.length > 4 ? 260 : 340;
   const width = Math.min(widest, (across - between) / 2);
   const area = { x: left, y: room.height > 660 ? 20 : 4, width: across, height: room.height };
   const parted =
