@@ -49,7 +49,7 @@ function distanceOf({ groups }: Overview, width: number, delay: number | null): 
 function widthsOf(overview: Overview, even: number): number[] {
   const { groups, minor = [] } = overview;
   // A program's cards are low, so two keys have to fit side by side.
-  const least = isAboutRequests(overview) ? 120 : NARROWEST_MINOR;
+  const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;
   const narrow = major === 0 ? even : Math.min(even, Math.max(least, even * MINOR));

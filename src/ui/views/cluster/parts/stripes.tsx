@@ -178,6 +178,7 @@ function paint(
     context.fillStyle = style.getPropertyValue(color);
     context.fill(path);
   }
+  // Untranslated: this is CSS.
   context.font = `14px ${style.fontFamily}`;
   context.textAlign = 'center';
   for (const [color, words, x, y] of texts) {
