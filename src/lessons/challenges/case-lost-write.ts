@@ -39,7 +39,7 @@ export const caseLostWrite = defineScene({
     {
       id: 'who',
       ask: {
-        question: 'joe is gone, even once S2 and S3 restart. Which rule did they break?',
+        question: 'Even after S2 and S3 restart, joe is gone. Which rule did they break?',
         options: [
           {
             id: 'vote',

@@ -99,7 +99,7 @@ export const newLeaderRead = defineScene({
       within: '5s',
       expect: ["peer('s3').persisted == $empty"],
       highlight: ['entry:s2/{{$empty}}', 'entry:s3/{{$empty}}'],
-      title: 'The empty entry settles it.',
+      title: 'The no-op settles it.',
       say: 'A leader may count copies only of entries from its own term. [S2](entry:s2/{{$empty}}) and [S3](entry:s3/{{$empty}}) now have entry {{$empty}}, so it is committed, and so is everything before it. S2 applies ann = 2.',
     },
     {
@@ -109,7 +109,7 @@ export const newLeaderRead = defineScene({
       expect: ["op(3).value == '2'"],
       highlight: ['mark:read'],
       title: 'c1 reads ann = 2.',
-      say: '[The read](mark:read) usually waits for one round trip. Without the empty entry, it would have to wait until some client happened to write.',
+      say: '[The read](mark:read) usually waits for one round trip. Without the no-op, it would have to wait until some client happened to write.',
     },
   ],
 });

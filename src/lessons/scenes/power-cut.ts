@@ -107,7 +107,7 @@ export const powerCut = defineScene({
       expect: ['$next > $term'],
       highlight: ['entry:{{$new}}', 'store:{{$now}}'],
       title: 'A new leader carries on.',
-      say: '[{{$now}}](store:{{$now}}) wins the election for [term {{$next}}](term:{{$next}}). Like every new leader, it first adds an empty entry. That becomes [entry {{$new}}](entry:{{$new}}), the place that bob would have had.',
+      say: '[{{$now}}](store:{{$now}}) wins the election for [term {{$next}}](term:{{$next}}). Like every new leader, it first adds a no-op, an empty entry. That becomes [entry {{$new}}](entry:{{$new}}), the place that bob would have had.',
     },
     {
       id: 'kept',

@@ -25,7 +25,7 @@ export const writeDone = defineScene({
       highlight: ['entry:{{$bob}}'],
       picture: 'sides',
       title: 'Every write becomes an entry in a log.',
-      say: 'The leader, S1, adds each write to its log as a numbered entry, and copies it to the other stores. A new leader’s first entry is empty. Then come c1’s two writes, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
+      say: 'The leader, S1, adds each write to its log as a numbered entry, and copies it to the other stores. A new leader starts with a no-op. Then come c1’s two writes, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
     },
     {
       id: 'slow-link',
