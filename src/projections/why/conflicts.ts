@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../tikv/txn/error.ts';
-import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { shown } from '../state/format.ts';
 import { conflictKind } from '../transactions/refusal-words.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
@@ -17,36 +17,25 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
   if (!isConflict && error.kind !== 'AlreadyExist') return [];
   const { key } = error;
   const startTs = error.kind === 'WriteConflict' ? error.conflictStartTs : error.existingStartTs;
-  const isTheirs = ({ event }: { event: { startTs: unknown } }): boolean =>
-    event.startTs === startTs;
-  const prewriting = last(asked, 'client/txn-prewriting', before, isTheirs);
+  const prewriting = last(asked, 'client/txn-prewriting', before, having({ startTs }));
   const since = { from: prewriting?.at ?? 0, to: before.at };
-  const written = during(asked, 'mvcc/write-written', since, isTheirs).find(
-    ({ event }) => event.key === key,
-  );
+  const [written] = during(asked, 'mvcc/write-written', since, having({ startTs, key }));
   const record = written ?? prewriting;
   if (record === null) return [];
   const txn = txnLabel(asked.world, startTs);
-  const sentence =
-    written === undefined
-      ? t('Transaction {txn} came first: it was committing {key}.', { txn, key: shown(key) })
-      : written.event.writeType === 'Rollback'
-        ? t('Transaction {txn} came first: it left a rollback record on {key}.', {
-            txn,
-            key: shown(key),
-          })
-        : t('Transaction {txn} came first: it committed {key} at timestamp {commitTs}.', {
-            txn,
-            key: shown(key),
-            commitTs: tsWord(asked.world, written.event.commitTs),
-          });
-  const isWrite = ['Put', 'Delete'].includes(written?.event.writeType ?? '');
+  const name = shown(key);
+  const type = written?.event.writeType;
+  const commitTs = written ? tsWord(asked.world, written.event.commitTs) : '';
+  const sentence = t(
+    'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} other {committed {key} at timestamp {commitTs}}}.',
+    { txn, type: type ?? 'none', key: name, commitTs },
+  );
   const effect =
     error.kind === 'AlreadyExist'
-      ? t('that transaction wrote {key} before this one could insert it', { key: shown(key) })
-      : isWrite
-        ? t('that transaction wrote {key} first', { key: shown(key) })
-        : t('that transaction got to {key} first', { key: shown(key) });
+      ? t('that transaction wrote {key} before this one could insert it', { key: name })
+      : type === 'Put' || type === 'Delete'
+        ? t('that transaction wrote {key} first', { key: name })
+        : t('that transaction got to {key} first', { key: name });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
   return [{ ...cause(['conflict', key], record, sentence, because), effect }];
 }

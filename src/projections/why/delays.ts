@@ -277,20 +277,14 @@ function isDiskOf(fault: Cause, node: NodeId): boolean {
 
 /** The same causes without any command that came after the wait, or any old fault that PD only balances out. */
 function upTo(causes: readonly Cause[], to: Micros): Cause[] {
-  return causes
-    .filter(({ kind, record }) => kind !== 'action' || record.at < to)
-    .map((each) => ({
-      ...each,
-      because: () =>
-        upTo(
-          each.because().filter((one) => !isBalancing(each) || !isFault(commandOf(one))),
-          to,
-        ),
-    }));
+  return causes.flatMap((each) => {
+    const { kind, record, act } = each;
+    if (kind === 'action' && record.at >= to) return [];
+    const balances = act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
+    const counts = (one: Cause): boolean => !balances || !isFault(commandOf(one));
+    return { ...each, because: () => upTo(each.because().filter(counts), to) };
+  });
 }
-
-const isBalancing = ({ act }: Cause): boolean =>
-  act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
 
 /** A leader waits for its majority, and a follower that serves a read for its leader. */
 function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {

@@ -9,7 +9,7 @@ import { cause, type Cause } from './cause.ts';
 import { lastElection } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { diskTroubles, SLOW_DISK } from './obstacles.ts';
-import { whyOrdered } from './scheduling.ts';
+import { mergesOf, whyOrdered } from './scheduling.ts';
 import { during, isOf, last, type Asked, type Member, type Span } from '../journal/search.ts';
 
 /** The admin commands that change a Region, and what a sentence calls each. */
@@ -105,13 +105,7 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
   const target = frozen.event.target.id;
   const store = lastElection(asked, target, span.to)?.id.node;
   if (store === undefined) return [];
-  const merged = last(
-    asked,
-    'raftstore/region-merged',
-    span.from,
-    ({ id, event }) => id.node === store && event.source.id === source,
-  );
-  if (merged !== null) return [];
+  if (mergesOf(asked, source, span.from).some(({ id }) => id.node === store)) return [];
   const stalled = [source, target].flatMap((region) => diskWaits(asked, { store, region }, span));
   const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
   const sentence = t(

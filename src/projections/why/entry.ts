@@ -45,9 +45,9 @@ import {
   raftTrigger,
 } from './elections.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
-import { noMajority, regionAt, shortfallWords } from './majority.ts';
+import { acknowledgment, noMajority, regionAt, shortfallWords } from './majority.ts';
 import { whyEntryLost, whyRecovering } from './recovery.ts';
-import { requestOfCall } from './requests.ts';
+import { operationOfCall, requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
 import { whyOrdered } from './scheduling.ts';
 import { silenceWords } from './why-down.ts';
@@ -335,22 +335,16 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
 /** The first word from each store that it had the entry, oldest first. */
 function acknowledgments(asked: Asked, index: number, from: Micros, commit: Committed): Cause[] {
   const leader = { store: commit.id.node, region: commit.event.region };
-  const region = regionAt(asked, leader, commit.at);
-  const span = { from, to: commit.at };
-  const own = during(asked, 'raft/persisted', span, isOf(leader)).find(
-    ({ event }) => event.index >= index,
-  );
-  const words = during(asked, 'raft/progress-changed', span, isOf(leader));
-  const others = (region?.peers ?? []).flatMap(({ id, storeId }) => {
-    const first = words.find(({ event }) => event.peer === id && event.matched >= index);
-    const store = storeNode(storeId);
-    const sentence = t('{store}’s acknowledgment arrived.', { store: nodeName(store) });
-    return first && store !== leader.store ? cause('fact', first, sentence) : [];
+  const found = (regionAt(asked, leader, commit.at)?.peers ?? []).flatMap((peer) => {
+    const record = acknowledgment(asked, leader, peer, { from, to: commit.at, index });
+    const store = nodeName(storeNode(peer.storeId));
+    const sentence =
+      record?.event.type === 'raft/persisted'
+        ? t('{store} wrote it to its own disk.', { store })
+        : t('{store}’s acknowledgment arrived.', { store });
+    return record ? cause('fact', record, sentence) : [];
   });
-  const wrote = t('{store} wrote it to its own disk.', { store: nodeName(leader.store) });
-  return [...(own ? [cause('fact', own, wrote)] : []), ...others].toSorted(
-    (a, b) => a.record.n - b.record.n,
-  );
+  return found.toSorted((a, b) => a.record.n - b.record.n);
 }
 
 /** Why the log has this entry. */
@@ -370,9 +364,8 @@ export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
       entry,
       client: nodeName(client),
     });
-    return [
-      outcome('fact', proposed, effect, () => requestOfCall(asked, client, request, proposed)),
-    ];
+    const op = operationOfCall(asked, client, request, proposed);
+    return [outcome('fact', proposed, effect, () => requestOf(asked, op))];
   }
   const admin = during(asked, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
   if (admin !== undefined) {

@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
-import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { txnLabel } from '../transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from './cause.ts';
@@ -115,12 +115,7 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
     .reduce((before, next) => t('{before}; {next}', { before, next }));
   const effect = t('there was a deadlock: {holdings}', { holdings });
   return circle.slice(0, -1).map(({ wait: { txn: startTs, key: wanted }, txn, key }) => {
-    const waiting = last(
-      asked,
-      'txn/lock-wait-started',
-      ended,
-      ({ event }) => event.startTs === startTs && event.key === wanted,
-    );
+    const waiting = last(asked, 'txn/lock-wait-started', ended, having({ startTs, key: wanted }));
     const sentence = t('Transaction {txn} held {key}, and was waiting for {wanted}.', {
       txn,
       key,

@@ -17,7 +17,7 @@ import {
   type Won,
 } from './elections.ts';
 import { noMajority } from './majority.ts';
-import { mergeCause } from './scheduling.ts';
+import { mergeCause, mergesOf } from './scheduling.ts';
 import { outages } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';
@@ -54,8 +54,7 @@ export function regionEnd(asked: Asked, region: RegionId): Cause | null {
   const to = asked.world.at;
   const birth = splitOff(asked, region, to);
   const since = { from: lastElection(asked, region, to)?.at ?? birth?.at ?? 0, to };
-  const merges = during(asked, 'raftstore/region-merged', { from: 0, to });
-  const merged = merges.find(({ event }) => event.source.id === region);
+  const [merged] = mergesOf(asked, region, to);
   if (merged !== undefined) return mergeCause(asked, merged);
   const keys =
     birth?.event.regions.find(({ id }) => id === region) ??

@@ -45,7 +45,8 @@ export function regionAt(asked: Asked, { store, region }: Member, at: Micros): R
 }
 
 /** What a store needs from a majority: that it has the log up to an index, that it answers at all, or its votes. */
-type Need = { readonly index: number } | 'answers' | 'votes';
+type Need = Logged | 'answers' | 'votes';
+type Logged = Readonly<Record<'index', number>>;
 
 /** The Raft messages of a Region that serve this need, in either direction. */
 export const messagesFor =
@@ -93,34 +94,27 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[
   const { store, region } = member;
   const { need } = span;
   const other = storeNode(peer.storeId);
-  const to = givenAt(asked, member, peer, span) ?? span.to;
+  const isEntry = typeof need === 'object';
+  const given = isEntry ? acknowledgment(asked, member, peer, { ...span, ...need }) : undefined;
+  const to = given?.at ?? span.to;
   if (to <= span.from && span.from < span.to) return [];
   const wait = { ...span, to, awaited: messagesFor(region, need) };
   const disk = diskTroubles(asked, other, wait, SLOW_DISK);
   // A leader counts itself as having answered, whatever its disk does.
   if (other === store) return need === 'answers' ? [] : disk;
   const silent = silence(asked, store, other, wait);
-  const behind =
-    typeof need === 'object'
-      ? catchingUp(asked, member, { store: other, peer: peer.id }, wait)
-      : [];
+  const behind = isEntry ? catchingUp(asked, member, { store: other, peer: peer.id }, wait) : [];
   return [...behind, ...silent, ...disk];
 }
 
-/** When a voter acknowledged the needed entry, if it did in this time. */
-function givenAt(asked: Asked, member: Member, peer: Peer, span: Needing): Micros | null {
-  const { need } = span;
-  if (typeof need !== 'object') return null;
-  const acks =
-    storeNode(peer.storeId) === member.store
-      ? during(asked, 'raft/persisted', span, ({ event }) => event.index >= need.index)
-      : during(
-          asked,
-          'raft/progress-changed',
-          span,
-          ({ event }) => event.peer === peer.id && event.matched >= need.index,
-        );
-  return acks.find(isOf(member))?.at ?? null;
+/** The record with which a leader learned in this time that a replica had an entry on disk. The replica may be its own. */
+export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: Span & Logged) {
+  const isOurs = isOf(leader);
+  return storeNode(peer.storeId) === leader.store
+    ? during(asked, 'raft/persisted', span, isOurs).find(({ event }) => event.index >= span.index)
+    : during(asked, 'raft/progress-changed', span, isOurs).find(
+        ({ event }) => event.peer === peer.id && event.matched >= span.index,
+      );
 }
 
 /**

@@ -6,7 +6,7 @@ import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { holdUpOf } from '../clients/setback.ts';
 import { operation } from '../cluster/questions.ts';
-import { last, type Asked, type RecordOf } from '../journal/search.ts';
+import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import type { Operation } from '../state/clients.ts';
 import { clock, duration, nodeName, series } from '../state/format.ts';
 import { leavesOf } from '../trace/parts.ts';
@@ -118,12 +118,7 @@ function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] 
   const served = answer(read, asSentence(statement));
   // A leader may answer a follower from its lease, without any round of heartbeats.
   if (path === 'replica') return [served];
-  const confirmed = last(
-    asked,
-    'raft/read-index-confirmed',
-    read,
-    ({ event }) => event.region === region && event.index === index,
-  );
+  const confirmed = last(asked, 'raft/read-index-confirmed', read, having({ region, index }));
   if (confirmed === null) return [served];
   const finding = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });
   return [served, decided(confirmed, finding, confirmed.event.verdict)];

@@ -7,7 +7,7 @@ import { nodeName, shown } from '../state/format.ts';
 import type { Journey } from './delays.ts';
 import { handled } from './requests.ts';
 import { isOverturned, judgedHarm, mentions, overwriteOf, type Harm } from './rule-causes.ts';
-import { during, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf } from '../journal/search.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 
@@ -49,12 +49,9 @@ function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): Operati
   const put = written?.event.request;
   if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
   if (put.value === outcome.result.value) return null;
-  const since =
-    last(asked, 'client/op-started', written, ({ event }) => event.op === written.event.op)?.at ??
-    0;
+  const since = last(asked, 'client/op-started', written, having({ op: written.event.op }))?.at;
   const isOver = (op: number): boolean =>
-    last(asked, 'client/op-ended', since, ({ event }) => event.op === op)?.event.outcome.status ===
-    'ok';
+    last(asked, 'client/op-ended', since ?? 0, having({ op }))?.event.outcome.status === 'ok';
   const rivals = during(
     asked,
     'client/op-started',

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { endedHeadline } from '../clients/outcome-words.ts';
-import { during, type Asked } from '../journal/search.ts';
+import { during, having, type Asked } from '../journal/search.ts';
 import { nameIn, nodeName } from '../state/format.ts';
 import { isRefusal } from '../trace/calls.ts';
 import { asSentence } from '../wording/line.ts';
@@ -105,9 +105,7 @@ export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): Br
 function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {
   const lock = delay?.facts.lock;
   if (delay === null || lock === undefined) return [];
-  const settled = during(asked, 'client/lock-settled', delay, ({ event }) => event.op === op).at(
-    -1,
-  );
+  const settled = during(asked, 'client/lock-settled', delay, having({ op })).at(-1);
   if (settled === undefined || settled.event.status === 'alive') {
     const [ended] = during(
       asked,

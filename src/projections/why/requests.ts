@@ -47,10 +47,6 @@ export function requestOf(asked: Asked, op: number | null): Cause[] {
   );
 }
 
-/** The request behind a call that a client sent. */
-export const requestOfCall = (...call: Parameters<typeof operationOfCall>): Cause[] =>
-  requestOf(call[0], operationOfCall(...call));
-
 export function operationOfCall(
   asked: Asked,
   client: NodeId,

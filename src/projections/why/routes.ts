@@ -12,7 +12,7 @@ import type { TraceSpan } from '../trace/trace.ts';
 import { cause, type Cause } from './cause.ts';
 import { diskWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, vacancy } from './elections.ts';
-import { whyChanged } from './scheduling.ts';
+import { mergesOf, whyChanged } from './scheduling.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 
@@ -83,12 +83,7 @@ export function unreported(asked: Asked, region: RegionId, before: JournalRecord
 
 /** Empty unless PD still sent clients to a Region that had been merged away before that record. */
 export function staleRoute(asked: Asked, id: RegionId, before: JournalRecord): Cause[] {
-  const merged = last(
-    asked,
-    'raftstore/region-merged',
-    before,
-    ({ event }) => event.source.id === id,
-  );
+  const merged = mergesOf(asked, id, before.at).findLast(({ n }) => n < before.n) ?? null;
   const answer =
     merged && last(asked, 'pd/region-answered', before, ({ event }) => event.region?.id === id);
   if (merged === null || answer === null || answer.n < merged.n) return [];

@@ -57,10 +57,11 @@ export function whyConfigured(
   return commandCause(given);
 }
 
-export const whySet = (asked: Asked, limit: Limit, name: SettingName): Cause[] =>
-  commandCause(
-    lastCommand(asked, limit, (each) => each.type === 'config-set' && each.name === name),
-  );
+export const changeOf = (asked: Asked, name: SettingName, at: Micros) =>
+  lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
+
+export const whySet = (asked: Asked, at: Micros, name: SettingName): Cause[] =>
+  commandCause(changeOf(asked, name, at));
 
 const joinOf = (asked: Asked, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>
   lastCommand(asked, limit, (each) => each.type === 'join' && each.node === storeNode(store));
@@ -287,21 +288,16 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
   );
   const change = latest([split, changed, frozen, thawed, merged]);
   if (change === null) return [];
-  if (change === split) return [splitCause(asked, split)];
   if (change === merged) return [mergeCause(asked, merged)];
   if (change === frozen) return [frozenCause(asked, frozen)];
-  const [effect, because] =
+  const effect =
     change === thawed
-      ? [t('a merge of Region {region} had been rolled back', { region }), whyRolledBack]
-      : [t('the replicas of Region {region} had changed', { region }), whyOrdered];
+      ? t('a merge of Region {region} had been rolled back', { region })
+      : change === split
+        ? t('Region {region} had split', { region })
+        : t('the replicas of Region {region} had changed', { region });
+  const because = change === thawed ? whyRolledBack : whyOrdered;
   return [outcome('region-changed', change, effect, () => because(asked, region, change))];
-}
-
-function splitCause(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause {
-  const effect = t('Region {region} had split', { region: split.event.region });
-  return outcome('region-changed', split, effect, () =>
-    whyOrdered(asked, split.event.region, split),
-  );
 }
 
 function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
@@ -315,6 +311,12 @@ export function freezeOf(asked: Asked, region: RegionId): Cause[] {
   const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
   return frozen === null ? [] : [frozenCause(asked, frozen)];
 }
+
+/** The records in which stores merged this Region into another one, oldest first. */
+export const mergesOf = (asked: Asked, source: RegionId, to: Micros) =>
+  during(asked, 'raftstore/region-merged', { from: 0, to }).filter(
+    ({ event }) => event.source.id === source,
+  );
 
 export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
   const source = merged.event.source.id;

@@ -12,16 +12,13 @@ import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../state/format.ts';
 import type { BriefRoot } from './brief.ts';
 import { settingValue } from './deed-words.ts';
-import { commandCause } from './obstacles.ts';
-import { lastCommand, type Asked, type RecordOf } from '../journal/search.ts';
+import type { Asked } from '../journal/search.ts';
 import { commandRoot } from './suspects.ts';
+import { changeOf, whySet } from './scheduling.ts';
 
 type NumberName = {
   [Name in SettingName]: Settings[Name] extends number ? Name : never;
 }[SettingName];
-
-const changeOf = (asked: Asked, name: SettingName, at: Micros): RecordOf<'command/given'> | null =>
-  lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
 
 export function settingAt<Name extends SettingName>(
   asked: Asked,
@@ -45,7 +42,7 @@ export const settingClause = (asked: Asked, name: SettingName, at: Micros): stri
   t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
 
 export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {
-  const [change] = commandCause(changeOf(asked, name, at));
+  const [change] = whySet(asked, at, name);
   if (change !== undefined) return commandRoot(asked, change, null);
   const value = settingValue(name, settingAt(asked, name, at));
   return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };

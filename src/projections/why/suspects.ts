@@ -91,23 +91,17 @@ export function repairOf(asked: Asked, fault: Cause): RecordOf<'command/given'> 
   const since = { from: fault.record.at, to: asked.world.at };
   if (['isolate', 'partition', 'cut'].includes(command.type)) {
     const nodes = nodesNamed(command);
-    const [healed] = during(asked, 'network/healed', since, (each) => isMended(each, fault, nodes));
+    const [healed] = during(asked, 'network/healed', since, ({ event: { from, to } }) =>
+      command.type === 'cut'
+        ? from === command.from && to === command.to
+        : nodes.includes(from) !== nodes.includes(to),
+    ).filter(({ n }) => n > fault.record.n);
     return healed === undefined ? null : withId(asked, 'command/given', healed, healed.cause);
   }
   const isRepair = ({ n, event }: RecordOf<'command/given'>): boolean =>
     n > fault.record.n && ends(command, event.command);
   return during(asked, 'command/given', since, isRepair)[0] ?? null;
 }
-
-const isMended = (
-  { n, event }: { n: number; event: { from: NodeId; to: NodeId } },
-  fault: Cause,
-  nodes: readonly NodeId[],
-): boolean =>
-  n > fault.record.n &&
-  (commandOf(fault)?.type === 'cut'
-    ? event.from === nodes[0] && event.to === nodes[1]
-    : nodes.includes(event.from) !== nodes.includes(event.to));
 
 const ENDED_BY: Readonly<Partial<Record<Command['type'], readonly Command['type'][]>>> = {
   kill: ['restart'],

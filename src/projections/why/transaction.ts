@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { during, newest, type Asked } from '../journal/search.ts';
+import { having, newest, type Asked } from '../journal/search.ts';
 import { nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import { lockedKeys } from '../transactions/transaction.ts';
@@ -91,19 +91,13 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
 }
 
 /** The rule by which a store found a write conflict. Any other error is explained by its own sentence. */
-function rejection(asked: Asked, { phase, startTs, begunAt }: Transaction): Root[] {
+function rejection(asked: Asked, { phase, startTs }: Transaction): Root[] {
   if (phase !== 'failed') return [];
-  const life = { from: begunAt, to: asked.world.at };
-  const refused = during(
-    asked,
-    'txn/prewrite-rejected',
-    life,
-    ({ event }) => event.startTs === startTs,
-  ).at(-1);
+  const refused = newest(asked, 'txn/prewrite-rejected', having({ startTs }));
   const verdict = refused?.event.verdicts.find(
     (each) => each.holds && each.rule === 'txn/write-conflict',
   );
-  if (refused === undefined || verdict === undefined) return [];
+  if (refused === null || verdict === undefined) return [];
   const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
   return [decided(refused, statement, withPositions(asked.world, verdict))];
 }
