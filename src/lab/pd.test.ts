@@ -228,6 +228,10 @@ describe('asking PD', () => {
     );
   });
 
+  test('a split before the first election says what PD lacks', async () => {
+    expect(await said(await labOf(7, {}), 'split m')).toBe('PD knows no Region for the key yet.');
+  });
+
   test('a store without a disk is replaced by one with the next number that is free', async () => {
     const lab = await ready();
     await runAll(lab, ['join s5', 'wait 1s', 'destroy s2']);

@@ -106,6 +106,11 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
   'written-rule': ['`term > 1` is `2 > 1` here'],
 };
 
+/** The engine's own sentence would mislead the reader here. */
+const REWORDED: Partial<Record<JournalKind, string>> = {
+  'nothing-to-split': 'PD knows no Region for the key yet.',
+};
+
 const KINDS = Object.keys(JOURNAL_SENTENCES) as JournalKind[];
 const examplesOf = (kind: JournalKind): readonly string[] =>
   EXAMPLES[kind] ?? [JOURNAL_SENTENCES[kind][0].replaceAll('{}', '7')];
@@ -131,7 +136,7 @@ test('each sentence is read as its own kind, and its English is unchanged', () =
     for (const sentence of examplesOf(kind))
       expect([readJournalSentence(sentence)?.kind, journalWords(sentence)]).toEqual([
         kind,
-        sentence,
+        REWORDED[kind] ?? sentence,
       ]);
 });
 

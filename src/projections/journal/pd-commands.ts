@@ -141,7 +141,8 @@ export const PD_COMMANDS = {
   ],
   'nothing-to-split': [
     'Name a Region or a key to split at.',
-    () => t('Name a Region or a key to split at.'),
+    // Every verb and button names a key or a Region, and the engine's sentence is fixed by stored journals.
+    () => t('PD knows no Region for the key yet.'),
   ],
   'already-split': [
     'Region {} already begins at {}.',
