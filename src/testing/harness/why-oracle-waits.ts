@@ -72,10 +72,11 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
   };
 }
 
-/** A read of several keys is one call for each Region, and only the call with this key can meet its lock. */
+/** A request for several keys is one call for each Region, and only the call with this key can meet its lock. */
 function isAbout({ message }: Call['request']['sent'], key: string | null): boolean {
   const request = message.type === 'txn-request' ? message.request : null;
   if (request?.type === 'get') return request.key === key;
+  if (request?.type === 'prewrite') return request.mutations.some((each) => each.key === key);
   return request?.type !== 'batch-get' || request.keys.includes(key ?? '');
 }
 
