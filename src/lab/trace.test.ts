@@ -150,7 +150,7 @@ test('an insert of an existing key is no write conflict, and a scan of two Regio
     `begin as B; insert ann 1; commit; ${DONE}; split m; wait 2s; scan a; ${DONE}`,
   );
   expect(await whyText(lab, 'txn B')).toMatch(
-    /^.* that transaction wrote ann before this one could insert it/,
+    /^.* transaction \w+ wrote ann before this one could insert it/,
   );
   expect(await whyText(lab, 'txn B')).not.toContain('txn/write-conflict');
   await runAll(lab, ['scan a', DONE]);

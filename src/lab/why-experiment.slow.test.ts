@@ -19,7 +19,9 @@ import { askedOf } from './why-asked.ts';
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** These runs have rare cases, such as a second fault that the first made needless, or a refusal that never arrived. */
-const RARE = process.env['LOOM_WHY_RUNS'] ? [] : [42, 47, 57, 61, 76, 86, 124, 127, 243];
+const RARE = process.env['LOOM_WHY_RUNS']
+  ? []
+  : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097];
 
 /** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
 type Cast = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;

@@ -17,7 +17,7 @@ export const RAFT_RULES: Readonly<Record<Verdict['rule'], RuleWords>> = {
   'raft/vote-once': {
     rule: () => t('A store votes once per term.'),
     found: (_, holds) =>
-      holds ? t('it has not voted in this term') : t('it has already voted in this term'),
+      holds ? t('it had not voted in this term') : t('it has already voted in this term'),
   },
   'raft/vote-log': {
     rule: () =>

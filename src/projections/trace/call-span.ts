@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { deathsIn, during, last, type Asked, type Span } from '../journal/search.ts';
+import { deathsIn, during, last, type Asked } from '../journal/search.ts';
 import { nameIn } from '../state/format.ts';
 import { fateOf, refusalIn, type Call, type Sent } from './calls.ts';
 import { hopsTo, pausedSpan, travelSpan } from './hops.ts';
@@ -64,12 +64,18 @@ function partsOfCall(
       name: nameIn(asked.world, client),
       facts: { ...('context' in message && { region: message.context.regionId }), record: first.n },
     });
+  // The way of a message that is lost brings no progress, so it is part of the wait.
+  const inVain = (span: TraceSpan, lost: Moment): TraceSpan[] => {
+    const wait = unanswered(lost, to);
+    return [{ ...span, cost: wait.cost, facts: wait.facts }, wait];
+  };
   const request = way(asked, sent, to, [t('The request travels'), t('The request is lost')]);
-  const spans = [unanswered(first, sent.at), request.span];
-  if (request.lost !== null) return [...spans, unanswered(request.lost, to)];
+  const spans = [unanswered(first, sent.at)];
+  if (request.lost !== null) return [...spans, ...inVain(request.span, request.lost)];
+  spans.push(request.span);
   if (request.arrived === null) return spans;
 
-  const stop = reply === null ? stopOf(asked, node, { from: request.arrived.at, to }) : null;
+  const stop = reply === null ? stopOf(asked, node, request.arrived, to) : null;
   const until = reply?.at ?? stop?.at ?? to;
   const begun = resumeOf(asked, node, request.arrived, until);
   spans.push(pausedSpan(asked, node, request.arrived, begun.at));
@@ -83,8 +89,8 @@ function partsOfCall(
   if (reply === null) return stop === null ? spans : [...spans, unanswered(stop, to)];
 
   const answer = way(asked, reply, to, [t('The answer travels'), t('The answer is lost')]);
-  const end = answer.lost ?? answer.arrived;
-  return [...spans, answer.span, ...(end === null ? [] : [unanswered(end, to)])];
+  if (answer.lost !== null) return [...spans, ...inVain(answer.span, answer.lost)];
+  return [...spans, answer.span, ...(answer.arrived ? [unanswered(answer.arrived, to)] : [])];
 }
 
 function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [string, string]) {
@@ -95,11 +101,11 @@ function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [
   return { span, lost, arrived: lost === null ? fate : null };
 }
 
-/** The first time in this span that a node died, or the pause that it was still in at the end. */
-function stopOf(asked: Asked, node: NodeId, span: Span): Moment | null {
-  const pause = pauseAt(asked, node, span.to);
-  const stops: Moment[] = deathsIn(asked, node, span);
-  if (pause !== null) stops.push({ n: pause.n, at: Math.max(pause.at, span.from) });
+/** The first death of a node after a call arrived, or the pause that it was still in at the end. */
+function stopOf(asked: Asked, node: NodeId, arrival: Moment, to: Micros): Moment | null {
+  const pause = pauseAt(asked, node, to);
+  const stops: Moment[] = deathsIn(asked, node, { from: arrival.at, to });
+  if (pause !== null) stops.push(pause.n > arrival.n ? pause : arrival);
   return stops.toSorted((a, b) => a.n - b.n)[0] ?? null;
 }
 

@@ -3,7 +3,7 @@
 import { sameId } from '../../sim/record-id.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
-import { during, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { during, having, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
 
 export type Sent = RecordOf<'network/sent'>;
@@ -81,13 +81,19 @@ export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnErro
   return response && response.type === 'refused' ? response.errors : [];
 }
 
-/** Whether a store has refused a call of this operation, or met a lock for it. The refusal may be off the deciding path, or still on its way. */
-export const wasRefused = (asked: Asked, client: NodeId, op: number, span: Span): boolean =>
-  callsOf(asked, client, span).some(
-    ({ sent, reply }) =>
-      reply !== null &&
-      (keyErrorsIn(reply).length > 0 ||
-        refusalIn(reply) !== null ||
-        recordsIn(inputOf(asked, reply), 'mvcc/read-blocked').length > 0) &&
-      routeOf(asked, sent)?.event.op === op,
+/** Whether a call of this operation was lost, was refused or met a lock. It may be off the deciding path, and its client may not know yet. */
+export function hasFailedCall(asked: Asked, client: NodeId, op: number, span: Span): boolean {
+  const isRefused = (reply: Sent): boolean =>
+    keyErrorsIn(reply).length > 0 ||
+    refusalIn(reply) !== null ||
+    recordsIn(inputOf(asked, reply), 'mvcc/read-blocked').length > 0;
+  const hasFailed = ({ sent, reply }: Call): boolean =>
+    fateOf(asked, reply ?? sent, span.to)?.event.type === 'network/lost' ||
+    (reply !== null && isRefused(reply));
+  return (
+    during(asked, 'client/backed-off', span, having({ op })).length > 0 ||
+    callsOf(asked, client, span).some(
+      (call) => hasFailed(call) && routeOf(asked, call.sent)?.event.op === op,
+    )
   );
+}

@@ -9,7 +9,7 @@ import { givenAlone } from '../commands/given.ts';
 import { atNow, during, type Asked, type Span } from '../journal/search.ts';
 import { nodeName, series } from '../state/format.ts';
 import { callSpan, pauseAt } from './call-span.ts';
-import { fateOf, type Call } from './calls.ts';
+import { fateOf, refusalIn, type Call } from './calls.ts';
 import { pausedSpan } from './hops.ts';
 import { recordsIn } from './inputs.ts';
 import { courseOf, failureIn, pathOf, type Course, type Leg, type Path } from './path.ts';
@@ -70,10 +70,9 @@ export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
 
 function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
   const waiting = { wait: 'queue', nodes: [client], name: nodeName(client) } as const;
-  let at = started.at;
-  return queue.map(({ op, to: until }) => {
-    const span = waitSpan({ at, n: started.n }, until ?? to, { ...waiting, facts: { op } });
-    at = span.to;
+  return queue.map(({ op, end }, i) => {
+    const since = queue[i - 1]?.end ?? started;
+    const span = waitSpan(since, end?.at ?? to, { ...waiting, facts: { op } });
     return { ...span, where: t('operation {op}', { op }) };
   });
 }
@@ -88,18 +87,16 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const error = leg.type === 'call' ? failureIn(leg.end, op)?.type : undefined;
   const due = dueOf(asked, leg, to);
   // A paused client takes in what is due only when it resumes.
-  const end =
-    pause === null
-      ? leg.type === 'call' && error === undefined
-        ? (due ?? to)
-        : to
-      : Math.max(first.at, pause.at, due ?? 0);
-  const after: Moment = { at: end, n: pause?.n ?? first.n };
+  const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
+  const heard = leg.type === 'call' && error === undefined ? due : null;
+  const end = heard?.at ?? resting;
   const name = nodeName(client);
   const rest = (since: Moment, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
-  const tail = pause === null ? rest(after, to) : pausedSpan(asked, client, after, to);
-  const tails = end < to ? [{ span: tail }] : [];
+  const tails = [
+    heard && rest(heard, resting),
+    pause && pausedSpan(asked, client, { at: resting, n: pause.n }, to),
+  ].flatMap((span) => (span && span.from < span.to ? { span } : []));
   if (leg.type === 'rest') return [{ span: rest(first, end) }, ...tails];
   if (leg.type === 'backoff') {
     const { kind, error: from } = leg.backoff.event;
@@ -126,18 +123,21 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
   const span = withSiblings(asked, course, { ...leg, span: named(own, leg) }, others);
   const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
-  return [{ span, met: lock, isAsking }, ...tails];
+  const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
+  return [{ span, met: lock, isAsking, coming }, ...tails];
 }
 
 const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
 /** When a call's answer arrived or a backoff was over, if that was by `to`. */
-function dueOf(asked: Asked, leg: Leg, to: Micros): Micros | null {
-  if (leg.type === 'backoff')
-    return Math.min(to, leg.backoff.at + microsOf(leg.backoff.event.waitMs));
+function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
+  if (leg.type === 'backoff') {
+    const { at, n, event } = leg.backoff;
+    return { at: Math.min(to, at + microsOf(event.waitMs)), n };
+  }
   const fate =
     leg.type === 'call' && leg.call.reply !== null ? fateOf(asked, leg.call.reply, to) : null;
-  return fate?.event.type === 'network/delivered' ? fate.at : null;
+  return fate?.event.type === 'network/delivered' ? fate : null;
 }
 
 /** What the client did with a timestamp tells which one it was. */

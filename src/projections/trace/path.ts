@@ -57,7 +57,7 @@ export function courseOf(asked: Asked, op: number): Course | null {
 
 export interface Path {
   /** The ends of the earlier requests that it waited for in the client's queue. A null end has not come. */
-  readonly queue: readonly { readonly op: number; readonly to: Micros | null }[];
+  readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
   readonly legs: readonly Leg[];
   /** Its other calls to stores: those beside the path, and those that it began in the background as it ended. */
   readonly others: readonly Call[];
@@ -72,8 +72,8 @@ export function pathOf(asked: Asked, course: Course): Path {
   );
   const own = calls.filter(({ sent }) => routeOf(asked, sent)?.event.op === op);
   const queue = queueOf(asked, course);
-  const begun = queue.length === 0 ? started.at : queue.at(-1)?.to;
-  if (begun === null || begun === undefined) return { queue, legs: [], others: [] };
+  const begun = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
+  if (begun === undefined) return { queue, legs: [], others: [] };
 
   const walk = { asked, op, begun, calls, own };
   // A client that is killed at a step of its commit dies in the input that reached that step.
@@ -96,7 +96,7 @@ export function pathOf(asked: Asked, course: Course): Path {
 }
 
 /** No operation ever waits for these calls. */
-const isRoutine = ({ event }: Call['sent']): boolean =>
+export const isRoutine = ({ event }: Call['sent']): boolean =>
   ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
 
 const isTagged = ({ event }: JournalRecord, op: number): boolean =>
@@ -124,7 +124,7 @@ function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue
     const later = new Set(ahead.slice(i).map((each) => each.event.op));
     // A read outside a transaction runs beside the queue.
     if (event.request.type === 'read' && !isInTransaction(asked, turn, later)) continue;
-    queue.push({ op: event.op, to: end?.at ?? null });
+    queue.push({ op: event.op, end: end ?? null });
     if (end === undefined) break;
     turn = end;
   }

@@ -123,6 +123,8 @@ export interface Trace {
   /** Oldest first. Spans that are not deciding, such as work in the background, may reach beyond `to`. */
   readonly spans: readonly TraceSpan[];
   readonly marks: readonly TraceMark[];
+  /** When the last wait or slow hop ended. Only Why knows what is slow, so only its traces have this. */
+  readonly delayedUntil?: Micros;
 }
 
 /** The total time of one cost. */

@@ -19,6 +19,8 @@ export interface Row {
   readonly backoff?: 'error' | 'lock' | 'restart';
   /** The client does this between two tries for a lock, as when it asks about the lock's owner. */
   readonly isAsking?: boolean;
+  /** The error in an answer that is still on its way. */
+  readonly coming?: string | null;
 }
 
 const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
@@ -81,17 +83,17 @@ const LEADERLESS: readonly string[] = [
 
 const isRetry = ({ span, backoff }: Row): boolean => span.kind === 'failed' || backoff === 'error';
 
-/** The call is lost, but its client does not know that yet. */
-const isDoomed = ({ span }: Row): boolean => span.isOpen && span.children.at(-1)?.cost === 'answer';
+/** The call is lost, or refused as the one before it was, but its client does not know that yet. */
+const isDoomed = ({ span, coming = null }: Row, before: Row): boolean =>
+  span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
 
 function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
   const keys = new Map<Row, string | null>();
   for (const [i, row] of rows.entries()) {
-    const isAfter = i > 0 && keys.get(rows[i - 1]!) !== null;
-    keys.set(
-      row,
-      isRetry(row) || (isAfter && (row.span.kind === 'lookup' || isDoomed(row))) ? 'retry' : null,
-    );
+    const before = rows[i - 1];
+    const isAfter = before !== undefined && keys.get(before) !== null;
+    const goesOn = isAfter && (row.span.kind === 'lookup' || isDoomed(row, before));
+    keys.set(row, isRetry(row) || goesOn ? 'retry' : null);
   }
   return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
     // A store that only sends the client elsewhere costs a round trip, and no wait.

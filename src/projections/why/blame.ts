@@ -140,11 +140,15 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
 /** What a root led to: the effect that is nearest to the question. Null if no cause on the way says more than the question does. */
 export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
-  for (const cause of path) {
+  for (const [i, cause] of path.entries()) {
     const { kind, record } = cause;
     const node = nameIn(world, record.id.node);
     if (kind === 'elected' && has('recovery-stage'))
       return t('an unsafe recovery made {node} the leader', { node });
+    // Only a plan right behind the winner's campaign chose that winner.
+    const act = path[i + 2]?.act;
+    if (kind === 'elected' && act?.type === 'operator' && act.plan.reason.type === 'leaders')
+      return t('PD later moved the leadership to {node} for balance', { node });
     if (kind === 'elected' && has('ordered-tie'))
       return t('{node} won the election after a split vote', { node });
     const effect = cause.effect ?? EFFECTS[kind]?.(cause, node);

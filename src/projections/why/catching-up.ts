@@ -18,7 +18,7 @@ import { duration, nodeName } from '../state/format.ts';
 import type { Replica } from '../state/raft.ts';
 import { cause, outcome, type Cause } from './cause.ts';
 import {
-  cuts,
+  cutsBetween,
   diskTroubles,
   FULL_DISK,
   outages,
@@ -59,7 +59,9 @@ export function catchingUp(
     last(asked, 'raft/progress-changed', span.from, isOurs),
     ...during(asked, 'raft/progress-changed', span, isOurs),
   ].find((each) => each !== null && (each.event.state !== 'Replicate' || each.event.paused));
-  if (!stalled || isAway(asked, leader.store, member.store, span.to)) return [];
+  const end = instantAt(span.to);
+  if (!stalled || outages(asked, member.store, end).length > 0) return [];
+  if (cutsBetween(asked, leader.store, member.store, end).length > 0) return [];
   const wanted = snapshotWanted(asked, member, peer, span);
   // A new leader probes every follower, also one that lacks nothing.
   const committed = last(asked, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
@@ -88,14 +90,6 @@ export function catchingUp(
     { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
   );
   return [outcome(['fact', member.store], wanted, effect, because)];
-}
-
-function isAway(asked: Asked, leader: NodeId, store: NodeId, at: Micros): boolean {
-  const isCut = (from: NodeId, to: NodeId): boolean =>
-    cuts(asked, { from, to }, instantAt(at)).length > 0;
-  return (
-    isCut(leader, store) || isCut(store, leader) || outages(asked, store, instantAt(at)).length > 0
-  );
 }
 
 /** When a leader first set about the snapshot that a follower still lacked as this time began. */

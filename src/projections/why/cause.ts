@@ -10,6 +10,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { capital } from '../state/format.ts';
 import type { Claim } from './claims.ts';
 import { actWords } from './deed-words.ts';
+import type { Micros } from '../../tikv/ids.ts';
 
 export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
 
@@ -71,6 +72,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly claims?: readonly Claim[];
   /** The same for a brief: as a clause that says what a root led to. */
   readonly effect?: string;
+  /** The length of a wait. */
+  readonly took?: Micros;
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }

@@ -32,10 +32,10 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
   );
   const effect =
     error.kind === 'AlreadyExist'
-      ? t('that transaction wrote {key} before this one could insert it', { key: name })
+      ? t('transaction {txn} wrote {key} before this one could insert it', { txn, key: name })
       : type === 'Put' || type === 'Delete'
-        ? t('that transaction wrote {key} first', { key: name })
-        : t('that transaction got to {key} first', { key: name });
+        ? t('transaction {txn} wrote {key} first', { txn, key: name })
+        : t('transaction {txn} got to {key} first', { txn, key: name });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
   return [{ ...cause(['conflict', key], record, sentence, because), effect }];
 }

@@ -1,7 +1,7 @@
 // Finds the wait that cost an operation the most, and the disturbance behind it.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { timeOf } from '../trace/spans.ts';
+import { lengthOf, timeOf, within } from '../trace/spans.ts';
 import type { Delay } from './delays.ts';
 import { awaitedKey, isHop, longestFirst } from './stretches.ts';
 import { besides, commandOf, disturbances, isFault, nodesNamed, suspectsIn } from './suspects.ts';
@@ -35,7 +35,13 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dear
 
 /** Of several disturbances, the one on the slow hop's own node or link comes first. */
 function suspectsOf(delay: Delay): Suspect[] {
-  const all = disturbances(suspectsIn([delay.cause]));
+  // An ordinary change explains a wait for a lock only if it held the lock's owner up for half as long.
+  const isSlight = ({ path, cause }: Suspect): boolean =>
+    !isFault(commandOf(cause)) &&
+    path.some(
+      ({ took = Infinity }, i) => path[i - 1]?.kind === 'held-up' && 2 * took < lengthOf(delay),
+    );
+  const all = disturbances(suspectsIn([delay.cause]).filter((each) => !isSlight(each)));
   const isOwn = ({ path, cause }: Suspect): boolean =>
     path.length === 1 && nodesNamed(commandOf(cause)).some((node) => delay.nodes.includes(node));
   const first = (isHop(delay) ? all.find(isOwn) : undefined) ?? all[0];
@@ -57,7 +63,9 @@ export function dearestDelay(delays: readonly Delay[]): Dearest | null {
   const waits = bill.map(({ delay }) => delay);
   // A fault that cost little is not the reason for a long wait that has another one. An ordinary change must cost the most.
   const weight = isFault(commandOf(suspect.cause)) ? 4 * timeOf(bill) : timeOf(waits);
-  if (weight < longest.time) return longest;
+  // A discarded attempt does not compete with the waits that it contains.
+  const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
+  if (weight < longest.time - shared) return longest;
   const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(bill));
   const rest = others.map(([charge]) => charge.suspect);
   return longestOf(waits, [suspect, ...besides(suspect, rest)]);

@@ -11,6 +11,7 @@ import type { Cost, Wait } from '../trace/trace.ts';
 import { asSentence } from '../wording/line.ts';
 import type { LeaderGap } from './leader-gaps.ts';
 import type { Stretch } from './stretches.ts';
+import { fateOf, type Sent } from '../trace/calls.ts';
 
 export const regionWords = ({ world }: Asked, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
@@ -69,9 +70,19 @@ export function stretchWords(asked: Asked, stretch: Stretch): string {
   const time = duration(lengthOf(stretch));
   const [from = '', to = ''] = stretch.nodes.map((node) => nameIn(asked.world, node));
   if (cost === 'disk') return t('{node}’s disk took {time} for a write.', { node: from, time });
+  const record = asked.records.numbered(stretch.n);
+  if (cost === 'answer' && record?.event.type === 'client/backed-off') {
+    const node = nameIn(asked.world, stretch.node);
+    return t('{from} spent {time} on retrying, after {node} had not answered.', {
+      from,
+      time,
+      node,
+    });
+  }
   if (cost !== 'network') return asSentence(delayEffect(asked, stretch, time));
+  const hasArrived = record !== null && fateOf(asked, record as Sent, stretch.to) !== null;
   return t(
-    'A message from {from} to {to} {isOpen, select, true {has been on its way for} other {took}} {time}.',
-    { from, to, isOpen, time },
+    'A message from {from} to {to} {state, select, open {has been on its way for} arrived {took} other {had not arrived after}} {time}.',
+    { from, to, state: isOpen ? 'open' : hasArrived ? 'arrived' : 'late', time },
   );
 }

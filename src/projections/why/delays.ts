@@ -9,6 +9,7 @@ import {
   deathsIn,
   during,
   having,
+  instantAt,
   last,
   withId,
   type Asked,
@@ -17,10 +18,10 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { isRefusal, keyErrorsIn, routeOf, type Sent } from '../trace/calls.ts';
+import { callId, isRefusal, keyErrorsIn, routeOf, type Sent } from '../trace/calls.ts';
 import { traceOf } from '../trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../trace/parts.ts';
-import { courseOf, type Course } from '../trace/path.ts';
+import { courseOf, isRoutine, type Course } from '../trace/path.ts';
 import { lengthOf, timeOf, within } from '../trace/spans.ts';
 import type { Trace, TraceSpan } from '../trace/trace.ts';
 import { operationsOf, transactionTrace } from '../trace/transaction-trace.ts';
@@ -35,6 +36,7 @@ import { commitOf } from './entry.ts';
 import { leaderGaps, type LeaderGap } from './leader-gaps.ts';
 import { messagesFor, noMajority } from './majority.ts';
 import {
+  cutsBetween,
   diskTroubles,
   linkTroubles,
   outages,
@@ -46,7 +48,14 @@ import {
 import { pdOutages } from './pd-leadership.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { refusals } from './refusals.ts';
-import { handled, ofCalls, operationOfMessage, requestOf, requestsOf } from './requests.ts';
+import {
+  callSent,
+  handled,
+  ofCalls,
+  operationOfMessage,
+  requestOf,
+  requestsOf,
+} from './requests.ts';
 import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
 import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
@@ -163,7 +172,8 @@ function delayOf(
     lock === undefined
       ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
       : lockCause(asked, record, lock, because);
-  return { ...stretch, gap, cause: head, claims: [...claims, ...(head.claims ?? [])] };
+  claims.push(...(head.claims ?? []));
+  return { ...stretch, gap, cause: { ...head, took: to - from }, claims };
 }
 
 function reasonsFor(
@@ -192,7 +202,7 @@ function reasonsFor(
           ? diskTroubles(asked, first, span, SLOW_DISK)
           : linkTroubles(asked, { from: first, to: second }, { from, to, awaited });
       if (own.length === 0) return [];
-      if (nodes.includes(client)) return [...own, ...whyCalled(asked, calls)];
+      if (nodes.includes(client)) return withDetour(asked, calls, own);
       if (facts.region === undefined) return own;
       // A slow hop between two stores matters only because no other follower was quicker.
       const others = noMajority(asked, { store, region }, span, need).map((each) => ({
@@ -220,8 +230,8 @@ function reasonsFor(
       ];
     case 'answer': {
       const silent = silence(asked, client, store, called);
-      if (silent.length > 0) return [...silent, ...whyCalled(asked, calls)];
-      return noMajority(asked, { store, region }, { from: called.from, to });
+      if (silent.length > 0) return withDetour(asked, calls, silent);
+      return awaitedPeers(asked, { store, region }, { from: called.from, to });
     }
     case 'pd': {
       // The client may have called an earlier leader first.
@@ -257,17 +267,21 @@ function reasonsFor(
   }
 }
 
-/** A client that has failed at the leader tries the other stores in turn. */
-function whyCalled(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
+/** A client that has failed at the leader tries the other stores in turn. Their `own` faults cost nothing while the leader is cut off from it. */
+function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
   const [route] = requestsOf(asked, calls).map((sent) => routeOf(asked, sent));
-  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return [];
+  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return own;
   const won = lastElection(asked, route.event.regionId, route);
-  const instant = { from: route.at, to: route.at };
-  if (won === null || won.id.node === route.event.to) return [];
-  return [
-    ...leaderLost(asked, won, instant),
-    ...silence(asked, route.id.node, won.id.node, instant),
-  ];
+  if (won === null || won.id.node === route.event.to) return own;
+  const [client, leader] = [route.id.node, won.id.node];
+  const end = instantAt(calls[0].to);
+  const cut = cutsBetween(asked, client, leader, end);
+  if (cut.length === 0 || lastElection(asked, won.event.region, end.to) !== won) {
+    const start = instantAt(route.at);
+    return [...own, ...leaderLost(asked, won, start), ...silence(asked, client, leader, start)];
+  }
+  const sentence = t('The leader was still out of reach when this call to another store ended.');
+  return [cause('fact', route, sentence, () => cut)];
 }
 
 function isDiskOf(fault: Cause, node: NodeId): boolean {
@@ -306,9 +320,10 @@ function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch
   const isAnswer = ({ event: { from, message } }: Sent): boolean =>
     from === store && 'result' in message && regionOf(message) === facts.region;
   const [only, ...others] = isOpen ? [] : during(asked, 'network/sent', { from: to, to }, isAnswer);
-  return only === undefined || others.length > 0
-    ? []
-    : requestOf(asked, operationOfMessage(asked, only));
+  if (only === undefined || others.length > 0) return [];
+  // A transaction's heartbeats carry the number of the request that took its first lock.
+  const call = callSent(asked, only.event.to, callId(only), only);
+  return call === null || isRoutine(call) ? [] : requestOf(asked, operationOfMessage(asked, only));
 }
 
 /** The error that made a transfer start over is in the last answer that refused it. */
@@ -436,7 +451,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key
       ...faultsOf(asked, ops, span, lengthOf(span)),
       ...stuckCleanups(asked, ops, span),
     );
-  const sentence = t('{client} asked for the lock, and was later held up.', {
+  const sentence = t('{client} set out to take the lock, and was later held up.', {
     client: nodeName(client),
   });
   return [

@@ -57,6 +57,11 @@ export const electionTimeout = ({ world: { settings } }: Asked): Micros =>
   microsOf(settings['raftstore.raft-base-tick-interval']) *
   settings['raftstore.raft-election-timeout-ticks'];
 
+/** In a very short time every delay would count, so delays are measured against at least an election timeout. */
+export function patiently(asked: Asked, { from, to }: Span) {
+  return { from, to, whole: { from: Math.min(from, to - electionTimeout(asked)), to } };
+}
+
 export function election(asked: Asked, won: Won): Cause {
   const member = memberOf(won);
   const forced = last(asked, 'raftstore/leader-forced', won, isOf(member));
@@ -309,7 +314,7 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   );
   // A timer that a person set keeps its length until the store draws a new one.
   if (given !== null && set.at <= given.at) return commandCause(given);
-  const sentence = t('By chance, {store} had drawn an election timeout of {ticks} ticks.', {
+  const sentence = t('By chance, {store}’s election timeout was {ticks} ticks.', {
     store: nodeName(store),
     ticks: set.event.randomizedElectionTimeout,
   });
@@ -406,7 +411,8 @@ export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] 
   );
   const recovery = recoveryOf(asked, region, instantAt(at));
   if (asking === null || asking.n < (won?.n ?? -1)) return [...lost, ...recovery];
-  const failing = noMajority(asked, memberOf(asking), { from: asking.at, to: at }, 'votes');
+  const round = patiently(asked, { from: asking.at, to: at });
+  const failing = noMajority(asked, memberOf(asking), round, 'votes');
   return [...(won === null ? [campaign(asked, asking)] : lost), ...failing, ...recovery];
 }
 

@@ -215,7 +215,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
     .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
   const copies = t(
-    '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk} other {the disk of {stores}}}, and needs {needed}.',
+    '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk, and needs} other {the disk of {stores}, and the leader must hear that from}} {needed}.',
     { entry, term, count: holders.length, stores: nodeNames(holders), needed },
   );
   const sentence = paragraph([copies, missingWords(world, best, index)]);

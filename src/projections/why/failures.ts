@@ -129,12 +129,9 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
 
 /** Another client found this transaction's lock expired, and removed it. */
 function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord): Cause[] {
-  const settled = during(
-    asked,
-    'client/lock-settled',
-    { from: 0, to: before.at },
-    ({ event }) => event.lockTs === startTs && ['rolled-back', 'unlocked'].includes(event.status),
-  )[0];
+  const ever = { from: 0, to: before.at };
+  const checks = during(asked, 'client/lock-settled', ever, having({ lockTs: startTs }));
+  const settled = checks.find(({ event }) => ['rolled-back', 'unlocked'].includes(event.status));
   if (settled === undefined) return [];
   const { key, op } = settled.event;
   const sentence = t('{client} found its lock on {key} expired, and rolled it back.', {

@@ -31,7 +31,6 @@ import { nodeName, shown } from '../state/format.ts';
 import type { LockRow } from '../state/mvcc.ts';
 import { writesIn } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
-import { callId, type Sent } from '../trace/calls.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { answer, cause, decided, decisive, isWhole, type Cause, type Root } from './cause.ts';
@@ -40,7 +39,7 @@ import { whyLocked } from './delays.ts';
 import { explain, type Explanation, type Topic } from './explanation.ts';
 import { commandBehind } from './obstacles.ts';
 import { whyLost } from './recovery.ts';
-import { operationOfCall, requestOf } from './requests.ts';
+import { callSent, operationOfCall, requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
 
 /** What is known of a key in one key space. */
@@ -186,7 +185,8 @@ function unwritten(asked: Asked, found: Findings): Origin {
   };
 }
 
-function loggedOrigin(asked: Asked, { space, key, locks }: Findings, write: KeyWrite): Origin {
+function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
+  const { space, key, locks, writes } = found;
   const { applied, value = null } = write;
   const { region, index } = applied.event;
   const startTs = write.startTs === null ? null : Number(write.startTs);
@@ -211,9 +211,15 @@ function loggedOrigin(asked: Asked, { space, key, locks }: Findings, write: KeyW
   }
   const client = nodeName(call?.client ?? '');
   const name = shown(key);
+  const before = surviving(writes).at(-2)?.value;
   const effect = isResolved
     ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
-    : t('that made the last change to {key}', { key: name });
+    : value === (before ?? null)
+      ? t(
+          'that was the last write to {key}{isSame, select, true {, but it left the value as it was} other {}}',
+          { key: name, isSame: value === before },
+        )
+      : t('that made the last change to {key}', { key: name });
   return { causes, claims: [{ ...wrote, op: call?.op ?? null }], effect };
 }
 
@@ -352,10 +358,13 @@ function blockedRead(asked: Asked, key: Bytes, lock: LockRow): Root[] {
   const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs: lock.startTs })).at(-1);
   if (blocked === undefined) return [];
   const { readTs, lockTs, verdicts } = blocked.event;
-  const statement = t('A read at {readTs} met lock {lockTs} and could not pass it', {
-    readTs: tsWord(world, readTs),
-    lockTs: tsWord(world, lockTs),
-  });
+  const statement = t(
+    'A read at {readTs} met lock {lockTs} and could not pass it without checking on its owner',
+    {
+      readTs: tsWord(world, readTs),
+      lockTs: tsWord(world, lockTs),
+    },
+  );
   return [decided(blocked, statement, withPositions(world, decisive(verdicts, true)))];
 }
 
@@ -507,8 +516,7 @@ function callBehind(asked: Asked, applied: Applied) {
   const proposed = proposalOf(asked, applied);
   if (proposed === null) return null;
   const { client, request } = proposed.event;
-  const isCall = (sent: Sent): boolean => sent.id.node === client && callId(sent) === request;
-  const message = last(asked, 'network/sent', proposed, isCall)?.event.message;
+  const message = callSent(asked, client, request, proposed)?.event.message;
   if (message === undefined || !('request' in message)) return null;
   const outside = request - outsideCall(0);
   const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);

@@ -11,7 +11,6 @@ import {
   type Asked,
   type Limit,
   type Member,
-  type RecordOf,
   type Span,
 } from '../journal/search.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
@@ -80,11 +79,7 @@ const ROLES = [
 ] as const;
 
 /** The record with which a replica took its newest role. */
-export const lastRole = (
-  asked: Asked,
-  member: Member,
-  limit: Limit,
-): RecordOf<(typeof ROLES)[number]> | null =>
+export const lastRole = (asked: Asked, member: Member, limit: Limit) =>
   latest(ROLES.map((type) => last(asked, type, limit, isOf(member))));
 
 type Needing = Waiting & { readonly need: Need };
@@ -136,28 +131,21 @@ export function noMajority(
       peer,
       causes: keptBy(asked, member, peer, { whole: span, ...span, from, need }),
     }));
-  const kept = blocking(troublesFrom(span.from));
+  const kept = blocking(troublesFrom(span.from), () => true);
   // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
   const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
-    record.at <= span.from &&
-    blocking(
-      late.map(({ peer, causes }) => ({
-        peer,
-        causes: causes.filter((each) => each.record === record),
-      })),
-    ).length > 0;
+    record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
   const all = kept.flatMap((each) => each.causes);
   const causes = all.some(isEnough) ? all.filter(isEnough) : all;
   const record = latest(causes.map((each) => each.record));
   if (record === null) return [];
-  const others = othersIn(
-    kept.filter((each) => each.causes.some((one) => causes.includes(one))),
-    store,
-  );
+  const blamed = kept.filter((each) => each.causes.some((one) => causes.includes(one)));
+  const others = othersIn(blamed, store);
+  const isOwnToo = others.length > 0 && others.length < blamed.length;
   const sentence = t(
-    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}',
-    { count: others.length, store: nodeName(store), others: nodeNames(others) },
+    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { {store} also had to wait for its own disk.} other {}}',
+    { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
   return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
 }
@@ -171,10 +159,10 @@ const othersIn = (kept: readonly Troubled[], store: NodeId): NodeId[] =>
   kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
 /** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */
-function blocking(troubled: readonly Troubled[]): Troubled[] {
+function blocking(troubled: readonly Troubled[], counts: (cause: Cause) => boolean): Troubled[] {
   const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
     const voters = troubled.filter(({ peer: { role } }) => role === 'Voter' || role === side);
-    const kept = voters.filter(({ causes }) => causes.length > 0);
+    const kept = voters.filter(({ causes }) => causes.some(counts));
     return 2 * (voters.length - kept.length) > voters.length ? [] : kept;
   });
   return [...new Set(sides)];

@@ -129,6 +129,9 @@ export function cuts(asked: Asked, way: Way, span: Span): Cause[] {
     .flatMap((cut) => commandBehind(asked, cut));
 }
 
+export const cutsBetween = (asked: Asked, from: NodeId, to: NodeId, span: Span): Cause[] =>
+  cuts(asked, { from, to }, span).concat(cuts(asked, { from: to, to: from }, span));
+
 type Fate = RecordOf<'network/held' | 'network/rescheduled' | 'network/lost'>;
 
 const carried =

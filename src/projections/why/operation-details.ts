@@ -29,13 +29,9 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
       ? openWords(asked, journey, found)
       : endedSentence({ ...(found ?? { ...ended.event, client, unseen: [] }), attempts });
   const time = ended === null ? 0 : lengthOf(trace);
-  return [
-    answer(ended, sentence, () => journeyCauses(asked, journey)),
-    ...howServed(asked, journey),
-    ...(time === 0
-      ? []
-      : [answer(null, t('The operation took {time}.', { time: duration(time) }))]),
-  ];
+  const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
+  const root = answer(ended, sentence, () => journeyCauses(asked, journey));
+  return [root, ...howServed(asked, journey), ...(time === 0 ? [] : [took])];
 }
 
 const named = ({ label, where }: TraceSpan): string =>

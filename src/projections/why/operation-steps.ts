@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { endedHeadline } from '../clients/outcome-words.ts';
-import { during, having, type Asked } from '../journal/search.ts';
+import { during, having, instantAt, type Asked } from '../journal/search.ts';
 import { nameIn, nodeName } from '../state/format.ts';
 import { isRefusal } from '../trace/calls.ts';
 import { asSentence } from '../wording/line.ts';
@@ -103,16 +103,12 @@ export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): Br
 }
 
 function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {
-  const lock = delay?.facts.lock;
-  if (delay === null || lock === undefined) return [];
+  const key = delay?.facts.lock?.key;
+  if (delay === null || key === undefined) return [];
   const settled = during(asked, 'client/lock-settled', delay, having({ op })).at(-1);
   if (settled === undefined || settled.event.status === 'alive') {
-    const [ended] = during(
-      asked,
-      'txn/lock-wait-ended',
-      { ...delay, from: delay.to },
-      ({ event }) => event.key === lock.key && ['released', 'resumed'].includes(event.reason),
-    );
+    const ends = during(asked, 'txn/lock-wait-ended', instantAt(delay.to), having({ key }));
+    const ended = ends.find(({ event }) => ['released', 'resumed'].includes(event.reason));
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
   const sentence = t(

@@ -9,7 +9,7 @@ import { endedWords } from '../clients/outcome-words.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
 import { last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { nodeName, seconds } from '../state/format.ts';
-import { wasRefused } from '../trace/calls.ts';
+import { hasFailedCall } from '../trace/calls.ts';
 import { partsOf } from '../trace/parts.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
 import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
@@ -84,7 +84,8 @@ export function whyTook(asked: Asked, journey: Journey): Explanation {
 }
 
 function explanationOf(asked: Asked, journey: Journey, finding: Finding): Explanation {
-  const { op, trace, started, ended, to, delays } = journey;
+  const { op, started, ended, to, delays } = journey;
+  const trace = { ...journey.trace, delayedUntil: Math.max(0, ...delays.map((each) => each.to)) };
   const { question = questionOf(journey), reason, remarks = [], claims = [] } = finding;
   const { root = null, symptom = null, turns = [], end = endOf(asked, journey) } = finding;
   const steps = chosenSteps({ root, symptom, turns, end });
@@ -336,7 +337,7 @@ function calm(asked: Asked, journey: Journey): Finding {
     delays.length === 0 &&
     journey.death === null &&
     ofKind(causes, 'locked').length === 0 &&
-    !wasRefused(asked, client, op, trace);
+    !hasFailedCall(asked, client, op, trace);
   const clause = isClean ? calmWords(asked, journey) : null;
   if (clause === null) return shares;
   const claims: Claim[] = [{ type: 'calm', op }];

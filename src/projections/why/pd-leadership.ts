@@ -85,21 +85,21 @@ export function pdElection(asked: Asked, record: Elected): Cause {
     return cause('pd-chance', record, first);
   }
   const span = { from: before.at, to: record.at };
-  const waits = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node).map(
-    (wait) => {
-      const sentence = t(
-        '{member} had to wait {time} after its election, because the lease of {holder} could still be valid.',
-        { member, time: duration(wait.event.wait), holder: nameIn(asked.world, wait.event.holder) },
-      );
-      return cause('fact', wait, sentence);
-    },
-  );
+  const awaited = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node);
+  const waits = awaited.slice(-1).map((wait) => {
+    const sentence = t(
+      '{member} had to wait after its election, because the lease of {holder} could still be valid. It took over {time} later.',
+      {
+        member,
+        time: duration(record.at - wait.at),
+        holder: nameIn(asked.world, wait.event.holder),
+      },
+    );
+    return cause('fact', wait, sentence);
+  });
   const { term } = record.event;
   const effect = t('{member} became PD’s leader in term {term}', { member, term });
-  const because = (): Cause[] => [
-    ...endOf(asked, before, instantAt(record.at)),
-    ...waits.slice(-1),
-  ];
+  const because = (): Cause[] => [...endOf(asked, before, instantAt(record.at)), ...waits];
   return outcome('elected', record, effect, because);
 }
 

@@ -47,14 +47,16 @@ export function requestOf(asked: Asked, op: number | null): Cause[] {
   );
 }
 
+export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
+  last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
+
 export function operationOfCall(
   asked: Asked,
   client: NodeId,
   call: number,
   before: JournalRecord,
 ): number | null {
-  const isCall = (sent: Sent): boolean => sent.event.from === client && callId(sent) === call;
-  const sent = last(asked, 'network/sent', before.at, isCall);
+  const sent = callSent(asked, client, call, before);
   if (sent === null) return null;
   const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
   // An operation that begins as another one ends has no record of its own in that input.

@@ -15,14 +15,14 @@ import { lastElection, leaderLost, vacancy } from './elections.ts';
 import { mergesOf, whyChanged } from './scheduling.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
+import { requestsOf } from './requests.ts';
 
 /** Empty unless PD answered one of these calls that it knew no Region for a key. */
 export function routeGaps(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
-  const call = calls.findLast(({ facts }) => facts.error === 'no-region');
-  const sent = asked.records.numbered(call?.n ?? -1);
-  const message = sent?.event.type === 'network/sent' ? sent.event.message : null;
-  if (sent === null || message?.type !== 'pd-request' || message.call.type !== 'get-region')
-    return [];
+  const failed = calls.filter(({ facts }) => facts.error === 'no-region');
+  const [sent] = requestsOf(asked, failed.slice(-1));
+  const message = sent?.event.message;
+  if (!sent || message?.type !== 'pd-request' || message.call.type !== 'get-region') return [];
   const { key } = message.call;
   const sentence = t(
     '{client} could not route the request, because PD knew no Region for the key.',

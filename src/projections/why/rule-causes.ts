@@ -150,13 +150,9 @@ export function writtenAnswer(record: RuleAsked): Root {
   const said = yesOrNo(event.said);
   const tikvSays = yesOrNo(event.tikvSays);
   const reason = answerWords(event);
-  const sentence = isStray(record)
-    ? t('On {store}, your rule said {said}, where TiKV says {tikvSays}: {reason}.', {
-        store,
-        said,
-        tikvSays,
-        reason,
-      })
-    : t('On {store}, your rule said {said}: {reason}.', { store, said, reason });
+  const sentence = t(
+    'On {store}, your rule said {said}{differs, select, true {, where TiKV says {tikvSays}} other {}}: {reason}.',
+    { store, said, differs: isStray(record), tikvSays, reason },
+  );
   return answer(record, sentence);
 }

@@ -286,24 +286,33 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
   const merged = last(asked, 'raftstore/region-merged', before, ({ event }) =>
     [event.region, event.source.id].includes(region),
   );
-  const change = latest([split, changed, frozen, thawed, merged]);
-  if (change === null) return [];
-  if (change === merged) return [mergeCause(asked, merged)];
-  if (change === frozen) return [frozenCause(asked, frozen)];
+  const found = latest([split, changed, frozen, thawed, merged]);
+  if (found === null) return [];
+  if (found === merged) return [mergeCause(asked, firstOf(asked, merged))];
+  if (found === frozen) return [frozenCause(asked, frozen)];
+  const change = firstOf(asked, found);
   const effect =
-    change === thawed
+    found === thawed
       ? t('a merge of Region {region} had been rolled back', { region })
-      : change === split
+      : found === split
         ? t('Region {region} had split', { region })
         : t('the replicas of Region {region} had changed', { region });
-  const because = change === thawed ? whyRolledBack : whyOrdered;
+  const because = found === thawed ? whyRolledBack : whyOrdered;
   return [outcome('region-changed', change, effect, () => because(asked, region, change))];
+}
+
+type Applied = JournalRecord & { readonly event: { region: RegionId; index: number } };
+
+/** Every replica reports a change, and the first report dates it. */
+function firstOf<Change extends Applied>(asked: Asked, own: Change) {
+  const { type, region, index } = own.event;
+  return (asked.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
 }
 
 function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
   const { region } = frozen.event;
   const effect = t('Region {region} was frozen for a merge', { region });
-  return outcome('frozen', frozen, effect, () => whyFrozen(asked, region, frozen));
+  return outcome('frozen', firstOf(asked, frozen), effect, () => whyFrozen(asked, region, frozen));
 }
 
 /** Why a Region that is frozen now is so. */

@@ -30,6 +30,7 @@ import {
   lastCampaign,
   lastElection,
   leadership,
+  patiently,
   votersOf,
   type Won,
 } from './elections.ts';
@@ -38,7 +39,7 @@ import { explain, type Explanation, type Topic } from './explanation.ts';
 import { leaderGaps, regionEnd } from './leader-gaps.ts';
 import { messagesFor, noMajority, regionAt, shortfallWords } from './majority.ts';
 import { freezeOf } from './scheduling.ts';
-import { linkTroubles, outages } from './obstacles.ts';
+import { diskTroubles, linkTroubles, outages } from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forceOrder } from './recovery.ts';
 import { mentions } from './rule-causes.ts';
@@ -93,9 +94,7 @@ function absenceTopic(asked: Asked, member: Member): Topic {
 
 function roleTopic(asked: Asked, replica: Replica): Topic {
   if (replica.role === 'leader') return leaderTopic(asked, replica);
-  return replica.role === 'follower'
-    ? followerTopic(asked, replica)
-    : candidateTopic(asked, replica);
+  return (replica.role === 'follower' ? followerTopic : candidateTopic)(asked, replica);
 }
 
 /** Why a store leads, or what holds it up. */
@@ -104,8 +103,7 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
   const store = nodeName(replica.store);
   const now = present(asked);
   const won = newest(asked, 'raft/became-leader', having({ region, term }, replica.store));
-  // At one instant every delay would count, so delays are measured against an election timeout.
-  const lately = { ...now, whole: { ...now, from: now.to - electionTimeout(asked) } };
+  const lately = patiently(asked, now);
   const unanswered = noMajority(asked, replica, lately, 'answers');
   const short =
     unanswered.length > 0 ? unanswered : noMajority(asked, replica, lately, { index: commit + 1 });
@@ -177,13 +175,13 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
     const vacancy = vacancyTopic(asked, region);
     return { ...vacancy, question: unled, answer: explained(state, vacancy.answer.because) };
   }
-  const lately = { from: now.to - electionTimeout(asked), to: now.to };
   const way = { from: leader.store, to: replica.store };
-  const wait = { ...now, whole: lately, awaited: messagesFor(region, 'answers') };
+  const wait = { ...patiently(asked, now), awaited: messagesFor(region, 'answers') };
   const unheard = [...outages(asked, leader.store, now), ...linkTroubles(asked, way, wait)];
   const holdUps = [
     ...diskWaits(asked, replica, now),
     ...catchingUp(asked, leader, replica, now),
+    ...diskTroubles(asked, replica.store, now, ['full']),
     ...recoveryOf(asked, region, now),
   ];
   const won = lastElection(asked, region, world.at);
@@ -199,7 +197,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   // A heartbeat may still get through a link that is slow or holds back only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
-    (unheard.length > 0 && (replica.heardAt ?? 0) < (lately.from + lately.to) / 2);
+    (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(asked) / 2);
   if (!isCutOff)
     return { question: t('Why is {store} a follower?', { store }), answer: root, causes };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
@@ -269,7 +267,7 @@ function candidateTopic(asked: Asked, replica: Replica): Topic {
   const now = present(asked);
   const since = replica.campaign?.startedAt ?? replica.since;
   const holdUps = [
-    ...noMajority(asked, replica, { from: since, to: now.to }, 'votes'),
+    ...noMajority(asked, replica, patiently(asked, { from: since, to: now.to }), 'votes'),
     ...diskWaits(asked, replica, now),
     ...recoveryOf(asked, replica.region, now),
   ];

@@ -28,21 +28,25 @@ export interface Traced {
 /** Null if there is no such operation or transaction, or its start is no longer kept. */
 export function traced(question: Asked, subject: TraceSubject): Traced | null {
   const asked = atNow(question);
-  if (subject.type === 'operation') {
-    const journey = journeyOf(asked, subject.op);
-    return journey && { trace: journey.trace, brief: whyJourney(asked, journey).brief };
-  }
+  const journey = journeyFor(asked, subject);
+  if (!journey) return null;
+  const isOne = subject.type === 'operation' || journey.started.event.request.type === 'move';
+  const { brief } = (isOne ? whyJourney : whyTook)(asked, journey);
+  return { trace: brief.trace ?? journey.trace, brief };
+}
+
+function journeyFor(asked: Asked, subject: TraceSubject) {
+  if (subject.type === 'operation') return journeyOf(asked, subject.op);
   const startTs = subject.startTs ?? transactionNamed(asked, subject.name)?.startTs;
-  const journey = startTs === undefined ? undefined : transactionJourney(asked, startTs)?.whole;
-  if (journey === undefined) return null;
-  const isTransfer = journey.started.event.request.type === 'move';
-  return { trace: journey.trace, brief: (isTransfer ? whyJourney : whyTook)(asked, journey).brief };
+  return startTs === undefined ? null : transactionJourney(asked, startTs)?.whole;
 }
 
 /** The faults after which the answer neither waited for anything nor used the nodes that they hit. */
 export function bystanderWords(trace: Trace, voiceAt: VoiceAt = () => OWN_VOICE): string[] {
   const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
   return trace.marks.flatMap(({ given, at }) => {
+    // A slow hop may have decided only because this fault made another follower slower still.
+    if (at < (trace.delayedUntil ?? 0)) return [];
     const hit = nodesNamed(given.command);
     const later = leaves.filter(({ to }) => to > at);
     const isUntouched = later.every(

@@ -40,7 +40,12 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   const { whole, step } = found;
   const { request } = step.started.event;
   const ended = newest(asked, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
-  const root = answer(ended, stateWords(asked, txn, step), () => journeyCauses(asked, whole));
+  // What a transfer committed in the end belongs to a later attempt than one that failed.
+  const root = answer(ended, stateWords(asked, txn, step), () =>
+    journeyCauses(asked, whole).filter(
+      ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
+    ),
+  );
   const roots = [root, ...rejection(asked, txn)];
   if (request.type === 'move') return { ...whyJourney(asked, step), roots };
   // A request that failed, or that is held up now, matters more than the time before it.
@@ -52,10 +57,8 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
     step.delays.length === 0 && !['none', 'setting'].includes(own.brief.reason.root.kind);
   if (!isEventful && !isHarmed) return { ...whyTook(asked, whole), roots };
   const scope = t(
-    'This is about its request to {operation}, and not about the whole transaction.',
-    {
-      operation: requestWords(request),
-    },
+    'This is about {client}’s request to {operation}, and not about the whole transaction.',
+    { client: nodeName(txn.client), operation: requestWords(request) },
   );
   const remarks = [...own.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
   return { ...own, brief: { ...own.brief, remarks }, roots };
