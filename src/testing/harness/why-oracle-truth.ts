@@ -102,6 +102,10 @@ export class Truth {
   readonly outages = new Map<string, Stretch[]>();
   readonly #byType = new Map<string, JournalRecord[]>();
   readonly #sessions = new Map<string, Session>();
+  /** By store. */
+  readonly #lastServed = new Map<string, Call | undefined>();
+  /** By store and token. */
+  readonly #lockWaits = new Map<string, Stretch>();
   /** By client and call id. */
   readonly #calls = new Map<string, Call>();
   /** By Region, index and term. */
@@ -209,10 +213,19 @@ export class Truth {
       if (hop.isDelivered && (message.type === 'kv-response' || message.type === 'txn-response'))
         close(this.#calls.get(`${to} ${message.id}`), at);
     }
-    if (event.type === 'txn/lock-wait-started')
-      this.#lockingCall(id.node, event)?.blocks.push({ ...event, ...open(at) });
+    if (event.type === 'raftstore/read-served')
+      this.#lastServed.set(id.node, this.#calls.get(`${event.client} ${event.request}`));
+    // A store may still have earlier calls for the same lock. The one that waits is the one that it has just read for.
+    if (event.type === 'txn/lock-wait-started') {
+      const block = { ...event, ...open(at) };
+      const calls = this.#lockingCalls(id.node, event);
+      (calls.find((call) => call === this.#lastServed.get(id.node)) ?? calls.at(-1))?.blocks.push(
+        block,
+      );
+      this.#lockWaits.set(`${id.node} ${event.token}`, block);
+    }
     if (event.type === 'txn/lock-wait-ended')
-      close(this.#lockingCall(id.node, event)?.blocks.at(-1), at);
+      close(this.#lockWaits.get(`${id.node} ${event.token}`), at);
     if (event.type !== 'network/sent') return;
     const hop = { ...open(at), sent: event, isDelivered: false };
     this.hops.set(nameOf(id), hop);
@@ -228,8 +241,8 @@ export class Truth {
     this.#takeAnswer(hop);
   }
 
-  #lockingCall(store: string, { startTs, key }: { startTs: unknown; key: string }) {
-    return [...this.#calls.values()].findLast(({ request: { sent, isDelivered } }) => {
+  #lockingCalls(store: string, { startTs, key }: { startTs: unknown; key: string }) {
+    return [...this.#calls.values()].filter(({ request: { sent, isDelivered } }) => {
       const asked = sent.message.type === 'txn-request' ? sent.message.request : null;
       if (!isDelivered || sent.to !== store || asked?.type !== 'acquire-pessimistic-lock')
         return false;
