@@ -21,7 +21,7 @@ const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** These runs have rare cases, such as a second fault that the first made needless, or a refusal that never arrived. */
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
-  : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097];
+  : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097, 21_036];
 
 /** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
 type Cast = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
@@ -146,7 +146,8 @@ async function play(seed: number, leftOut: number | null) {
     await runAll(lab, [`wait ${800 + below(rng, 900)}ms`]);
   }
   await give(0, end === undefined ? [] : [end]);
-  await lab.run(ENDED);
+  // Over a lossy link an operation does end, and two runs that were both cut short would look equally long.
+  await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '600s') : ENDED);
   const truth = new Truth().follow(records);
   // A fault does hold up an operation that is still open.
   if ([...truth.operations.values()].every(({ to }) => to < Infinity)) await giveHarmless('after');

@@ -15,7 +15,10 @@ const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** These runs have rare cases, such as a read beside the queue, retries after a lock, or a lock in an answer on its way. */
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
-  : [133, 1036, 1256, 2098, 2251, 2303, 2321, 7059, 7069, 20_077, 20_093, 20_123, 20_154];
+  : [
+      133, 1036, 1256, 2098, 2251, 2303, 2321, 7059, 7069, 20_077, 20_093, 20_123, 20_154, 21_205,
+      21_213, 21_270, 21_283,
+    ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 
 test('no answer is false, and few say that Loom cannot tell', async () => {

@@ -60,7 +60,7 @@ test('a backoff is not a wait for an answer, and a follower needs no majority', 
 test('the wait for PD’s old lease is measured', async () => {
   const text = await told(
     'wait 5s; put a 1; wait 1s; kill pd1; kill pd2; begin as t1; wait 2s; restart pd1; wait 9s; why pd1',
-    { pds: 3 },
+    { settings: { 'pd.members': 3 } },
   );
   expect(text).toMatch(/It took over 1\.1 s later/);
 });
@@ -90,7 +90,7 @@ test('a wait goes on while the next refusal is on its way', async () => {
 test('a lost copy of a call does not interrupt the wait for PD', async () => {
   const text = await told(
     'wait 5s; put a 1; wait 1s; kill pd1; kill pd2; begin as t1; wait 2s; why op 2',
-    { pds: 3 },
+    { settings: { 'pd.members': 3 } },
   );
   expect(text).toMatch(/has waited 2\.00 s for PD/);
 });

@@ -82,13 +82,8 @@ export function pathOf(asked: Asked, course: Course): Path {
   );
   const final = ended ?? trap;
   const open = final === null ? openLeg(walk, course) : null;
-  const legs = open === null ? [] : [open];
-  let input = open?.start ?? (final && inputOf(asked, final));
-  while (input !== null && input[0].at > begun) {
-    const leg = legBefore(walk, input);
-    if (leg !== null) legs.unshift(leg);
-    input = leg?.start ?? null;
-  }
+  const input = open?.start ?? (final && inputOf(asked, final));
+  const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
   const others = own.filter(
     (call) => !legs.some((leg) => leg.type === 'call' && leg.call === call),
   );
@@ -153,6 +148,24 @@ interface Walk {
   /** All calls of the client, and those among them that this operation sent to stores. */
   readonly calls: readonly Call[];
   readonly own: readonly Call[];
+}
+
+/** The legs that led to this input, oldest first. */
+function legsTo(walk: Walk, end: Input | null): Leg[] {
+  const legs: Leg[] = [];
+  for (let input = end; input !== null && input[0].at > walk.begun;) {
+    const leg = legBefore(walk, input);
+    if (leg !== null) legs.unshift(leg);
+    input = leg?.start ?? null;
+  }
+  return legs;
+}
+
+/** Whether the client slept on a timer of its own in this leg, or after its answer. */
+function hasSlept({ asked }: Walk, leg: Leg): boolean {
+  if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
+  const [{ at, id }] = leg.end;
+  return isHeard(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
 /** Null if the trigger is no longer kept. */
@@ -241,7 +254,11 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
   ].toSorted((a, b) => a.start[0].n - b.start[0].n);
   const isCleanup = (leg: Leg): boolean =>
     leg.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
-  const found = waiting.find((leg) => !isCleanup(leg)) ?? waiting[0];
+  const work = waiting.filter((leg) => !isCleanup(leg));
+  // A lock's heartbeat asks PD in the operation's name, but it begins with a sleep beside the operation's own work.
+  const isAwake = ({ start }: Leg): boolean =>
+    !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
+  const found = work.find(isAwake) ?? work[0] ?? waiting[0];
   // With nothing outstanding, the client sleeps after its newest call or backoff.
   const call = ours.at(-1);
   const backoff = backoffs.at(-1);

@@ -107,6 +107,13 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
       // A pause of the client has parted these from the call that failed.
       if (reason === null) return span;
+      // A lookup that had to wait for PD is no longer part of the wait for a store.
+      if (
+        span.kind === 'lookup' &&
+        reason.wait === 'answer' &&
+        span.children.some(({ cost }) => cost === 'pd')
+      )
+        return span;
       const { wait, facts } = reason;
       waits.push(wait);
       // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.

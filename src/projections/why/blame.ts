@@ -18,9 +18,9 @@ import {
   disturbances,
   isWork,
   nodesNamed,
-  suspectsIn,
   type Suspect,
 } from './suspects.ts';
+import { treeOf } from './chain.ts';
 
 export interface Blame {
   readonly reason: Reason;
@@ -39,7 +39,7 @@ export function blameAmong(
   causes: readonly Cause[],
   region: RegionId | null,
 ): Blame | null {
-  const all = suspectsIn(causes);
+  const all = treeOf(causes);
   const first = (...kinds: CauseKind[]): Suspect | undefined =>
     all.find(({ cause }) => kinds.includes(cause.kind));
   const faults = disturbances(all);

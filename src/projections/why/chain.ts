@@ -20,8 +20,11 @@ export interface Step {
   readonly at: Micros;
 }
 
-/** A chain is cut here. It is filled level by level, so what is cut is what lies farthest back. */
+/** A chain is cut here. It keeps the way to the command that is blamed, and then what lies nearest to the question. */
 export const STEPS_MAX = 40;
+
+/** The search looks further than a chain shows. */
+const CAUSES_MAX = 120;
 
 /** A cause, with the causes above it from the question down. */
 export interface Placed {
@@ -30,11 +33,19 @@ export interface Placed {
 }
 
 /** The tree in reading order, and what its steps claim. A command at the top is not told again further down. */
-export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Claim[] } {
+export function chainOf(
+  causes: readonly Cause[],
+  blamed: number | null,
+): { steps: Step[]; claims: Claim[] } {
   const top = new Set(ofKind(causes, 'action').map(({ record }) => record));
-  const told = treeOf(causes, STEPS_MAX).filter(
+  const all = treeOf(causes).filter(
     ({ cause, path }) => path.length === 0 || cause.kind !== 'action' || !top.has(cause.record),
   );
+  const byDepth = all.toSorted((a, b) => a.path.length - b.path.length);
+  const root = byDepth.find(({ cause }) => cause.kind === 'action' && cause.record.n === blamed);
+  const way = all.filter((each) => each === root || root?.path.includes(each.cause));
+  const kept = [...new Set([...way, ...byDepth])].slice(0, STEPS_MAX);
+  const told = all.filter((each) => kept.includes(each));
   const steps = told.map(({ cause: { kind, sentence, record, act }, path }): Step => ({
     depth: path.length,
     sentence,
@@ -48,14 +59,14 @@ export function chainOf(causes: readonly Cause[]): { steps: Step[]; claims: Clai
 }
 
 /** In reading order. A cause that several steps share is given once, nearest to the question. Only actions are repeated. */
-export function treeOf(causes: readonly Cause[], most: number): Placed[] {
+export function treeOf(causes: readonly Cause[]): Placed[] {
   const seen = new Set<string>();
   const queue: (Placed & { readonly parent: number })[] = [];
   const grow = (more: readonly Cause[], path: readonly Cause[], parent: number): void => {
     for (const cause of more) {
       const { kind, record, details } = cause;
       const key = JSON.stringify([kind, record.n, kind === 'action' ? parent : details]);
-      if (!seen.has(key) && seen.size < most) queue.push({ cause, path, parent });
+      if (!seen.has(key) && seen.size < CAUSES_MAX) queue.push({ cause, path, parent });
       seen.add(key);
     }
   };

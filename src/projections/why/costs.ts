@@ -4,8 +4,9 @@ import type { Micros } from '../../tikv/ids.ts';
 import { lengthOf, timeOf, within } from '../trace/spans.ts';
 import type { Delay } from './delays.ts';
 import { awaitedKey, isHop, longestFirst } from './stretches.ts';
-import { besides, commandOf, disturbances, isFault, nodesNamed, suspectsIn } from './suspects.ts';
+import { besides, commandOf, disturbances, isFault, nodesNamed } from './suspects.ts';
 import type { Suspect } from './suspects.ts';
+import { treeOf } from './chain.ts';
 
 export interface Dearest {
   /** The longest wait of the kind that took the most time, and the time of that kind. */
@@ -35,13 +36,11 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dear
 
 /** Of several disturbances, the one on the slow hop's own node or link comes first. */
 function suspectsOf(delay: Delay): Suspect[] {
-  // An ordinary change explains a wait for a lock only if it held the lock's owner up for half as long.
+  // An ordinary change explains a wait for another request only if it held that request up for half as long.
   const isSlight = ({ path, cause }: Suspect): boolean =>
     !isFault(commandOf(cause)) &&
-    path.some(
-      ({ took = Infinity }, i) => path[i - 1]?.kind === 'held-up' && 2 * took < lengthOf(delay),
-    );
-  const all = disturbances(suspectsIn([delay.cause]).filter((each) => !isSlight(each)));
+    path.some(({ took = Infinity }, i) => i > 0 && 2 * took < lengthOf(delay));
+  const all = disturbances(treeOf([delay.cause]).filter((each) => !isSlight(each)));
   const isOwn = ({ path, cause }: Suspect): boolean =>
     path.length === 1 && nodesNamed(commandOf(cause)).some((node) => delay.nodes.includes(node));
   const first = (isHop(delay) ? all.find(isOwn) : undefined) ?? all[0];

@@ -60,7 +60,8 @@ import {
   whyRolledBack,
   whySlow,
 } from './scheduling.ts';
-import { commandOf, isWork, suspectsIn } from './suspects.ts';
+import { commandOf, isWork } from './suspects.ts';
+import { treeOf } from './chain.ts';
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
   const sent = withId(asked, 'network/sent', asked.world.at, id);
@@ -122,7 +123,7 @@ function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[])
   const request = ofKind(causes, 'action');
   if (record.event.type === 'network/sent' && request.some((each) => isWork(commandOf(each))))
     return { causes: request, effect: t('this message belongs to one of its calls') };
-  const routine = suspectsIn(causes).find(
+  const routine = treeOf(causes).find(
     (each) => each.cause.kind === 'routine' && each.path.every(({ kind }) => kind === 'sent'),
   );
   if (routine !== undefined) return { causes: [], plain: withoutStop(routine.cause.sentence) };

@@ -20,7 +20,8 @@ import { noMajority } from './majority.ts';
 import { mergeCause, mergesOf } from './scheduling.ts';
 import { outages } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
-import { commandOf, disturbances, nodesNamed, suspectsIn } from './suspects.ts';
+import { commandOf, disturbances, nodesNamed } from './suspects.ts';
+import { treeOf } from './chain.ts';
 
 export interface LeaderGap extends Span {
   readonly region: RegionId;
@@ -116,8 +117,8 @@ function disablers(asked: Asked, won: Won, end: Micros, causes: readonly Cause[]
     ...outages(asked, member.store, { ...before, from: before.to }),
     ...noMajority(asked, member, before, 'answers'),
   ];
-  const blamed = new Set(suspectsIn(causes).map(({ cause }) => cause.record));
-  return disturbances(suspectsIn(inForce)).flatMap(({ cause }) =>
+  const blamed = new Set(treeOf(causes).map(({ cause }) => cause.record));
+  return disturbances(treeOf(inForce)).flatMap(({ cause }) =>
     blamed.has(cause.record) ? cause : [],
   );
 }

@@ -11,7 +11,7 @@ import type { BriefStep } from './brief.ts';
 import type { CauseKind } from './cause.ts';
 import type { Delay, Journey } from './delays.ts';
 import { handled } from './requests.ts';
-import { suspectsIn } from './suspects.ts';
+import { treeOf } from './chain.ts';
 
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),
@@ -92,7 +92,7 @@ const TURNS: readonly CauseKind[] = [
 
 /** What changed the course of this wait, the most telling first. */
 export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
-  const own = suspectsIn(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
+  const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
     ({ kind }) => kind !== 'committed' || !delay?.gap,
   );

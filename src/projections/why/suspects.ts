@@ -7,16 +7,10 @@ import { during, instantAt, last, withId, type Asked, type RecordOf } from '../j
 import type { Standing } from '../state/acts.ts';
 import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
-import { treeOf, type Placed } from './chain.ts';
+import type { Placed } from './chain.ts';
 import { lastElection, leaderLost } from './elections.ts';
 
 export type Suspect = Placed;
-
-/** The search looks further than a chain shows, because a root that a chain cuts off is still the root. */
-const CAUSES_MAX = 120;
-
-/** Every cause of the tree, in reading order. */
-export const suspectsIn = (causes: readonly Cause[]): Suspect[] => treeOf(causes, CAUSES_MAX);
 
 export const commandOf = ({ act }: Cause): Command | null =>
   act?.type === 'command' ? act.given.command : null;

@@ -65,7 +65,8 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
     ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
   ];
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
-  const chain = chainOf(roots.toReversed().flatMap((root) => root.because()));
+  const causes = roots.toReversed().flatMap((root) => root.because());
+  const chain = chainOf(causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
   return {
     brief,
     reasons: roots
