@@ -147,7 +147,7 @@ async function play(seed: number, leftOut: number | null) {
   }
   await give(0, end === undefined ? [] : [end]);
   // Over a lossy link an operation does end, and two runs that were both cut short would look equally long.
-  await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '600s') : ENDED);
+  await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '300s') : ENDED);
   const truth = new Truth().follow(records);
   // A fault does hold up an operation that is still open.
   if ([...truth.operations.values()].every(({ to }) => to < Infinity)) await giveHarmless('after');
