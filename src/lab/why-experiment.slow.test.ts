@@ -182,7 +182,12 @@ function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) =
     const { isOk, took } = outcomes[i]!;
     const other = without.outcomes[i]!;
     if (other.isOk && (!isOk || took > 2 * other.took + 500_000)) return 'gone';
-    const isAsLong = took === other.took || Math.abs(took - other.took) < 100_000;
+    // Two operations that never ended have no times to compare, so those that did end have to agree.
+    const compared = took === Infinity ? [...outcomes.keys()] : [i];
+    const isAsLong = compared.every((j) => {
+      const [a, b] = [outcomes[j]!.took, without.outcomes[j]!.took];
+      return a === b || Math.abs(a - b) < 100_000;
+    });
     return other.isOk === isOk && isAsLong ? 'none' : 'unclear';
   };
   return [
