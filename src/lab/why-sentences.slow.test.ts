@@ -120,7 +120,7 @@ test('a leader’s own disk is not a reason for a follower’s silence', async (
   const text = await told(
     'wait 3s; transfer-leader r1 s1; wait 1s; kill s3; disk s1 stuck; put a 1; wait 1s; why op 1',
   );
-  expect(text).toMatch(/S3 was slow or silent\. S1 also had to wait for its own disk/);
+  expect(text).toMatch(/S3 was slow or silent\. Its own disk was behind too/);
 });
 
 test('the remark on a deadlock says whose request it means', async () => {
@@ -181,4 +181,25 @@ test('a follower’s full disk is named', async () => {
     'wait 3s; transfer-leader r1 s1; wait 1s; disk s2 full; disk s3 full; wait 1500ms; put a 1; wait 1s; why s2',
   );
   expect(text).toMatch(/^You filled the disk of S2/);
+});
+
+test('the backoff after a timeout is no wait for a leader if there is one by then', async () => {
+  const text = await told('wait 3s; put a 1; wait 1s; pause leader; get a; wait 4s; why op 2');
+  expect(text).not.toMatch(/waited \d+ ms for a leader/);
+});
+
+test('of three slow disks, the one that was done first is not blamed', async () => {
+  const text = await told(
+    'wait 3s; transfer-leader r1 s1; wait 1s; disk s1 slow 300ms; disk s2 slow 200ms; disk s3 slow 100ms; put b 1; wait 2s; why op 1',
+  );
+  expect(text).toMatch(/disk of S2[^]*disk of S1/);
+  expect(text).not.toMatch(/disk of S3|had to wait for its own disk/);
+});
+
+test('a learner is not called a follower', async () => {
+  const text = await told(
+    'wait 3s; transfer-leader r1 s1; wait 1s; demote r1 s2; wait 200ms; why s2',
+  );
+  expect(text).toMatch(/S2 is a learner[^]*S2 became a learner/);
+  expect(text).not.toMatch(/is a follower/);
 });

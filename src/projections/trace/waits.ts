@@ -1,9 +1,18 @@
 // Finds the waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a transfer.
 // Their messages and disk writes then count as that wait, and their rows are grouped.
 
+import { equalPlain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
 import { isPdNode, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { deathsIn, during, isOf, last, type Asked, type Span } from '../journal/search.ts';
+import {
+  deathsIn,
+  during,
+  instantAt,
+  isOf,
+  last,
+  type Asked,
+  type Span,
+} from '../journal/search.ts';
 import { shown } from '../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { costLabel } from './span-words.ts';
@@ -143,7 +152,9 @@ function reasonFor(
 ): { wait: Wait; facts: SpanFacts } {
   const { facts, nodes } = call;
   const { error = '', region } = facts;
-  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, call))
+  // A call that timed out has its own account, so only the time after it is left to explain.
+  const span = error === 'timed-out' ? instantAt(call.to) : call;
+  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))
     return { wait: 'leader', facts };
   const isOnTheWay =
     error === 'unreachable' &&
@@ -186,6 +197,10 @@ const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
 const lockIn = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
 
+/** The same transaction's lock on another key may be newer, so it keeps its own record. */
+const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
+  earlier !== null && equalPlain(earlier.lock, sign.lock) ? earlier : sign;
+
 /** A wait for a lock lasts from the first sign of it, through asking about it and trying again, to the last. */
 function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
   let held: SpanFacts | null = null;
@@ -201,9 +216,8 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
         ? { row, lock: held }
         : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
     }
-    const isSame = before?.lock?.startTs === sign.lock?.startTs;
-    const lock = before !== null && isSame ? before : sign;
-    held = met === null ? null : { ...lock, lock: met.lock ?? lock.lock! };
+    const lock = firstSign(before, sign);
+    held = met && firstSign(lock, met);
     const children = span.children.map((child, i) => {
       if (i === place) return { ...child, facts: lock };
       if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);

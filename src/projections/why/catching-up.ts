@@ -142,19 +142,22 @@ export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[]
   const changes = during(asked, 'raftstore/region-changed', ever, having({ region })).toSorted(
     (a, b) => a.event.index - b.event.index,
   );
-  const has = changes.map(({ event }) =>
-    event.to.peers.some(({ storeId }) => storeNode(storeId) === store),
+  const roles = changes.map(
+    ({ event }) => event.to.peers.find(({ storeId }) => storeNode(storeId) === store)?.role,
   );
+  const has = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
   const turn = has.lastIndexOf(!has.at(-1)) + 1;
   const change = changes[turn];
   if (change === undefined) return [];
   // The oldest change on record has none before it to compare with. A replica begins as a learner without a log.
-  const peer = change.event.to.peers.find(({ storeId }) => storeNode(storeId) === store);
+  const role = roles[turn];
   const hadLog = lastGrowth(asked, member, change.at - 1) !== null;
-  if (turn === 0 && !(hadLog ? peer === undefined : peer?.role === 'Learner')) return [];
+  if (turn === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];
+  const hadReplica = turn === 0 ? hadLog : roles[turn - 1] !== undefined;
+  if (role && hadReplica && roles.at(-1) !== 'Learner') return [];
   const effect = t(
-    '{store} {has, select, true {got a replica} other {lost its replica}} of Region {region}',
-    { store: nodeName(store), has: peer !== undefined, region },
+    '{store} {has, select, true {got a replica} demoted {became a learner} other {lost its replica}} of Region {region}',
+    { store: nodeName(store), has: role && hadReplica ? 'demoted' : !!role, region },
   );
   return [outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change))];
 }

@@ -205,11 +205,7 @@ function reasonsFor(
       if (nodes.includes(client)) return withDetour(asked, calls, own);
       if (facts.region === undefined) return own;
       // A slow hop between two stores matters only because no other follower was quicker.
-      const others = noMajority(asked, { store, region }, span, need).map((each) => ({
-        ...each,
-        because: () => each.because().filter((fault) => !isDiskOf(fault, store)),
-      }));
-      return [...own, ...others];
+      return [...own, ...noMajority(asked, { store, region }, span, need)];
     }
     case 'paused':
       return outages(asked, first, span);
@@ -282,11 +278,6 @@ function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Ca
   }
   const sentence = t('The leader was still out of reach when this call to another store ended.');
   return [cause('fact', route, sentence, () => cut)];
-}
-
-function isDiskOf(fault: Cause, node: NodeId): boolean {
-  const command = commandOf(fault);
-  return command?.type === 'disk' && command.node === node;
 }
 
 /** The same causes without any command that came after the wait, or any old fault that PD only balances out. */

@@ -131,7 +131,13 @@ export function noMajority(
       peer,
       causes: keptBy(asked, member, peer, { whole: span, ...span, from, need }),
     }));
-  const kept = blocking(troublesFrom(span.from), () => true);
+  const troubled = troublesFrom(span.from);
+  // A voter that was slow but done before the end did not decide, if the others explain the wait.
+  const isAwaited = ({ peer }: Troubled): boolean =>
+    typeof need !== 'object' ||
+    !acknowledgment(asked, member, peer, { ...need, from: span.from, to: span.to - 1 });
+  const awaited = blocking(troubled, (_, voter) => isAwaited(voter));
+  const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
   // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
   const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
@@ -144,7 +150,7 @@ export function noMajority(
   const others = othersIn(blamed, store);
   const isOwnToo = others.length > 0 && others.length < blamed.length;
   const sentence = t(
-    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { {store} also had to wait for its own disk.} other {}}',
+    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { Its own disk was behind too.} other {}}',
     { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
   return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
@@ -159,10 +165,13 @@ const othersIn = (kept: readonly Troubled[], store: NodeId): NodeId[] =>
   kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
 /** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */
-function blocking(troubled: readonly Troubled[], counts: (cause: Cause) => boolean): Troubled[] {
+function blocking(
+  troubled: readonly Troubled[],
+  counts: (cause: Cause, voter: Troubled) => boolean,
+): Troubled[] {
   const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
     const voters = troubled.filter(({ peer: { role } }) => role === 'Voter' || role === side);
-    const kept = voters.filter(({ causes }) => causes.some(counts));
+    const kept = voters.filter((voter) => voter.causes.some((each) => counts(each, voter)));
     return 2 * (voters.length - kept.length) > voters.length ? [] : kept;
   });
   return [...new Set(sides)];

@@ -20,14 +20,12 @@ import { entryProgress } from './entry.ts';
 import { journeyCauses } from './failures.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): Root[] {
-  const { op, client, ended, trace, calls } = journey;
+  const { op, client, ended, trace } = journey;
   const found = operation(asked.world, op);
-  // Calls to several Regions, or for several phases, are not further attempts.
-  const attempts = 1 + calls.slice(0, -1).filter(({ kind }) => kind === 'failed').length;
   const sentence =
     ended === null
       ? openWords(asked, journey, found)
-      : endedSentence({ ...(found ?? { ...ended.event, client, unseen: [] }), attempts });
+      : endedSentence(found ?? { ...ended.event, client, unseen: [] });
   const time = ended === null ? 0 : lengthOf(trace);
   const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
   const root = answer(ended, sentence, () => journeyCauses(asked, journey));
@@ -63,25 +61,19 @@ function openWords({ world }: Asked, journey: Journey, found: Operation | null):
   );
 }
 
-type Ended = Pick<
-  Operation,
-  'op' | 'client' | 'request' | 'outcome' | 'attempts' | 'unseen' | 'setback'
->;
+type Ended = Pick<Operation, 'op' | 'client' | 'request' | 'outcome' | 'unseen' | 'setback'>;
 
 export function endedSentence(found: Ended): string {
-  const { op, attempts, outcome, setback = null } = found;
+  const { op, outcome, setback = null } = found;
   if (outcome === null) return '';
-  // A lost lock replaces the error of a failure. Any other setback is a sentence of its own, after the attempts.
+  // A lost lock replaces the error of a failure. Any other setback is a sentence of its own.
   const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
   const result = endedWords(nodeName(found.client), {
     ...found,
     outcome,
     setback: isApart ? null : setback,
   });
-  const statement =
-    attempts > 1
-      ? t('Operation {op}: {result} ({attempts} attempts)', { op, result, attempts })
-      : t('Operation {op}: {result}', { op, result });
+  const statement = t('Operation {op}: {result}', { op, result });
   return asSentence(withSetback(statement, isApart ? setback : null));
 }
 

@@ -14,6 +14,7 @@ import {
   type Member,
 } from '../journal/search.ts';
 import { neededWords } from '../raft/quorum-words.ts';
+import { roleOf } from '../raft/replica-status.ts';
 import { votersFor } from '../raft/vote.ts';
 import { clock, duration, nodeName, series } from '../state/format.ts';
 import { majoritiesOf, membersOf } from '../state/membership.ts';
@@ -168,6 +169,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const { region } = replica;
   const store = nodeName(replica.store);
   const now = present(asked);
+  const role = roleOf(replica);
   const state = followerState(asked, replica);
   const leader = leaderOf(world, region);
   const unled = t('Why does {store} hear from no leader?', { store });
@@ -188,7 +190,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const elected = won?.id.node === leader.store ? [election(asked, won)] : [];
   // A replica that came after the election had no part in it.
   const added = whyMembership(asked, replica, world.at).filter(
-    ({ record }) => record.n > (won?.n ?? -1),
+    ({ record }) => role === 'learner' || record.n > (won?.n ?? -1),
   );
   const causes = added.length > 0 ? added : elected;
   const root = explained(state, () => [...holdUps, ...unheard, ...causes]);
@@ -198,8 +200,11 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(asked) / 2);
-  if (!isCutOff)
-    return { question: t('Why is {store} a follower?', { store }), answer: root, causes };
+  const question = t('Why is {store} a {role, select, learner {learner} other {follower}}?', {
+    store,
+    role,
+  });
+  if (!isCutOff) return { question, answer: root, causes };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
   return { question: unled, answer: root, causes: unheard, effect };
 }
@@ -212,7 +217,10 @@ function followerState(asked: Asked, replica: Replica): Root {
   const time = duration(world.at - (heardAt ?? 0));
   if (replica.leader === leaderOf(world, replica.region)?.store) {
     const sentences = [
-      t('{store} is a follower of {leader}, the leader of term {term}.', { store, leader, term }),
+      t(
+        '{store} is a {role, select, learner {learner that follows} other {follower of}} {leader}, the leader of term {term}.',
+        { store, role: roleOf(replica), leader, term },
+      ),
       heardAt === null ? null : t('It last heard from it {time} ago.', { time }),
       sleep.asleep ? t('The Region is idle, so it hibernates.') : null,
     ];
