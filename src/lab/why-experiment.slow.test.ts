@@ -185,7 +185,8 @@ function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) =
     // Two operations that never ended have no times to compare, so those that did end have to agree.
     const compared = took === Infinity ? [...outcomes.keys()] : [i];
     const isAsLong = compared.every((j) => {
-      const [a, b] = [outcomes[j]!.took, without.outcomes[j]!.took];
+      const a = outcomes[j]!.took;
+      const b = without.outcomes[j]!.took;
       return a === b || Math.abs(a - b) < 100_000;
     });
     return other.isOk === isOk && isAsLong ? 'none' : 'unclear';

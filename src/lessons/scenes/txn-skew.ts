@@ -83,7 +83,6 @@ export const txnSkew = defineScene({
       do: [...linesOf('c1', ['begin as reset', 'put amy on', 'put ben on', 'commit'])],
       until: "txn('reset').phase == 'done'",
       within: '10s',
-      show: ['keys', 'resets'],
       highlight: ['key:amy', 'key:ben'],
       title: 'Both come back.',
       say: '[Amy](key:amy) and [Ben](key:ben) are on duty again. This time each also locks what it has read.',

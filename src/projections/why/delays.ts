@@ -269,7 +269,8 @@ function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Ca
   if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return own;
   const won = lastElection(asked, route.event.regionId, route);
   if (won === null || won.id.node === route.event.to) return own;
-  const [client, leader] = [route.id.node, won.id.node];
+  const client = route.id.node;
+  const leader = won.id.node;
   const end = instantAt(calls[0].to);
   const cut = cutsBetween(asked, client, leader, end);
   if (cut.length === 0 || lastElection(asked, won.event.region, end.to) !== won) {

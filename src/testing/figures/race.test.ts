@@ -10,7 +10,6 @@ import { atEachStep, playTry, sceneOf, scenesWith } from '../harness/figure-runs
 import { txnDeadlock } from '../../lessons/scenes/txn-deadlock.ts';
 import { txnLockFirst } from '../../lessons/scenes/txn-lock-first.ts';
 import { txnReader } from '../../lessons/scenes/txn-reader.ts';
-import { txnSkew } from '../../lessons/scenes/txn-skew.ts';
 import { txnSameKey } from '../../lessons/scenes/txn-same-key.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
@@ -84,12 +83,6 @@ test('without the check for conflicts, both commit and one withdrawal is lost', 
 test('the reader’s timestamp lies between the refused commit and the next', async () => {
   const { released } = await stepsOf(txnReader);
   expect(released?.text).toMatch(/commit timestamp 6.*commit timestamp 9.*\nc2.*start timestamp 7/);
-});
-
-test('a reset is drawn only if the step asks for it', async () => {
-  const { again, remedy } = await stepsOf(txnSkew);
-  expect(again?.text).toMatch(/, amy = on.*, amy = off.*, amy = on/);
-  expect(remedy?.stages[0]).toHaveLength(2);
 });
 
 test('a cleanup lasts until the last lock is gone', async () => {

@@ -13,7 +13,6 @@ export const RACE: Figure<RaceFacts> = {
     keys: () => t('A lane for each key, even if only one client uses it'),
     expiry: () => t('Which locks have expired'),
     timestamps: () => t('The timestamp of each start and each commit'),
-    resets: () => t('Draws a `reset…` transaction, instead of beginning a new round'),
     way: () => t('Whether the round checks at the end or locks first, and when it is done'),
     compare: () => t('The two newest rounds, one above the other, each from its own start'),
   },

@@ -71,8 +71,8 @@ const KEYS_SHOWN = 3;
 const CLIENTS_SHOWN = { least: 2, most: 4 } as const;
 
 /** Such a transaction only prepares the keys. It is not drawn, and a new round follows it. */
-const isSetup = ({ name }: { readonly name: string }, { show }: FigureAsk): boolean =>
-  name.startsWith('setup') || (name.startsWith('reset') && !show.includes('resets'));
+const isSetup = ({ name }: { readonly name: string }): boolean =>
+  name.startsWith('setup') || name.startsWith('reset');
 
 interface Group {
   readonly setup: Attempt | null;
@@ -81,16 +81,16 @@ interface Group {
   limit: Micros;
 }
 
-function groupsOf(attempts: readonly Attempt[], ask: FigureAsk): Group[] {
+function groupsOf(attempts: readonly Attempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
   for (const attempt of attempts) {
-    if (isSetup(attempt, ask) || attempt.isAfterRestart) {
+    if (isSetup(attempt) || attempt.isAfterRestart) {
       group.limit = attempt.from;
-      group = { setup: isSetup(attempt, ask) ? attempt : null, attempts: [], limit: Infinity };
+      group = { setup: isSetup(attempt) ? attempt : null, attempts: [], limit: Infinity };
       groups.push(group);
     }
-    if (!isSetup(attempt, ask)) group.attempts.push(attempt);
+    if (!isSetup(attempt)) group.attempts.push(attempt);
   }
   return groups;
 }
@@ -98,7 +98,7 @@ function groupsOf(attempts: readonly Attempt[], ask: FigureAsk): Group[] {
 /** The newest round, or with `compare` the newest two in which anything happened. */
 export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
   const recent = { ...run, records: recentRecords(run.records) };
-  const groups = groupsOf(attemptsIn(recent.records), ask);
+  const groups = groupsOf(attemptsIn(recent.records));
   const played = groups.filter(({ attempts }) => attempts.length > 0);
   const shown =
     ask.show.includes('compare') && played.length > 0 ? played.slice(-2) : groups.slice(-1);
@@ -209,7 +209,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
   );
   const held = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
   const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): HeldLock[] => {
-    if (isSetup(txn, ask) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
+    if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
       ask.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
     const { client, startTs, primary } = txn;
@@ -218,7 +218,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
     ];
   });
   let values: KeyValue[] = [];
-  const ends = rows.flatMap(({ txn, row }) => endOf(txn, row, ask)).toSorted((a, b) => a.at - b.at);
+  const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);
   for (const { at, value } of ends.filter((each) => each.at < limit)) {
     const before = values.at(-1);
     if (value !== undefined && at <= from) values = [{ at: from, value, isKept: false }];
@@ -229,14 +229,10 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
 }
 
 /** The value that a transaction left on a key. It has none if its write was rolled back. */
-function endOf(
-  txn: Transaction,
-  row: TxnKey,
-  ask: FigureAsk,
-): { at: Micros; value?: Bytes | null }[] {
+function endOf(txn: Transaction, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
   const write = txn.buffer.find(([key]) => key === row.key);
   if (write === undefined || row.endedAt === null) return [];
   if (row.end === 'committed')
-    return [{ at: isSetup(txn, ask) ? txn.begunAt : row.endedAt, value: write[1] }];
+    return [{ at: isSetup(txn) ? txn.begunAt : row.endedAt, value: write[1] }];
   return row.end === 'rolled-back' && row.lockedAt !== null ? [{ at: row.endedAt }] : [];
 }

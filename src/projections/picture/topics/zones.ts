@@ -103,7 +103,8 @@ export const ZONES: Topic = {
     about: t('the wider the gap, the longer a message takes'),
   }),
   verdict: zonesVerdict,
-  overview: seenFromLeader,
+  // A move's arrow would look like one of the distances.
+  overview: (world, usual) => ({ ...seenFromLeader(world, usual), moves: [] }),
   rows: (world, now, { rows, cards }) => ({
     rows,
     cards: cards.map((card) =>

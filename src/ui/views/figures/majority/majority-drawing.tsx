@@ -150,7 +150,7 @@ export function MajorityDrawing(props: Props): ReactNode {
     fontSize: size,
     '--margin': `${margin}px`,
     '--width': `${column * cards.length}px`,
-    '--columns': `repeat(${cards.length}, minmax(0, 1fr))`,
+    '--columns': cards.length,
   };
   return (
     <div className="majority" style={style}>
