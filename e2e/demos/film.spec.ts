@@ -53,6 +53,8 @@ const DRAWN: Partial<Record<Picture, string>> = {
   splits: '.row-size',
   locks: '.cluster-picture:not(:has(.row-size))',
   zones: '.cluster-picture',
+  stores: '.cluster-picture [data-amount]',
+  load: '.cluster-picture [data-amount=load]',
   reads: '[data-figure=logs] [data-ref="mark:data"]',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',
