@@ -3,6 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import {
@@ -417,13 +418,12 @@ function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Byte
   const prewriting = last(asked, 'client/txn-prewriting', at, isOfKey);
   if (locking === null || prewriting === null) return locking ?? prewriting;
   // A prewrite only replaces a pessimistic lock, unless another client had removed that lock.
-  const taken =
-    key === undefined
-      ? null
-      : last(asked, 'mvcc/lock-written', prewriting, having({ startTs, key }));
-  const isGone = ({ n, id, event }: RecordOf<'mvcc/lock-removed'>): boolean =>
-    taken !== null && n > taken.n && id.node === taken.id.node && event.key === key;
-  const since = { from: locking.at, to: prewriting.at };
+  const isOurs = having({ startTs, key: key ?? '' });
+  const taken = last(asked, 'mvcc/lock-written', prewriting, isOurs);
+  const isThere = ({ n, id }: JournalRecord): boolean => id.node === taken?.id.node && n > taken.n;
+  const again = last(asked, 'mvcc/lock-written', at, (each) => isOurs(each) && isThere(each));
+  const isGone = (each: RecordOf<'mvcc/lock-removed'>) => isThere(each) && each.event.key === key;
+  const since = { from: locking.at, to: (again ?? prewriting).at };
   return during(asked, 'mvcc/lock-removed', since, isGone).length > 0 ? prewriting : locking;
 }
 

@@ -32,7 +32,7 @@ import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
-import { commandOf, isWork, repairOf, type Suspect } from './suspects.ts';
+import { commandOf, isFault, isWork, repairOf, type Suspect } from './suspects.ts';
 import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
@@ -243,7 +243,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   const dearest = dearestDelay(delays);
   const isOk = ended?.event.outcome.status === 'ok';
   if (dearest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
-  const { delay, suspects, time } = dearest;
+  const { delay, suspects } = dearest;
   const [suspect, ...others] = suspects;
   const { gap } = delay;
   const region = gap?.region ?? regionOf(journey);
@@ -251,6 +251,9 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   const blame = suspect
     ? blameOn(asked, suspect, others, region)
     : ordinaryBlame(asked, delay.cause, region);
+  // A fault that was found behind this one wait does not explain the others of its kind.
+  const fault = suspect ?? (blame && isFault(commandOf(blame.suspect.cause)) && blame.suspect);
+  const time = fault && !suspect ? lengthOf(delay) : dearest.time;
   const effect = gap === null ? delayEffect(asked, delay, seconds(time)) : gapEffect(asked, gap);
   const stray = strayIn(asked, span, ({ event }) => !event.said);
   const reason =
@@ -268,7 +271,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     ...[...others.slice(0, 1).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
     ...turnsOf(asked, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
-  const claims = suspect ? [causedBy(suspect, span)] : [];
+  const claims = fault ? [causedBy(fault, span)] : [];
   if (gap !== null) {
     const { from, to, kind } = gap;
     claims.push({ type: 'leaderless', region: gap.region, from, to, isWorking: kind !== 'vacant' });

@@ -177,10 +177,14 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
         ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
       ) || [...truth.outages.keys()].some((on) => on.startsWith('hold '));
     const reigns = (truth.reigns.get(claim.region) ?? []).filter((reign) => overlap(reign, claim));
+    // A leader that was replaced during a pause counts its old acknowledgments when it resumes, which commits nothing new.
+    const isReplaced = (term: number) =>
+      truth.reigns.get(claim.region)?.some((each) => each.term > term && each.from <= claim.from);
     return {
       'it ends before it begins': claim.from <= claim.to,
       'a leader committed entries': !truth
         .all('raft/committed')
+        .filter(({ event }) => !isReplaced(event.term))
         .some((record) => record.event.by === 'quorum' && isInside(record) && claim.isWorking),
       'it had a leader':
         claim.isWorking ||
