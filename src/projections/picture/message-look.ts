@@ -111,6 +111,7 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
       'replication',
     );
   const { content } = entry;
+  if (content.type === 'put') return pairLook(content);
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
   return look(entryLabel(content), locks ? 'lock' : 'replication');
 }

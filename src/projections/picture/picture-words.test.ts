@@ -177,3 +177,9 @@ test('an entry has a short label', () => {
     entryLabel({ type: 'txn', does: 'prewrite', keys: ['ann'], startTs: 1, commitTs: null }),
   ).toBe('lock ann');
 });
+
+test('a key keeps its case on the way to the followers', async () => {
+  const lab = await labOf(1);
+  await runAll(lab, ['wait 3s', 'put ann 1']);
+  expect((await watch(lab, pills)).filter((words) => /ann/i.test(words))).toEqual(['ann = 1']);
+});
