@@ -47,7 +47,7 @@ export function insideRow(world: World, cf: Cf, row: DiskRow): InsideRow {
     ],
     [
       hexOf(bound.slice(1)),
-      t('{key}, padded to groups of 8 bytes', { key: shown(decoded.userKey) }),
+      t('{key}, padded. Every ninth byte is a marker.', { key: shown(decoded.userKey) }),
     ],
   ];
   if (ts !== undefined)
