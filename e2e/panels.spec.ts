@@ -96,10 +96,10 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   const logs = part(page, 'Logs');
   const row = logs.locator('[data-log=s1]');
   await expect(row).toContainText('k = 5');
-  await expect(row).not.toContainText('empty');
+  await expect(row).not.toContainText('no-op');
   await logs.getByRole('group').hover();
   await page.mouse.wheel(-2000, 0);
-  await expect(row).toContainText('empty');
+  await expect(row).toContainText('no-op');
   await row.locator('.log-entry[data-index="7"]').click();
   await expect(row.getByText('ann = 100', { exact: true })).toBeVisible();
   await expect(sidePanel(page)).toContainText('Entry 7 is committed.');
