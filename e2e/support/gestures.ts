@@ -72,6 +72,8 @@ export async function chooseByKey(
   for (let i = 0; i < 40; i++) {
     if (await wanted.evaluate((item) => item === document.activeElement)) break;
     await page.keyboard.press('ArrowDown');
+    // Radix moves the focus in a timer, and timers of equal length run in their order.
+    await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   await page.keyboard.press('Enter');
 }
