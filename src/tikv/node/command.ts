@@ -5,6 +5,7 @@ import type { SettingName } from '../config.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
 import type { Usage } from '../raftstore/message.ts';
 import type { PdCommand } from '../pd/command.ts';
+import type { StoreLabel } from '../pd/message.ts';
 import type { CommitStep } from '../client/commit-step.ts';
 import type { Load } from '../client/load.ts';
 import type { OutsideRequest } from '../client/outside.ts';
@@ -28,6 +29,8 @@ export type NodeCommand =
   | { readonly type: 'load-stop' }
   /** A client loses its power at this step of its next commit. Null: at none. */
   | { readonly type: 'kill-at'; readonly step: CommitStep | null }
+  /** A client moves: it now prefers the replicas on stores with these labels. */
+  | { readonly type: 'set-labels'; readonly labels: readonly StoreLabel[] }
   /** The disk of a store lacks room, or has it again. */
   | { readonly type: 'disk-usage'; readonly usage: Usage }
   /** PD itself is asked for something. */

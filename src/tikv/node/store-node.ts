@@ -258,6 +258,7 @@ export class StoreNode implements Node {
       case 'load-stop':
       case 'outside':
       case 'kill-at':
+      case 'set-labels':
         return;
     }
   }
