@@ -4,8 +4,21 @@ import { covering } from '../base/bytes.ts';
 import { nodeRank, parseNodeId } from '../tikv/ids.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { TimedCommand } from './recording.ts';
+import { withDistance, withLabels, withStore, type Geography } from './geography.ts';
+import type { Command } from './command.ts';
+import { equalPlain } from '../base/plain.ts';
+import { firstGeography } from './simulation.ts';
 
-/** The same cluster with the nodes that joined, the settings that changed and the keys that were destroyed. */
+/** Only the commands are known here, so this assumes that PD accepted each store's labels. */
+export function geographyAfter(geography: Geography, command: Command): Geography {
+  if (command.type === 'distance') return withDistance(geography, command);
+  if (command.type === 'join' || command.type === 'label')
+    return withLabels(geography, command.node, command.labels);
+  if (command.type !== 'pd' || command.request.type !== 'label-store') return geography;
+  return withStore(geography, { id: command.request.store, labels: command.request.labels });
+}
+
+/** The same cluster with the nodes that joined, their zones, the settings that changed and the keys that were destroyed. */
 export function clusterAfter(
   cluster: ClusterConfig,
   commands: readonly TimedCommand[],
@@ -13,7 +26,9 @@ export function clusterAfter(
   const joined = [...(cluster.joined ?? [])];
   const settings = { ...cluster.settings };
   let { clients, destroyedKeys } = cluster;
+  let geography = firstGeography(cluster);
   for (const { command } of commands) {
+    geography = geographyAfter(geography, command);
     if (command.type === 'join' && parseNodeId(command.node)?.kind === 'client') clients += 1;
     else if (command.type === 'join') joined.push([command.node, command.labels]);
     if (command.type === 'config-set') Object.assign(settings, { [command.name]: command.value });
@@ -23,11 +38,12 @@ export function clusterAfter(
       destroyedKeys = covering({ from: request.startKey, to: request.endKey }, destroyedKeys);
   }
   joined.sort(([a], [b]) => nodeRank(a) - nodeRank(b));
-  return {
+  const next = {
     ...cluster,
     clients,
     settings,
     ...(joined.length === 0 ? {} : { joined }),
     ...(destroyedKeys && { destroyedKeys }),
   };
+  return equalPlain(geography, firstGeography(next)) ? next : { ...next, geography };
 }

@@ -4,6 +4,7 @@ import type { Bytes, BytesRange } from '../base/bytes.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
+import type { Geography } from './geography.ts';
 
 /** The most stores that a cluster begins with; others may join later. */
 export const STORES_AT_START = 7;
@@ -26,6 +27,8 @@ export interface ClusterConfig {
   readonly settings: SettingChanges;
   /** Stores that had joined an earlier history, from whose disks this one begins; by number. */
   readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
+  /** The zones that an earlier history left. They take the place of `network.zones`. */
+  readonly geography?: Geography;
   /** When it starts, if an earlier history ended there: clocks never go back. Else at 0. */
   readonly begins?: Micros;
   /** Covers the ranges that earlier histories gave to UnsafeDestroyRange. The disks may differ there. */

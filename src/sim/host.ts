@@ -24,7 +24,7 @@ export interface Boot {
   readonly settings: Settings;
   /** How many stores the cluster begins with. */
   readonly stores: number;
-  /** A store's location labels. */
+  /** A store's or a client's location labels. */
   readonly labels: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];

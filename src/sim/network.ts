@@ -13,6 +13,7 @@ import type { LossReason, LinkQuality } from './event.ts';
 import { compareKeys, isBefore, KIND, type InputKey } from './key.ts';
 import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
+import { linkTiming, type Geography, type Timing } from './geography.ts';
 
 /** Nothing is faster: the simulation runs windows of this length in parallel. (determinism.md#minimum-latency) */
 export const LATENCY_MIN: Micros = 1000;
@@ -23,6 +24,8 @@ export type LinkProperties = { -readonly [Name in keyof LinkQuality]: LinkQualit
 
 export interface Link extends LinkProperties {
   cut: boolean;
+  /** It was set to a timing other than its usual one, which wins over the distance between its zones. */
+  hasOwnTiming: boolean;
   /** No message of the link arrives before an earlier one. */
   lastArrival: Micros;
   rng: Rng;
@@ -98,6 +101,7 @@ const copyOf = (link: Link): Link => ({
   duplicatePerMillion: link.duplicatePerMillion,
   reorderPerMillion: link.reorderPerMillion,
   cut: link.cut,
+  hasOwnTiming: link.hasOwnTiming,
   lastArrival: link.lastArrival,
   rng: { a: link.rng.a, b: link.rng.b, c: link.rng.c, d: link.rng.d },
 });
@@ -110,16 +114,30 @@ export class Network {
   #flights = new Heap(byKey);
   holds: Hold[] = [];
   held: Held[] = [];
-  readonly #latency: Micros;
-  readonly #jitter: Micros;
+  readonly #timing: Timing;
+  #geography: Geography = { labels: {}, distances: [] };
 
-  constructor(
-    seed: number,
-    { latency, jitter }: { readonly latency: Micros; readonly jitter: Micros },
-  ) {
+  constructor(seed: number, timing: Timing) {
     this.#seed = seed;
-    this.#latency = latency;
-    this.#jitter = jitter;
+    this.#timing = timing;
+  }
+
+  get geography(): Geography {
+    return this.#geography;
+  }
+
+  /** Messages in flight keep their times of arrival. */
+  set geography(geography: Geography) {
+    if (geography === this.#geography) return;
+    this.#geography = geography;
+    this.#lookahead = null;
+    for (const [to, { links }] of this.#receivers)
+      for (const [from, link] of links)
+        if (!link.hasOwnTiming) Object.assign(link, this.usualTiming(from, to));
+  }
+
+  usualTiming(from: NodeId, to: NodeId): Timing {
+    return linkTiming(this.#geography, from, to) ?? this.#timing;
   }
 
   /** The link, to be read or changed at once. */
@@ -131,13 +149,15 @@ export class Network {
   #link(from: NodeId, to: NodeId): Link {
     let link = this.#receiver(to).links.get(from);
     if (link === undefined) {
+      const { latency, jitter } = this.usualTiming(from, to);
       link = {
-        latency: this.#latency,
-        jitter: this.#jitter,
+        latency,
+        jitter,
         lossPerMillion: 0,
         duplicatePerMillion: 0,
         reorderPerMillion: 0,
         cut: false,
+        hasOwnTiming: false,
         lastArrival: 0,
         rng: this.#newRng(from, to),
       };
@@ -160,7 +180,10 @@ export class Network {
   /** The smallest latency that any link can draw. */
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
-    let least = this.#latency - this.#jitter;
+    let least = this.#timing.latency - this.#timing.jitter;
+    // A link is made by its first message, and a store can move within a window, so unused distances count too.
+    for (const { timing } of this.#geography.distances)
+      if (timing !== null) least = Math.min(least, timing.latency - timing.jitter);
     for (const { links } of this.#receivers.values())
       for (const link of links.values()) least = Math.min(least, link.latency - link.jitter);
     return (this.#lookahead = least);
@@ -287,6 +310,7 @@ export class Network {
   save(): Plain {
     return clonePlain({
       seed: this.#seed,
+      geography: this.#geography,
       receivers: [...this.#receivers].map(([to, { count, links }]) => [to, count, [...links]]),
       flights: this.#flights.sorted(),
       holds: this.holds,
@@ -298,6 +322,7 @@ export class Network {
   load(saved: Plain): void {
     const state = saved as unknown as {
       seed: number;
+      geography: Geography;
       receivers: [NodeId, number, [NodeId, Link][]][];
       flights: Flight[];
       holds: Hold[];
@@ -305,6 +330,7 @@ export class Network {
     };
     this.#lookahead = null;
     this.#seed = state.seed;
+    this.#geography = state.geography;
     this.#receivers.clear();
     for (const [to, count, links] of state.receivers)
       this.#receivers.set(to, {

@@ -10,6 +10,7 @@ import { isBefore, type InputKey } from './key.ts';
 import { isFor, mergeResult, takeDown } from './record-step.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
+import { withLabels } from './geography.ts';
 
 /**
  * Nodes whose hosts died before they took the command. Only a recording contains this. If several nodes take a command, the
@@ -33,6 +34,9 @@ type Death = Extract<SimEvent, { type: 'node/killed' }>['why'];
 
 /** A new life from the node's disk. */
 export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId): Promise<void> {
+  const { labels, distances } = sim.network.geography;
+  // A store tells PD its labels at each start. Where zones have distances, its first labels would move it back.
+  if (distances.length > 0) node.labels = labels[node.id] ?? [];
   node.incarnation += 1;
   node.host = await sim.hosts.start(sim.bootOf(node));
   node.status = 'up';
@@ -96,6 +100,7 @@ export async function joinNode(
 ): Promise<void> {
   const node = newWorldNode(id, labels);
   sim.addNode(node);
+  sim.network.geography = withLabels(sim.network.geography, id, labels);
   sim.emit({ type: 'node/joined', node: id, labels }, cause);
   await restartNode(sim, node, cause);
 }

@@ -9,6 +9,7 @@ import { isStreamed, type Flight } from './network.ts';
 import type { RecordId } from './record-id.ts';
 import type { NodeStatus } from './commands/refusing.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
+import { withStore } from './geography.ts';
 
 /** Arrivals that a paused node keeps waiting; more are lost. (determinism.md#pauses) */
 const WAITING_MAX = 10_000;
@@ -30,7 +31,7 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   if (durable !== null) journal.append(at, { node: from, n: n++ }, cause, durable);
   for (let i = 0; i < events.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, events[i]!);
-  if (events.length > 0 && isPdNode(from)) notePdLeader(sim, node, events);
+  if (events.length > 0 && isPdNode(from)) followPd(sim, node, events);
   for (let i = 0; i < started.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, started[i]!);
   for (let i = 0; i < messages.length; i++) {
@@ -47,9 +48,12 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   }
 }
 
-/** Commands for PD go to its leader, so the simulation follows who that is. */
-function notePdLeader(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
-  for (const { type } of events) {
+/** Commands for PD go to its leader, and its labels say where the stores are, so the simulation follows both. */
+function followPd(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
+  for (const event of events) {
+    const { type } = event;
+    if (type === 'pd/store-changed')
+      sim.network.geography = withStore(sim.network.geography, event.store);
     if (type === 'pd/stepped-down') node.leadsPd = false;
     if (type === 'pd/became-leader')
       for (const each of sim.nodes.values()) each.leadsPd = each === node;

@@ -20,12 +20,13 @@ import { Network, type Flight } from './network.ts';
 import { sameId, WORLD, type RecordId } from './record-id.ts';
 import type { NodeStatus, NodeStatuses, Refusing } from './commands/refusing.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
+import { spreadOver, type Geography } from './geography.ts';
 
 /** A node as the conductor sees it: its status, its host, its waiting inputs, and when it acts next. */
 export interface WorldNode {
   readonly id: NodeId;
-  /** A store's location labels. */
-  readonly labels: readonly StoreLabel[];
+  /** The location labels that the node itself knows. */
+  labels: readonly StoreLabel[];
   status: NodeStatus;
   host: NodeHost | null;
   /** Lives so far, and the disk that it has. */
@@ -109,8 +110,9 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       latency: microsOf(settings['network.latency']),
       jitter: microsOf(settings['network.jitter']),
     });
-    const joined = new Map(options.cluster.joined);
-    this.setNodes(nodesOfCluster(options.cluster).map((id) => newWorldNode(id, joined.get(id))));
+    this.network.geography = firstGeography(options.cluster);
+    const { labels } = this.network.geography;
+    this.setNodes(nodesOfCluster(options.cluster).map((id) => newWorldNode(id, labels[id])));
   }
 
   /** A record of the world's own. */
@@ -183,6 +185,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       edition: this.edition,
       anyHeld: network.held.length + network.holds.length > 0,
       holds: network.holds,
+      geography: network.geography,
       message(id) {
         const held = network.held.find((each) => sameId(each.flight.sent, id));
         const flight =
@@ -250,4 +253,13 @@ export function nodesOfCluster(
   nodes.push(...pdNodes(cluster.settings['pd.members']));
   for (let client = 1; client <= cluster.clients; client++) nodes.push(interned(`c${client}`));
   return nodes;
+}
+
+export function firstGeography(cluster: ClusterConfig): Geography {
+  const zones = cluster.settings['network.zones'] ?? 1;
+  if (cluster.geography !== undefined) return cluster.geography;
+  const joined = Object.fromEntries(cluster.joined ?? []);
+  return zones === 1
+    ? { labels: joined, distances: [] }
+    : spreadOver(zones, nodesOfCluster(cluster));
 }

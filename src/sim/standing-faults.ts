@@ -9,6 +9,7 @@ import type { Link } from './network.ts';
 import { bootNode } from './node-lifecycle.ts';
 import type { Recording } from './recording.ts';
 import { Simulation, type WorldNode } from './simulation.ts';
+import { geographyAfter } from './cluster-after.ts';
 
 /** Commands whose effect outlasts a power cut. Pauses and held messages do not. */
 const LASTING: ReadonlySet<Command['type']> = new Set([
@@ -46,10 +47,13 @@ export async function standingFaults({
   const sound = new Simulation<Command>(start);
   for (const node of sim.nodes.values()) await bootNode(sim, node, sim.nextWorldRecord());
   for (const { command } of commands) {
+    sim.network.geography = geographyAfter(sim.network.geography, command);
     if (!LASTING.has(command.type)) continue;
     await giveCommand(sim, command.type === 'crash' ? { ...command, kept: null } : command);
     sim.journal.take();
   }
+  // Distance is not a fault: the next cluster has it in its configuration.
+  sound.network.geography = sim.network.geography;
   const nodes = [...sim.nodes.values()];
   const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
   const rules = new Set([...sound.broken, ...sim.broken]);

@@ -113,6 +113,7 @@ export const SETTINGS = {
   'client.max-backoff': ms([20000, 40000], [100, 3_600_000]),
   'network.latency': ms([30, 1], [1, 10_000]),
   'network.jitter': ms([10, 0], [0, 10_000]),
+  'network.zones': count([1, 1], [1, 3]),
   'disk.fsync': ms([10, 1], [1, 60_000]),
   'disk.fsync-jitter': ms([2, 0], [0, 60_000]),
 } as const satisfies Record<string, Setting>;

@@ -62,7 +62,8 @@ const labelWord = (longest: number) =>
     ),
     v.maxLength(longest, () => t('can have at most {longest} characters', { longest })),
   );
-export const label = v.strictObject({ key: labelWord(31), value: labelWord(63) });
+export const labelValue = labelWord(63);
+export const label = v.strictObject({ key: labelWord(31), value: labelValue });
 export const labels = listOf(label, 16);
 
 /** The place of an input in the order of all inputs. */

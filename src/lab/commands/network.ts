@@ -7,7 +7,7 @@ import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { decimal, printDuration } from '../syntax/print-duration.ts';
-import { count, node, whole } from './atoms.ts';
+import { count, node, whole, labelValue } from './atoms.ts';
 import { entry, type Table } from './table.ts';
 
 const perMillion = whole(0, 1_000_000);
@@ -19,6 +19,12 @@ const kind = v.nullable(
     v.maxLength(60, () => t('can have at most 60 characters')),
   ),
 );
+
+export const distance = {
+  a: labelValue,
+  b: labelValue,
+  timing: v.nullable(v.strictObject({ latency: count, jitter: count })),
+};
 
 const printShare = (share: number): string => `${decimal(share, 10_000)}%`;
 const printId = (id: RecordId): string => `${id.node}#${id.n}`;
@@ -48,6 +54,10 @@ export const network: Table<Command, NetworkCommand['type']> = {
     ({ a, b, latency, jitter }) =>
       `latency ${a} ${b} ${printDuration(latency)}${printJitter(jitter)}`,
   ),
+  distance: entry(distance, ({ a, b, timing }) => {
+    const time = timing && `${printDuration(timing.latency)}${printJitter(timing.jitter)}`;
+    return `latency zone=${a} zone=${b} ${time ?? 'default'}`;
+  }),
   lag: entry(
     { node, latency: count },
     (command) => `lag ${command.node} ${printDuration(command.latency)}`,

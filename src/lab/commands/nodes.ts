@@ -43,6 +43,10 @@ export const nodes: Table<Command, NodesCommand['type']> = {
     { node, labels, missed },
     (command) => `join ${command.node}${printLabels(command.labels)}`,
   ),
+  label: entry(
+    { node, labels, missed },
+    (command) => `store label ${command.node}${printLabels(command.labels) || ' none'}`,
+  ),
   disk: entry(
     { node, fault: fault.schema },
     (command) => `disk ${command.node} ${fault.line(command.fault, null)}`,

@@ -192,7 +192,7 @@ export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
   'client/region-cached': {type:0,region:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},leader:{id:0,storeId:0,role:0}},
   'client/region-invalidated': {type:0,regionId:0,reason:0},
   'client/op-ended': {type:0,op:0,request:null,outcome:{status:0,result:{type:0,value:0,pairs:[null],keys:[0],succeeded:0,previous:0,name:0,startTs:0,commitTs:0,path:0,values:[null],safePoint:0,deleted:0,balances:[null]},why:null}},
-  'world/started': {type:0,seed:0,cluster:{stores:0,clients:0,settings:null,joined:[null],begins:0,destroyedKeys:{from:0,to:0},broken:[0],accounts:[0],program:{client:0,origin:0,firstReserved:0}}},
+  'world/started': {type:0,seed:0,cluster:{stores:0,clients:0,settings:null,joined:[null],geography:{labels:null,distances:[null]},begins:0,destroyedKeys:{from:0,to:0},broken:[0],accounts:[0],program:{client:0,origin:0,firstReserved:0}}},
   'node/booted': {type:0,node:0,incarnation:0,digest:0},
   'node/killed': {type:0,node:0,why:0},
   'node/joined': {type:0,node:0,labels:[{key:0,value:0}]},

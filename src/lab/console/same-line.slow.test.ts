@@ -95,6 +95,8 @@ test('every command that people can give has a row', async () => {
     campaign: true,
     admin: true,
     lag: true,
+    distance: true,
+    label: true,
     pd: true,
     join: true,
     load: true,

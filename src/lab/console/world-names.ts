@@ -5,6 +5,7 @@ import { nextTransaction } from '../../projections/cluster/questions.ts';
 import { timestampAt } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Names } from '../syntax/line-args.ts';
+import { nodesIn, zoneNames } from '../../projections/cluster/zone.ts';
 
 export function namesIn(world: World): Omit<Names, 'value'> {
   const nodes = Object.values(world.nodes);
@@ -13,6 +14,7 @@ export function namesIn(world: World): Omit<Names, 'value'> {
     running: nodes.filter(({ status }) => status === 'up').map(({ id }) => id),
     pd: pdNode(world),
     regions: Object.keys(world.regions).map(Number),
+    zones: () => new Map(zoneNames(world).map((zone) => [zone, nodesIn(world, zone)])),
     nextTransaction: () => nextTransaction(world),
     timestamp: (position) => timestampAt(world.transactions, position),
   };

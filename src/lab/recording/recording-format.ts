@@ -30,6 +30,9 @@ import { edition, rule } from '../commands/settings.ts';
 import { problemWords } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
 import type { RefusalKind, Refused } from '../verbs/refusals.ts';
+import { distance } from '../commands/network.ts';
+import { DISTANCES_MAX } from '../../sim/geography.ts';
+import { latencyProblem } from '../../sim/commands/network.ts';
 
 /** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
 const LONGEST = 256 * 1024 * 1024;
@@ -172,11 +175,25 @@ function settingsWords(given: unknown): string | null {
 /** Every field that the type has, the optional ones too: one that is left out does not compile. */
 type FieldsOf<T> = { readonly [Name in keyof T]-?: v.GenericSchema };
 
+const possibleDistance = v.pipe(
+  v.strictObject(distance),
+  v.check(
+    ({ timing }) => timing === null || latencyProblem(timing.latency, timing.jitter) === null,
+    () => t('must have a latency of at most 60 s, and at least 1 ms more than its jitter'),
+  ),
+);
+
 const cluster = v.strictObject({
   stores: whole(1, STORES_AT_START),
   clients: whole(1, CLIENTS_MAX),
   joined: v.exactOptional(listOf(v.strictTuple([node, labels]), STORE_NUMBER_MAX)),
   settings,
+  geography: v.exactOptional(
+    v.strictObject({
+      labels: v.record(node, labels),
+      distances: listOf(possibleDistance, DISTANCES_MAX),
+    }),
+  ),
   begins: v.exactOptional(time),
   destroyedKeys: v.exactOptional(v.strictObject({ from: bytes, to: bytes })),
   broken: v.exactOptional(listOf(rule, 100)),

@@ -33,6 +33,7 @@ export const ARGUMENT_NAMES = {
   label: () => t('label'),
   'label-value': () => t('label value'),
   labels: () => t('labels'),
+  zone: () => t('zone'),
   'last-key': () => t('last key'),
   limit: () => t('limit'),
   'link-property': () => t('link property'),

@@ -25,6 +25,8 @@ export interface Names {
   /** The member that `pd` means. The default is the first. */
   readonly pd?: NodeId;
   readonly regions: readonly number[];
+  /** Lists the nodes of each zone. */
+  zones?(): ReadonlyMap<string, readonly NodeId[]>;
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): { readonly text: string } | { readonly problem: string };
 }

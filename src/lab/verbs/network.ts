@@ -7,13 +7,21 @@ import type { Hold } from '../../sim/network.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { nodeOf, regionOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
-import { anyNode, does, type Action, type Verb } from './verb.ts';
+import { anyNode, does, looks, type Action, type Verb } from './verb.ts';
+import { LABEL } from './pd.ts';
+import type { Timing } from '../../sim/geography.ts';
+import { zonesText } from '../../projections/cluster/zone-words.ts';
 
 export const NETWORK_VERBS: readonly Verb[] = [
   {
     usage: 'partition NODE,NODE|NODE,NODE [--oneway]',
     what: () =>
-      t('Cuts all links between the sides. With --oneway, only what the first side sends is lost.'),
+      paragraph([
+        t(
+          'Cuts all links between the sides. With --oneway, only what the first side sends is lost.',
+        ),
+        t('zone=east stands for all nodes in that zone.'),
+      ]),
     example: 'partition s1|s2,s3',
     read: partition,
   },
@@ -43,24 +51,28 @@ export const NETWORK_VERBS: readonly Verb[] = [
     read: (args) => does({ type: 'mend', from: anyNode(args), to: anyNode(args) }),
   },
   {
-    usage: 'latency NODE NODE DURATION [jitter DURATION]',
+    usage:
+      'latency NODE NODE DURATION [jitter DURATION] | latency zone=ZONE zone=ZONE DURATION|default [jitter DURATION]',
     what: () =>
-      t(
-        'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
-      ),
+      paragraph([
+        t(
+          'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
+        ),
+        t(
+          'Between two zones, or within one, it applies to every link without a latency of its own.',
+        ),
+      ]),
     example: 'latency s1 s2 40ms jitter 5ms',
-    read: (args) => {
-      const a = anyNode(args);
-      const b = anyNode(args);
-      const latency = args.duration();
-      return does({
-        type: 'latency',
-        a,
-        b,
-        latency,
-        jitter: args.has('jitter') ? args.duration() : 0,
-      });
-    },
+    read: (args) =>
+      isZoneNext(args)
+        ? distance(args)
+        : does({ type: 'latency', a: anyNode(args), b: anyNode(args), ...timing(args) }),
+  },
+  {
+    usage: 'zones',
+    what: () => t('Lists the nodes in each zone, and the latencies between zones.'),
+    example: 'zones',
+    read: () => looks(zonesText, null),
   },
   {
     usage: 'lag NODE DURATION',
@@ -90,6 +102,55 @@ export const NETWORK_VERBS: readonly Verb[] = [
   },
 ];
 
+const timing = (args: Args): Timing => ({
+  latency: args.duration(),
+  jitter: args.has('jitter') ? args.duration() : 0,
+});
+
+const zonesOf = ({ names }: Args): string[] => [...(names.zones?.().keys() ?? [])];
+
+/** A zone that has nodes needs no `zone=`, unless its name could mean a node. */
+function zoneNamed(word: string, args: Args): string | null {
+  const [, key, value = null] = LABEL.exec(word) ?? [];
+  if (key?.toLowerCase() === 'zone') return value;
+  if (/^(?:leader|pd|(?:s|c|pd)?\d+)$/i.test(word)) return null;
+  return zonesOf(args).find((zone) => zone.toLowerCase() === word.toLowerCase()) ?? null;
+}
+
+function isZoneNext(args: Args): boolean {
+  const word = args.peek() ?? '';
+  return word.includes('=') || zoneNamed(word, args) !== null;
+}
+
+function takeZone(args: Args): string {
+  const token = args.take('zone', {
+    type: 'words',
+    words: zonesOf(args).map((zone) => `zone=${zone}`),
+  });
+  const zone = zoneNamed(token.text, args);
+  if (zone !== null) return zone;
+  throw new LineProblem(
+    t('`{word}` is not a zone. Write it like zone=east.', { word: token.text }),
+    token,
+  );
+}
+
+const emptyZone = (zone: string): string =>
+  t('No node is in zone {zone} yet. To put one there: store label s1 zone={zone}', { zone });
+
+function distance(args: Args): Action {
+  const a = takeZone(args);
+  const b = takeZone(args);
+  const action = does({
+    type: 'distance',
+    a,
+    b,
+    timing: args.has('default') ? null : timing(args),
+  });
+  const empty = [a, b].find((zone) => !zonesOf(args).includes(zone));
+  return empty === undefined ? action : { ...action, note: emptyZone(empty) };
+}
+
 function partition(args: Args): Action {
   const oneWay = args.flag('oneway');
   const rest = args.rest({ type: 'node', kinds: ['store', 'pd', 'client'], many: true });
@@ -98,8 +159,13 @@ function partition(args: Args): Action {
   const groups: NodeId[][] = [[]];
   const left = rest.flatMap(pieces);
   for (let piece = left.shift(); piece !== undefined; piece = left.shift()) {
+    const zone = zoneNamed(piece.text, args);
     if (piece.text === '|') groups.push([]);
-    else if (piece.text !== ',') {
+    else if (zone !== null) {
+      const nodes = args.names.zones?.().get(zone);
+      if (nodes === undefined) throw new LineProblem(emptyZone(zone), piece);
+      groups.at(-1)?.push(...nodes);
+    } else if (piece.text !== ',') {
       // `leader of r2`
       const [, of] = left[0]?.text === 'of' ? left.splice(0, 2) : [];
       const region = of === undefined ? 1 : regionOf(of, args.names);

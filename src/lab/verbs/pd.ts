@@ -45,12 +45,13 @@ import { asks, knows, storeOf } from './pd-answers.ts';
 import { storeLimit } from './pd-config.ts';
 import { operator, scheduler } from './pd-operators.ts';
 import { does, looks, type Action, type Verb } from './verb.ts';
+import { labeling } from '../../projections/commands/labels.ts';
 
 export const PD_VERBS: readonly Verb[] = [
   {
     aliases: ['stores'],
     usage:
-      'store [STORE] | store check STATE | store delete|cancel-delete STORE | store label STORE NAME=VALUE… | store limit [STORE|all RATE|none [add-peer|remove-peer]]',
+      'store [STORE] | store check STATE | store delete|cancel-delete STORE | store label STORE NAME=VALUE… | store label CLIENT|PD NAME=VALUE…|none | store limit [STORE|all RATE|none [add-peer|remove-peer]]',
     what: () =>
       t(
         'Shows what PD knows about stores. With delete, PD moves everything off a store; cancel-delete keeps it; label says where it is; limit is how many replicas a minute PD may add to it or remove.',
@@ -114,7 +115,7 @@ export const PD_VERBS: readonly Verb[] = [
   },
   {
     aliases: ['scale-out'],
-    usage: 'join STORE [NAME=VALUE…] | join CLIENT',
+    usage: 'join STORE|CLIENT [NAME=VALUE…]',
     what: () =>
       t(
         'Adds a store with an empty disk, or a client. PD then moves replicas to the store. Labels say where it is.',
@@ -192,13 +193,7 @@ const STATES = ['up', 'offline', 'tombstone', 'disconnected', 'down'] as const;
 function store(args: Args): Action {
   if (args.has('delete')) return asks({ type: 'delete-store', store: storeOf(args) });
   if (args.has('cancel-delete')) return asks({ type: 'cancel-delete-store', store: storeOf(args) });
-  if (args.has('label')) {
-    const id = storeOf(args);
-    const place = args.place();
-    const found = /^[a-z][\w-]*$/.test(args.peek() ?? '') ? labelPairs(args) : labels(args);
-    if (found.length === 0) throw new LineProblem(t('Name a label: store label s1 zone=z1'), place);
-    return asks({ type: 'label-store', store: id, labels: found });
-  }
+  if (args.has('label')) return label(args);
   if (args.has('limit'))
     return args.done
       ? knows(args.isPdCtl ? storeLimitsJson : storeLimitsText, null)
@@ -216,6 +211,16 @@ function store(args: Args): Action {
   );
 }
 
+function label(args: Args): Action {
+  const isStore = !/^(?:c\d+|pd\d*)$/.test(args.peek() ?? '');
+  const node = args.node(isStore ? ['store'] : ['pd', 'client'], 'store');
+  if (!isStore && args.has('none')) return does(labeling(node, []));
+  const place = args.place();
+  const found = /^[a-z][\w-]*$/.test(args.peek() ?? '') ? labelPairs(args) : labels(args);
+  if (found.length === 0) throw new LineProblem(t('Name a label: store label s1 zone=z1'), place);
+  return does(labeling(node, found));
+}
+
 /** Explains a subcommand that pd-ctl has and Loom does not. */
 function absenceOf(word: string): string | null {
   if (word === 'weight')
@@ -227,7 +232,7 @@ function absenceOf(word: string): string | null {
     : null;
 }
 
-const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
+export const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
 
 /** The older form of pd-ctl: `zone z1`. */
 function labelPairs(args: Args): StoreLabel[] {

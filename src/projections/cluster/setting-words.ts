@@ -152,6 +152,8 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
   'client.rpc-timeout': () => t('How long a client waits for the answer to one request.'),
   'client.max-backoff': () =>
     t('How long a client waits between tries in total before it gives up.'),
+  'network.zones': () =>
+    t('How many zones a new cluster spreads its nodes over. With 1, they have no zone.'),
   'network.latency': () => t('The average latency of a link, one way.'),
   'network.jitter': () => t('How much the latency of a message can vary, up or down.'),
   'disk.fsync': () => t('How long a synced write takes.'),

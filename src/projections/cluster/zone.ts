@@ -1,7 +1,28 @@
-// The zone of a store, by the label that PD has for it.
+// The zones that nodes are in, and how long a message takes between them.
 
-import type { NodeId } from '../../tikv/ids.ts';
-import type { StableWorld } from '../state/world.ts';
+import { zoneIn, zoneTiming, type Timing } from '../../sim/geography.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { defaultTiming, type StableWorld } from '../state/world.ts';
 
-export const zoneOf = ({ pd, nodes }: StableWorld, store: NodeId): string | null =>
-  pd.stores[nodes[store]?.number ?? 0]?.labels.find(({ key }) => key === 'zone')?.value ?? null;
+export const zoneOf = (world: StableWorld, node: NodeId): string | null =>
+  zoneIn(world.geography, node);
+
+export const nodesIn = (world: StableWorld, zone: string | null): NodeId[] =>
+  Object.keys(world.nodes).filter((node) => zoneOf(world, node) === zone);
+
+/** The zones come in the order of their first nodes. */
+export const zoneNames = (world: StableWorld): string[] => [
+  ...new Set(Object.keys(world.nodes).flatMap((node) => zoneOf(world, node) ?? [])),
+];
+
+export const timingBetween = (world: StableWorld, a: string | null, b: string | null): Timing =>
+  zoneTiming(world.geography, a, b) ?? defaultTiming(world);
+
+/** No message on a healthy link takes longer than this. */
+export function longestWay(world: StableWorld): Micros {
+  const zones = zoneNames(world);
+  const timings = zones.flatMap((a) => zones.map((b) => timingBetween(world, a, b)));
+  return Math.max(
+    ...[defaultTiming(world), ...timings].map(({ latency, jitter }) => latency + jitter),
+  );
+}

@@ -4,6 +4,7 @@ import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Irreversible } from '../state/timeline.ts';
 import { linkKey, type World } from '../state/world.ts';
+import { zoneTiming } from '../../sim/geography.ts';
 
 /** The commands that lead back, in order; or why there are none. Null: nobody would want to take it back. */
 type Back = readonly Command[] | Irreversible | null;
@@ -26,6 +27,7 @@ const INVERSES: {
   resume: ({ node }) => [{ type: 'pause', node }],
   destroy: ({ node }) => ({ type: 'disk-gone', node }),
   join: notTakenBack,
+  label: ({ type, node }, { geography }) => [{ type, node, labels: geography.labels[node] ?? [] }],
   disk: (command, { nodes: known }) => {
     const node = known[command.node];
     return node === undefined ? [] : [{ ...command, fault: node.diskFault }];
@@ -49,6 +51,9 @@ const INVERSES: {
       .filter(({ from, to, cut }) => cut && (node === null || from === node || to === node))
       .map(({ from, to }) => ({ type: 'cut', from, to })),
   latency: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
+  distance: ({ type, a, b }, { geography }) => [
+    { type, a, b, timing: zoneTiming(geography, a, b) },
+  ],
   lag: ({ node }, world) =>
     Object.keys(world.nodes)
       .filter((other) => other !== node)

@@ -8,6 +8,7 @@ import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
 import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
+import { timingWords, zonePair } from '../cluster/zone-words.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {
   partition: {
@@ -76,6 +77,21 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return fault([a, b], parts);
     },
     mark: ({ a, b }, world) => breaks(t('slow {link}', { link: bothWays(world, a, b) })),
+  },
+  distance: {
+    line: ({ a, b, timing }, { actor }) => {
+      const zones = zonePair(a, b);
+      const parts =
+        timing === null
+          ? rich('<strong>{actor} reset the latency</strong> {zones}', { actor, zones })
+          : rich('<strong>{actor} set the latency {zones} to {time}</strong>', {
+              actor,
+              zones,
+              time: timingWords(timing),
+            });
+      return mending('start', [], parts);
+    },
+    mark: ({ a, b }) => asks(t('latency {zones}', { zones: zonePair(a, b) })),
   },
   lag: {
     line: ({ node, latency }, told) =>

@@ -96,6 +96,20 @@ export const nodes: WordsTable<NodesCommand['type']> = {
     },
     mark: ({ node }, world) => asks(t('join {node}', { node: nameIn(world, node) })),
   },
+  label: {
+    line: ({ node, labels }, told) => {
+      const facts = { actor: told.actor, node: nameIn(told, node) };
+      const parts =
+        labels.length === 0
+          ? rich('<strong>{actor} removed the labels of {node}</strong>', facts)
+          : rich('<strong>{actor} labeled {node}</strong> with {labels}', {
+              ...facts,
+              labels: labelsWords(labels),
+            });
+      return mending('start', [node], parts);
+    },
+    mark: ({ node }, world) => asks(t('label {store}', { store: nameIn(world, node) })),
+  },
   disk: {
     line: ({ node, fault: given }, told) => diskLine(node, given, told),
     mark: ({ node, fault: given }, world) =>

@@ -112,7 +112,14 @@ const WORDS: Table = {
     t('{node} cannot join.', { node: nameOf(node) }),
     t('Stores and clients can.'),
   ],
-  'client-labels': () => [t('Only stores have labels.')],
+  'labeled-by-pd': ({ node }) => [
+    t('PD keeps the labels of stores. Use: store label {node} zone=z1', { node }),
+  ],
+  'too-many-distances': ({ most }) => [
+    t('A cluster has at most {most} distances between zones. Set one back to default first.', {
+      most,
+    }),
+  ],
   'too-many-clients': ({ most }) => [t('A cluster has at most {most} clients.', { most })],
   'client-out-of-turn': ({ next }) => [
     t('Clients are numbered in turn.'),

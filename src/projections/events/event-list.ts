@@ -2,11 +2,10 @@
 // that one step sent to several stores are one line.
 
 import { rich, t, type Part } from '../../language/translate.ts';
-import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { heartbeatDue, storesOf } from '../cluster/questions.ts';
-import { linkKey, type World } from '../state/world.ts';
+import { linkKey, newLink, type World } from '../state/world.ts';
 import type { EventLine, Sending } from '../wording/event-line.ts';
 import { explain } from './all.ts';
 import { sendingParts } from './network.ts';
@@ -133,11 +132,12 @@ function isBeat({ event }: JournalRecord): boolean {
   );
 }
 
-/** True where a link takes longer than the cluster's settings say: one that is only quicker is not slow. */
+/** True where a link takes longer than the cluster's settings and zones say: one that is only quicker is not slow. */
 function isSlow(world: World, key: string): boolean {
   const link = world.links[key];
-  const usual = world.settings['network.latency'] + world.settings['network.jitter'];
-  return link !== undefined && link.latency + link.jitter > microsOf(usual);
+  if (link?.changed !== true) return false;
+  const usual = newLink(world, link.from, link.to);
+  return link.latency + link.jitter > usual.latency + usual.jitter;
 }
 
 function listBeat(list: EventList, world: World, record: JournalRecord): void {

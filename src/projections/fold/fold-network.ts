@@ -20,6 +20,7 @@ import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write
 import { isAlive } from '../cluster/questions.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
+import { sameTiming, type Geography } from '../../sim/geography.ts';
 
 type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
 type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
@@ -51,7 +52,9 @@ export function foldNetwork(world: World, at: Micros, id: RecordId, event: Netwo
     }
     case 'network/link-set': {
       const { type: _, ...qualities } = event;
-      markChanged(world, Object.assign(linkOf(world, event.from, event.to), qualities));
+      const link = Object.assign(linkOf(world, event.from, event.to), qualities);
+      link.hasOwnTiming = !sameTiming(link, newLink(world, link.from, link.to));
+      retime(world, link);
     }
   }
 }
@@ -65,11 +68,17 @@ function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {
   return own(world, links, key);
 }
 
-function markChanged(world: World, link: Own<LinkState>): void {
+function retime(world: World, link: Own<LinkState>): void {
   const usual = newLink(world, link.from, link.to);
-  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
-  const unfaithful = lossPerMillion + duplicatePerMillion + reorderPerMillion > 0;
-  link.changed = latency !== usual.latency || jitter !== usual.jitter || unfaithful;
+  if (!link.hasOwnTiming) Object.assign(link, { latency: usual.latency, jitter: usual.jitter });
+  const unfaithful = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
+  link.changed = !sameTiming(link, usual) || unfaithful;
+}
+
+export function foldGeography(world: Own<World>, geography: Geography): void {
+  if (geography === world.geography) return;
+  world.geography = geography;
+  for (const { from, to } of Object.values(world.links)) retime(world, linkOf(world, from, to));
 }
 
 function send(world: World, at: Micros, id: RecordId, event: Sent): void {

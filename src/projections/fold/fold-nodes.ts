@@ -1,7 +1,7 @@
 // The life of nodes and their disks.
 
 import { withFields } from '../../base/plain.ts';
-import { nodesOfCluster } from '../../sim/simulation.ts';
+import { nodesOfCluster, firstGeography } from '../../sim/simulation.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
@@ -28,6 +28,7 @@ export function foldStarted(world: Own<World>, at: Micros, event: Started): void
   const { seed, cluster } = event;
   world.seed = seed;
   world.cluster = cluster;
+  world.geography = firstGeography(cluster);
   world.settings = settingsFrom(cluster.settings);
   world.broken = [...(cluster.broken ?? [])];
   for (const id of nodesOfCluster(cluster)) addNode(world, id, at);

@@ -30,7 +30,7 @@ import {
   noteSplit,
 } from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
-import { foldHolds, foldNetwork } from './fold-network.ts';
+import { foldHolds, foldNetwork, foldGeography } from './fold-network.ts';
 import {
   foldLateRefusal,
   foldOrder,
@@ -52,6 +52,8 @@ import { own, type Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/written-rules.ts';
+import { geographyAfter } from '../../sim/cluster-after.ts';
+import { withStore } from '../../sim/geography.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
@@ -81,6 +83,8 @@ function foldCommand(
   markFault(world, at, command, mark);
   foldRules(world, command);
   foldHolds(world, command);
+  // PD may refuse a store's labels, so a store moves only with PD's event.
+  if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));
   if (mark !== undefined && command.type === 'request' && op !== null)
     foldMarked(world, op, command.request, mark);
 }
@@ -329,7 +333,10 @@ const FOLDS: {
   'txn/prewrite-rejected': inKeys,
 
   'pd/bootstrapped': inPd,
-  'pd/store-changed': inPd,
+  'pd/store-changed': (world, at, id, event) => {
+    inPd(world, at, id, event);
+    foldGeography(world, withStore(world.geography, event.store));
+  },
   'pd/store-measured': inPd,
   'pd/region-learned': inPd,
   'pd/region-measured': inPd,

@@ -56,6 +56,8 @@ export interface LinkState extends LinkQuality {
   readonly cutSince: Micros | null;
   /** Slower, more uneven or less faithful than the cluster's settings say. */
   readonly changed: boolean;
+  /** Its own timing wins over the distance between its zones. */
+  readonly hasOwnTiming: boolean;
   readonly sent: number;
   readonly delivered: number;
   readonly lost: number;

@@ -20,6 +20,7 @@ import type { Samples } from './samples.ts';
 import type { SnapshotRows, Stored } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { microsOf } from '../../tikv/config.ts';
+import { linkTiming, type Geography, type Timing } from '../../sim/geography.ts';
 
 export interface World {
   /** The instant of the newest folded record. The screen may show a later one: selectors take the instant shown. */
@@ -47,6 +48,8 @@ export interface World {
   readonly snapshots: readonly SnapshotRows[];
   readonly pd: PdState;
   readonly clients: Readonly<Record<NodeId, ClientState>>;
+  /** Each node's labels, and the distances between zones. */
+  readonly geography: Geography;
   /** By `linkKey`; both directions of each pair of nodes. */
   readonly links: Readonly<Record<string, LinkState>>;
   /** Messages under way, oldest first. */
@@ -97,6 +100,7 @@ export function newWorld(): World {
     snapshots: [],
     pd: newPdState(),
     clients: {},
+    geography: { labels: {}, distances: [] },
     links: {},
     flights: [],
     losses: [],
@@ -112,15 +116,23 @@ export function newWorld(): World {
   };
 }
 
-/** A link as the cluster's settings make it. */
+/** A link has this timing unless it, or the distance between its zones, was set. */
+export const defaultTiming = ({ settings }: StableWorld): Timing => ({
+  latency: microsOf(settings['network.latency']),
+  jitter: microsOf(settings['network.jitter']),
+});
+
+/** A link as the cluster's settings and zones make it. */
 export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
+  const { latency, jitter } = linkTiming(world.geography, from, to) ?? defaultTiming(world);
   return {
     from,
     to,
     cut: false,
     cutSince: null,
-    latency: microsOf(world.settings['network.latency']),
-    jitter: microsOf(world.settings['network.jitter']),
+    latency,
+    jitter,
+    hasOwnTiming: false,
     lossPerMillion: 0,
     duplicatePerMillion: 0,
     reorderPerMillion: 0,

@@ -61,6 +61,7 @@ import { routeGaps } from './routes.ts';
 import { settingAt } from './settings.ts';
 import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
 import { commandOf, isFault } from './suspects.ts';
+import { longestWay } from '../cluster/zone.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -138,8 +139,8 @@ function explained(asked: Asked, course: Course): Journey {
 
 /** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
 function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
-  const usual = settingAt(asked, isDisk ? 'disk.fsync' : 'network.latency', at);
-  return microsOf(usual + settingAt(asked, isDisk ? 'disk.fsync-jitter' : 'network.jitter', at));
+  if (!isDisk) return longestWay(asked.world);
+  return microsOf(settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at));
 }
 
 /** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */

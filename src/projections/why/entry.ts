@@ -51,6 +51,7 @@ import { operationOfCall, requestOf } from './requests.ts';
 import { mentions } from './rule-causes.ts';
 import { whyOrdered } from './scheduling.ts';
 import { silenceWords } from './why-down.ts';
+import { longestWay } from '../cluster/zone.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
   const { region, index } = entry;
@@ -120,11 +121,11 @@ function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer
   const { world } = asked;
   const { appended } = historyOf(asked, entry, world.at);
   const leader = leaderOf(world, entry.region)?.store;
-  const trip = world.settings['network.latency'] + world.settings['network.jitter'];
+  const trip = longestWay(world);
   const sync = world.settings['disk.fsync'] + world.settings['disk.fsync-jitter'];
   const age = world.at - (appended?.at ?? 0);
   // A follower's write may have to wait for the one before it.
-  if (appended === null || leader !== appended.id.node || age > microsOf(2 * (trip + sync)))
+  if (appended === null || leader !== appended.id.node || age > 2 * (trip + microsOf(sync)))
     return { answer: explained(unexplained(asked, root.sentence), root.because) };
   const plain = t(
     'Nothing has gone wrong so far: {store} appended {entry} only {time} ago, and is waiting for a majority',

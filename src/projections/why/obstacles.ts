@@ -6,7 +6,6 @@ import type { DiskFault } from '../../sim/disk.ts';
 import type { LossReason } from '../../sim/event.ts';
 import { isHeldBy, kindOf, sameHold } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { givenAlone } from '../commands/given.ts';
@@ -25,6 +24,7 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { culpritOf } from '../rules/written-words.ts';
+import { newLink } from '../state/world.ts';
 
 /** A command in the words of the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
@@ -249,11 +249,11 @@ export function standingFaults(asked: Asked, way: Way): Cause[] {
   ];
 }
 
-/** A link counts as slow from this multiple of the cluster's latency on. */
+/** A link counts as slow from this multiple of its usual latency on. */
 const SLOW = 2;
 
 function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
-  const usual = microsOf(asked.world.settings['network.latency']);
+  const usual = newLink(asked.world, way.from, way.to).latency;
   const changes = during(asked, 'network/link-set', span, isOn(way)).map(({ at }) => at);
   return [
     ...new Set([span.from, ...changes].flatMap((at) => settingOf(asked, way, at, 'latency') ?? [])),

@@ -20,6 +20,7 @@ import type { Simulation } from '../simulation.ts';
 import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
+import { DISTANCES_MAX, sameTiming, withDistance, type Distance } from '../geography.ts';
 
 export type NetworkCommand =
   /** Cuts all links between different groups, both ways (or only from the first group to the others). */
@@ -40,6 +41,8 @@ export type NetworkCommand =
       readonly latency: Micros;
       readonly jitter: Micros;
     }
+  /** Sets the usual timing of all links between two zones, also for nodes that come later. */
+  | ({ readonly type: 'distance' } & Distance)
   /** The same latency on every link of a node. */
   | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
   /** The probability that a message on the link is lost, in parts per million, for both directions. */
@@ -114,6 +117,16 @@ export const network: CommandTable<NetworkCommand> = {
     carryOut: told((sim, { a, b, latency, jitter }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { latency, jitter }),
     ),
+  },
+  distance: {
+    nodes: () => [],
+    refusal: (distance, { geography }) =>
+      withDistance(geography, distance).distances.length > DISTANCES_MAX
+        ? { kind: 'too-many-distances', most: DISTANCES_MAX }
+        : distance.timing && latencyProblem(distance.timing.latency, distance.timing.jitter),
+    carryOut: told((sim, distance) => {
+      sim.network.geography = withDistance(sim.network.geography, distance);
+    }),
   },
   lag: {
     nodes: ({ node }) => [node],
@@ -233,7 +246,7 @@ function partitionProblem(groups: Of<'partition'>['groups']): Refusal | null {
 const linkProblem = (a: NodeId, b: NodeId): Refusal | null =>
   a === b ? { kind: 'link-to-itself', node: a } : null;
 
-function latencyProblem(latency: number, jitter: number): Refusal | null {
+export function latencyProblem(latency: number, jitter: number): Refusal | null {
   if (!Number.isSafeInteger(latency) || !Number.isSafeInteger(jitter) || jitter < 0)
     return { kind: 'bad-latency' };
   if (latency > 60_000_000) return { kind: 'latency-too-high' };
@@ -301,6 +314,7 @@ function setLink(
 ): void {
   const link = sim.network.link(from, to);
   Object.assign(link, properties);
+  link.hasOwnTiming = !sameTiming(link, sim.network.usualTiming(from, to));
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
   const set = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
   sim.emit({ type: 'network/link-set', from, to, ...set }, cause);

@@ -12,7 +12,7 @@ import {
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Usage } from '../../tikv/raftstore/message.ts';
-import { ask, commandKey, tellNode } from '../ask-node.ts';
+import { ask, commandKey, tellNode, tellNodes } from '../ask-node.ts';
 import { PPM_MAX, setClock } from '../clock.ts';
 import { CLIENTS_MAX, STORE_NUMBER_MAX, STORES_AT_ONCE } from '../cluster-config.ts';
 import { usageOn, type DiskFault } from '../disk.ts';
@@ -33,6 +33,7 @@ import type { Simulation, WorldNode } from '../simulation.ts';
 import type { Refusal } from './refusal.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
+import { withLabels } from '../geography.ts';
 
 export type NodesCommand =
   /** Power loss: memory is gone, and what was not synced; the rest of the disk stays. */
@@ -52,6 +53,13 @@ export type NodesCommand =
   /** A new store, with an empty disk and a number that no store had; or the next client. */
   | {
       readonly type: 'join';
+      readonly node: NodeId;
+      readonly labels: readonly StoreLabel[];
+      readonly missed?: Missed;
+    }
+  /** Says where a client or a member of PD is. Stores are labeled through PD. */
+  | {
+      readonly type: 'label';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
       readonly missed?: Missed;
@@ -114,8 +122,21 @@ export const nodes: CommandTable<NodesCommand> = {
   join: {
     // It is not there yet.
     nodes: () => [],
-    refusal: (command, { statuses }) => joinProblem(command, statuses),
+    refusal: (command, { statuses }) =>
+      joinProblem(command, statuses) ?? labelsProblem(command.labels),
     carryOut: told((sim, command, { cause }) => joinNode(sim, command, cause)),
+  },
+  label: {
+    nodes: ({ node }) => [node],
+    refusal: ({ node, labels }) =>
+      parseNodeId(node)?.kind === 'store' ? { kind: 'labeled-by-pd', node } : labelsProblem(labels),
+    async carryOut(sim, command) {
+      const { node, labels } = command;
+      sim.node(node).labels = labels;
+      sim.network.geography = withLabels(sim.network.geography, node, labels);
+      await tellNodes(sim, command, isPdNode(node) ? [] : [[node, { type: 'set-labels', labels }]]);
+      return null;
+    },
   },
   disk: {
     nodes: ({ node }) => [node],
@@ -208,20 +229,22 @@ function joinProblem(command: Of<'join'>, nodes: NodeStatuses): Refusal | null {
   const kind = parseNodeId(command.node)?.kind;
   if (kind === 'store') return storeJoinProblem(command, nodes);
   if (kind !== 'client') return { kind: 'cannot-join', node: command.node };
-  if (command.labels.length > 0) return { kind: 'client-labels' };
   const next = nextClient([...nodes.keys()]);
   if (next === null) return { kind: 'too-many-clients', most: CLIENTS_MAX };
   return command.node === next ? null : { kind: 'client-out-of-turn', next };
 }
 
-function storeJoinProblem({ node, labels }: Of<'join'>, nodes: NodeStatuses): Refusal | null {
+function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): Refusal | null {
   const number = parseNodeId(node)?.number ?? 0;
   const stores = storesAmong(nodes);
   if (nodes.has(node)) return { kind: 'store-number-taken', node, next: nextStore(stores) };
   if (number > STORE_NUMBER_MAX)
     return { kind: 'store-number-too-high', number, most: STORE_NUMBER_MAX };
   const present = stores.filter((id) => nodes.get(id) !== 'destroyed').length;
-  if (present >= STORES_AT_ONCE) return { kind: 'too-many-stores', most: STORES_AT_ONCE };
+  return present >= STORES_AT_ONCE ? { kind: 'too-many-stores', most: STORES_AT_ONCE } : null;
+}
+
+function labelsProblem(labels: readonly StoreLabel[]): Refusal | null {
   const keys = labels.map(({ key }) => key);
   const twice = keys.find((key, i) => keys.indexOf(key) !== i);
   return twice === undefined ? null : { kind: 'label-twice', label: twice };

@@ -22,7 +22,6 @@ export type Task =
 /** The kinds that need no further facts. */
 type Plain =
   | 'pd-disk-lost'
-  | 'client-labels'
   | 'bad-disk-delay'
   | 'bad-clock-offset'
   | 'bad-clock-drift'
@@ -52,6 +51,7 @@ type OfNode =
   | 'no-commit-steps'
   | 'member-disk-lost'
   | 'cannot-join'
+  | 'labeled-by-pd'
   | 'no-disk'
   | 'no-user-data'
   | 'on-two-sides'
@@ -87,7 +87,11 @@ export type Refusal =
     }
   | { readonly kind: 'client-out-of-turn'; readonly next: NodeId }
   | {
-      readonly kind: 'too-many-clients' | 'too-many-stores' | 'bad-load-rate';
+      readonly kind:
+        | 'too-many-clients'
+        | 'too-many-stores'
+        | 'too-many-distances'
+        | 'bad-load-rate';
       readonly most: number;
     }
   | { readonly kind: 'store-number-too-high'; readonly number: number; readonly most: number }

@@ -5,6 +5,7 @@ import type { Settings } from '../../tikv/config.ts';
 import type { Hold } from '../network.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Refusal, Task } from './refusal.ts';
+import type { Geography } from '../geography.ts';
 
 export type NodeStatus = 'up' | 'paused' | 'down' | 'destroyed';
 
@@ -20,6 +21,7 @@ export interface Refusing {
   readonly anyHeld: boolean;
   /** What is held as soon as it is sent. */
   readonly holds: readonly Hold[];
+  readonly geography: Geography;
   /** As commands have left them. */
   readonly settings: Settings;
   readonly broken: readonly string[];

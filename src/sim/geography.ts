@@ -1,0 +1,88 @@
+// Where the nodes are, and how long a message takes between their zones. The network and the fold both follow it with
+// these functions, so a move needs no event for each link.
+
+import { equalPlain } from '../base/plain.ts';
+import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
+import type { StoreInfo, StoreLabel } from '../tikv/pd/message.ts';
+
+/** A message takes `latency`, give or take `jitter`. */
+export interface Timing {
+  readonly latency: Micros;
+  readonly jitter: Micros;
+}
+
+/** It applies in both directions, and within a zone if `a` and `b` are the same. */
+export interface Distance {
+  readonly a: string;
+  readonly b: string;
+  /** Null leaves it to the cluster's settings. */
+  readonly timing: Timing | null;
+}
+
+export interface Geography {
+  readonly labels: Readonly<Record<NodeId, readonly StoreLabel[]>>;
+  readonly distances: readonly Distance[];
+}
+
+export const DISTANCES_MAX = 200;
+
+export const zoneIn = ({ labels }: Geography, node: NodeId): string | null =>
+  labels[node]?.find(({ key }) => key === 'zone')?.value ?? null;
+
+const spans = (distance: Distance, a: string | null, b: string | null): boolean =>
+  (distance.a === a && distance.b === b) || (distance.a === b && distance.b === a);
+
+export const zoneTiming = (
+  { distances }: Geography,
+  a: string | null,
+  b: string | null,
+): Timing | null => distances.find((distance) => spans(distance, a, b))?.timing ?? null;
+
+export const linkTiming = (geography: Geography, from: NodeId, to: NodeId): Timing | null =>
+  zoneTiming(geography, zoneIn(geography, from), zoneIn(geography, to));
+
+export const sameTiming = (a: Timing, b: Timing): boolean =>
+  a.latency === b.latency && a.jitter === b.jitter;
+
+export function withDistance(geography: Geography, { a, b, timing }: Distance): Geography {
+  const others = geography.distances.filter((distance) => !spans(distance, a, b));
+  return { ...geography, distances: timing === null ? others : [...others, { a, b, timing }] };
+}
+
+export const withLabels = (
+  geography: Geography,
+  node: NodeId,
+  labels: readonly StoreLabel[],
+): Geography =>
+  equalPlain(geography.labels[node] ?? [], labels)
+    ? geography
+    : { ...geography, labels: { ...geography.labels, [node]: labels } };
+
+/** A store is where PD's labels say. PD hears of a new store before it has its labels, so having none moves nothing. */
+export const withStore = (
+  geography: Geography,
+  { id, labels }: Pick<StoreInfo, 'id' | 'labels'>,
+): Geography => (labels.length === 0 ? geography : withLabels(geography, storeNode(id), labels));
+
+/** The zones of a new cluster lie on a line, each this far from the first. */
+const FIRST_ZONES = [
+  ['west', 0],
+  ['central', 20_000],
+  ['east', 80_000],
+] as const;
+const WITHIN_ZONE: Micros = 1000;
+
+/** The nodes of each kind take the zones in turn, so that the first Region has a replica in each. */
+export function spreadOver(count: number, nodes: readonly NodeId[]): Geography {
+  const zones = FIRST_ZONES.slice(0, count);
+  const labels = nodes.map((node) => {
+    const [value] = zones[((parseNodeId(node)?.number ?? 1) - 1) % count] ?? FIRST_ZONES[0];
+    return [node, [{ key: 'zone', value }]];
+  });
+  const distances = zones.flatMap(([a, here], i) =>
+    zones
+      .slice(i)
+      .map(([b, there]) => ({ a, b, timing: { latency: there - here || WITHIN_ZONE, jitter: 0 } })),
+  );
+  return { labels: Object.fromEntries(labels), distances };
+}
