@@ -103,6 +103,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
 const CHAPTERS: Record<string, number> = {
   node: 5,
   client: 4,
+  'resolved-ts': 4,
   pd: 3,
   txn: 3,
   raftstore: 2,

@@ -7,6 +7,7 @@ import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';
+import { SAFE_TS_RULES } from '../tikv/raftstore/safe-ts-rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 
 const KNOWN: ReadonlySet<string> = new Set([
@@ -21,6 +22,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...RECOVERY_RULES,
   ...Object.values(TXN_MUTATIONS),
   'txn/max-ts-synced',
+  ...SAFE_TS_RULES,
   ...CORRECTIONS,
 ]);
 

@@ -172,14 +172,18 @@ const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): F
 const ofEpoch = ({ confVer, version }: AllFields<Epoch, 'confVer version'>): FieldHash =>
   ofFields(int(N.confVer, confVer) + int(N.version, version));
 
-const ofContext = (c: AllFields<Context, 'regionId regionEpoch peer term read'>): FieldHash =>
-  ofFields(
-    int(N.regionId, c.regionId) +
-      mix(N.regionEpoch, ofEpoch(c.regionEpoch)) +
-      mix(N.peer, ofPeer(c.peer)) +
-      int(N.term, c.term) +
-      (c.read === undefined ? 0 : word(N.read, c.read)),
-  );
+const ofContext = (
+  c: AllFields<Context, 'regionId regionEpoch peer term read isUnchecked'>,
+): FieldHash =>
+  c.isUnchecked
+    ? ofPlain(c, 'context')
+    : ofFields(
+        int(N.regionId, c.regionId) +
+          mix(N.regionEpoch, ofEpoch(c.regionEpoch)) +
+          mix(N.peer, ofPeer(c.peer)) +
+          int(N.term, c.term) +
+          (c.read === undefined ? 0 : word(N.read, c.read)),
+      );
 
 const ofCall = (m: AllFields<Call, 'type id context request'>): FieldHash =>
   ofFields(

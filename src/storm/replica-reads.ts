@@ -19,7 +19,8 @@ export class ReplicaReads {
     if (
       event.type === 'client/op-started' &&
       'read' in event.request &&
-      event.request.read?.type === 'replica'
+      event.request.read?.type === 'replica' &&
+      event.request.read.store !== null
     )
       this.#wanted.set(`${node} ${event.op}`, event.request.read.store);
     if (event.type !== 'client/routed') return null;

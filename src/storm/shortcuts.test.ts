@@ -58,7 +58,10 @@ test('the shortcuts keep each optional field, even when it is the only one', () 
     isTombstone: true,
     mergeTarget: { id: 2, startKey: '', endKey: '', epoch: address.regionEpoch, peers: [] },
   });
-  const contexts = variants<RequestContext>({ ...address, peer, term: 0 }, { read: 'lease' });
+  const contexts = variants<RequestContext>(
+    { ...address, peer, term: 0 },
+    { read: 'lease', isUnchecked: true },
+  );
   const request = { type: 'raw-get', key: 'a' } as const;
   const events = [
     ...[...messages, { ...append, entries }].map((message) => sent({ ...envelope, message })),

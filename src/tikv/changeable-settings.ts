@@ -36,6 +36,8 @@ export const changeableSettings: readonly SettingName[] = [
   'server.snap-chunk-len',
   'server.concurrent-send-snap-limit',
   'server.concurrent-recv-snap-limit',
+  'resolved-ts.enable',
+  'resolved-ts.advance-ts-interval',
   'replication.max-replicas',
   'schedule.leader-schedule-limit',
   'schedule.leader-tolerance',

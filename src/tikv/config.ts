@@ -84,6 +84,8 @@ export const SETTINGS = {
   'server.concurrent-send-snap-limit': count([4, 32], [1, 1000]),
   'server.concurrent-recv-snap-limit': count([4, 32], [1, 1000]),
   'storage.scheduler-pending-commands': count([32, 0]),
+  'resolved-ts.enable': flag(false, true),
+  'resolved-ts.advance-ts-interval': ms([1000, 20_000], [100, 3_600_000]),
   'replication.max-replicas': count([7, 3], [1, 7]),
   'schedule.leader-schedule-limit': count([2, 4], [0, 1000]),
   'schedule.leader-tolerance': count([1, 10], [1, 1000]),

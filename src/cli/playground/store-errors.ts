@@ -50,6 +50,8 @@ function detailOf(
       return {
         notLeader: { regionId, leader: error.leader && marked(error.leader, markIn(peer.id)) },
       };
+    case 'DataIsNotReady':
+      return {};
     case 'RegionNotFound':
       return { regionNotFound: error };
     case 'KeyNotInRegion': {

@@ -7,9 +7,9 @@ import { wordOf } from '../../projections/wording/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { LOAD_KINDS, RATE_MAX, ROUND_MAX } from '../../tikv/client/load.ts';
-import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
+import type { ClientRequest, ReadPath, StalePath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { AMOUNT_MAX, KEYS_MAX, TXN_NAME } from '../syntax/argument-limits.ts';
+import { AMOUNT_MAX, KEYS_MAX, STALENESS_MAX_MS, TXN_NAME } from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
@@ -21,14 +21,31 @@ const txnName = v.pipe(
 /** A transaction's name. Null lets the client choose one, or means the open transaction. */
 const name = v.nullable(txnName);
 
-const path = describe<ReadPath>(
+const paths = {
+  lease: entry({}, () => ' --path lease'),
+  'read-index': entry({}, () => ' --path read-index'),
+  replica: entry(
+    { store: v.nullable(store) },
+    (read) => ` --path replica --store ${read.store === null ? 'nearest' : `s${read.store}`}`,
+  ),
+};
+const path = describe<ReadPath>(paths, () => t('is not a read path'));
+const snapshotPath = describe<ReadPath | StalePath>(
   {
-    lease: entry({}, () => ' --path lease'),
-    'read-index': entry({}, () => ' --path read-index'),
-    replica: entry({ store }, (read) => ` --path replica --store s${read.store}`),
+    ...paths,
+    stale: entry(
+      { store: v.nullable(store), agoMs: whole(0, STALENESS_MAX_MS), isBound: v.boolean() },
+      (read) => (read.store === null ? '' : ` --store s${read.store}`),
+    ),
   },
   () => t('is not a read path'),
 );
+
+function printStaleness({ agoMs, isBound }: StalePath, at: number | null): string {
+  if (at !== null) return ' --path stale';
+  return ` --${isBound ? 'max-stale' : 'stale'} ${printDuration(agoMs * 1000)}`;
+}
+
 const read = v.exactOptional(path.schema);
 const printPath = (by: ReadPath | undefined): string =>
   by === undefined ? '' : path.line(by, null);
@@ -112,10 +129,15 @@ const request = describe<ClientRequest>(
       const only = asked.onlyIfExists ? ' --if-exists' : '';
       return `lock ${asked.keys.map(wordOf).join(' ')}${wait}${only}`;
     }),
-    read: entry({ keys, at: v.nullable(timestamp) }, (asked) => {
-      const at = asked.at === null ? '' : ` at ${asked.at}`;
-      return `read ${asked.keys.map(wordOf).join(' ')}${at}`;
-    }),
+    read: entry(
+      { keys, at: v.nullable(timestamp), read: v.exactOptional(snapshotPath.schema) },
+      (asked) => {
+        const age = asked.read?.type === 'stale' ? printStaleness(asked.read, asked.at) : '';
+        const how = asked.read === undefined ? '' : snapshotPath.line(asked.read, null);
+        const at = asked.at === null ? '' : ` at ${asked.at}`;
+        return `read ${asked.keys.map(wordOf).join(' ')}${at}${age}${how}`;
+      },
+    ),
     move: entry(
       {
         amount: whole(1, AMOUNT_MAX),

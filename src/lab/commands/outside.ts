@@ -139,6 +139,7 @@ const txn = describe<TxnRequest>(
     'scan-lock': part({ ...range, maxTs: plainTs }),
     gc: part({ safePoint: ts, keys: unset<readonly string[]>(), scanKey: unset<string>() }),
     'unsafe-destroy-range': part({ startKey: key, endKey: key }),
+    'get-store-safe-ts': part({ startKey: key, endKey: key }),
     'mvcc-get-by-key': part({ key }),
     'mvcc-get-by-start-ts': part({ startTs }),
   },
@@ -166,7 +167,8 @@ const context = v.strictObject({
     role: oneOf(['Voter', 'Learner', 'IncomingVoter', 'DemotingVoter']),
   }),
   term: count,
-  read: v.exactOptional(oneOf(['lease', 'read-index', 'replica'])),
+  read: v.exactOptional(oneOf(['lease', 'read-index', 'replica', 'stale'])),
+  isUnchecked: v.exactOptional(v.literal(true)),
 });
 
 const message = describe<OutsideMessage>(

@@ -14,3 +14,5 @@ export const AMOUNT_MAX = 999_999_999;
 /** What names in a line may mean. */
 /** The longest that one wait may last: a day. */
 export const WITHIN_MAX: Micros = 86_400_000_000;
+/** How far back a stale read may go. */
+export const STALENESS_MAX_MS = 3_600_000;

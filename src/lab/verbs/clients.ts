@@ -4,41 +4,16 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { snapshotText } from '../../projections/clients/versions-text.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
-import { parseNodeId } from '../../tikv/ids.ts';
-import { type Args, nodeOf } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { does, type Verb, looks, key } from './verb.ts';
 import { asks, BATCH_VERBS } from './batches.ts';
+import { readPath, snapshotPath } from './read-path.ts';
 
 const SCAN_LIMIT = 100;
 export const SCAN_LIMIT_MAX = 10_000;
-
-/** Null if the line names no read path. */
-function readPath(args: Args): ReadPath | null {
-  const path = args.option('path', { type: 'words', words: ['lease', 'read-index', 'replica'] });
-  const store = args.option('store', { type: 'node', kinds: ['store'] });
-  const word = path?.text.toLowerCase() ?? (store === null ? null : 'replica');
-  if (word === 'replica') {
-    if (store === null)
-      throw new LineProblem(
-        t('A replica read needs a store: --path replica --store s2'),
-        path ?? args.place(),
-      );
-    const node = nodeOf(store, ['store'], args.names);
-    return { type: 'replica', store: parseNodeId(node)?.number ?? 0 };
-  }
-  if (store !== null)
-    throw new LineProblem(t('Only a replica read has a store: --path replica --store s2'), store);
-  if (word === null) return null;
-  if (word === 'lease' || word === 'local') return { type: 'lease' };
-  if (word === 'read-index') return { type: 'read-index' };
-  throw new LineProblem(
-    t('`{word}` is not a read path. Use one of: lease, read-index, replica.', { word }),
-    path ?? args.place(),
-  );
-}
 
 function pathOf(args: Args): { readonly read?: ReadPath } {
   // In edition 1 these words were keys, because a transaction could not choose its read path.
@@ -69,7 +44,9 @@ export const DATA_VERBS: readonly Verb[] = [
     example: 'get ann',
     read: asks((args) => {
       const read = readPath(args);
-      return { type: 'get', key: key(args), ...(read === null ? {} : { read }) };
+      const wanted = key(args);
+      args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
+      return { type: 'get', key: wanted, ...(read === null ? {} : { read }) };
     }),
   },
   {
@@ -209,24 +186,28 @@ export const TXN_VERBS: readonly Verb[] = [
     read: asks((args) => ({ type: 'insert', key: key(args), value: args.bytes('value') })),
   },
   {
-    usage: 'read [KEY…] [at TIMESTAMP]',
+    usage:
+      'read [KEY…] [at TIMESTAMP] [--stale DURATION] [--max-stale DURATION] [--path lease|read-index|replica|stale] [--store STORE]',
     what: () =>
       t(
-        'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
+        'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. With `--stale 3s`, the nearest replica answers alone, as of 3 s ago. With `--max-stale 3s`, it answers as freshly as it can. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
       ),
     example: 'read ann bob',
     read: (args, client) => {
-      args.refuseOptions(
-        ['path', 'store'],
-        t('To choose a read path, use get or scan in a transaction.'),
-      );
-      if (args.has('at')) {
+      const { read, age } = snapshotPath(args);
+      if (read === null && args.has('at')) {
         const timestamp = args.timestamp();
         return looks(snapshotText, timestamp, { type: 'snapshot', timestamp });
       }
       const keys = args.keys('at');
       const at = args.has('at') ? args.timestamp() : null;
-      return does({ type: 'request', client, request: { type: 'read', keys, at } });
+      if (read?.type === 'stale' && (at === null) === (age === null))
+        throw new LineProblem(
+          t('A stale read needs one moment: read ann --stale 3s, or read ann at 12 --path stale'),
+          age ?? args.place(),
+        );
+      const request = { type: 'read', keys, at, ...(read !== null && { read }) } as const;
+      return does({ type: 'request', client, request });
     },
   },
   {

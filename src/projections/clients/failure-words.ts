@@ -92,6 +92,10 @@ function failureWords(why: Failure): string {
       return t('versions that it needs may be collected already. Begin a new transaction');
     case 'future-timestamp':
       return t('PD has not issued this timestamp yet');
+    case 'stale-reads-off':
+      return t(
+        'stale reads are switched off. Switch them on with: config set resolved-ts.enable true',
+      );
     case 'read-only':
       return t('transaction {txn} reads an earlier moment and cannot write', { txn: why.name });
     case 'no-transaction':

@@ -9,7 +9,6 @@ import {
   type ClientRequest,
   type ClientResult,
 } from '../../tikv/client/request.ts';
-import { storeNode } from '../../tikv/ids.ts';
 import type { Fallback, Setback, UnseenPair } from '../state/clients.ts';
 import { nodeName, series, shown } from '../state/format.ts';
 import { setbackStatement, statements, whyWords } from './failure-words.ts';
@@ -86,9 +85,19 @@ export const endedHeadline = (client: string, ended: Ended): string =>
 function fallbackNote(request: ClientRequest, fallback: Fallback | undefined): string | null {
   if (fallback === undefined || !('read' in request)) return null;
   const store = nodeName(fallback.store);
-  if (request.read?.type !== 'replica')
+  if (fallback.why === 'no-lease')
     return t('{store} used a read index, because it could not use its lease', { store });
-  const asked = nodeName(storeNode(request.read.store));
+  const asked = nodeName(fallback.asked);
+  if (fallback.why === 'not-ready')
+    return t(
+      '{store} served it as an ordinary read, because {asked}’s safe-ts had not reached that moment',
+      { store, asked },
+    );
+  if (fallback.why === 'locked')
+    return t('{store} served it as an ordinary read, because it met a lock on {asked}', {
+      store,
+      asked,
+    });
   return fallback.why === 'no-replica'
     ? t('{store} served this read, because {asked} has no replica of Region {region}', {
         store,

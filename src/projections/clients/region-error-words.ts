@@ -37,6 +37,8 @@ const ERRORS: ByType<RegionError, string> = {
     t('an unsafe recovery of Region {region} is under way', { region: regionId }),
   ReadIndexNotReady: ({ reason }) =>
     t('it cannot read yet: {reason}', { reason: journalWords(reason) }),
+  DataIsNotReady: ({ safeTs }) =>
+    safeTs === 0 ? t('its replica has no safe-ts yet') : t('the read is newer than its safe-ts'),
   UndeterminedResult: ({ why }) =>
     t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
 };

@@ -93,6 +93,12 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t(
       'With this many commands under way, a store rejects transactional writes as busy. For raw commands the limit is twice as high. (TiKV counts bytes instead.)',
     ),
+  'resolved-ts.enable': () =>
+    t(
+      'Whether leaders tell replicas up to which timestamp they may answer alone. Stale reads need this.',
+    ),
+  'resolved-ts.advance-ts-interval': () =>
+    t('How often a leader resolves a new timestamp. Its followers learn of it one round later.'),
   'replication.max-replicas': () =>
     t(
       'How many replicas PD keeps of each Region. If the cluster starts with fewer stores, PD keeps one replica on each of them.',

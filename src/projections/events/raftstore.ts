@@ -210,6 +210,8 @@ const WAKES = {
 };
 
 const READS = {
+  stale: (store: string, client: string) =>
+    rich("{store} answered {client}'s stale read from its own data", { store, client }),
   'read-index': (store, client, index) =>
     rich(
       '{store} read for {client} as of entry {index}, after a majority confirmed its leadership',

@@ -8,7 +8,7 @@ import { microsOf } from '../../tikv/config.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { isRead, type StoreRequest } from '../../tikv/client/wait.ts';
-import type { PdRequest } from '../../tikv/pd/message.ts';
+import { isRoutineCall, type PdRequest } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { roundOf } from '../../tikv/raftstore/read-queue.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
@@ -17,6 +17,7 @@ import {
   CALLS_KEPT,
   ENDED_KEPT,
   type ClientState,
+  type Fallback,
   type Operation,
   type Try,
 } from '../state/clients.ts';
@@ -76,6 +77,11 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/routed':
     case 'client/backed-off':
       return goOn(world, client, at, event);
+    case 'client/stale-ts-chosen': {
+      const operation = ownOperation(world, client, (each) => each.op === event.op);
+      if (operation !== undefined) operation.readTs = event.readTs;
+      return;
+    }
     default:
       return;
   }
@@ -212,7 +218,8 @@ export function foldCall(
   if (operation === undefined) return;
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
-  if ('read' in operation.request && isRead(message.request)) operation.readCall = message.id;
+  if ('read' in operation.request && isRead(message.request))
+    operation.readCalls = [...(operation.readCalls ?? []), message.id].slice(-CALLS_KEPT);
   const { id: call, context, request } = message;
   const tried: Try = {
     call,
@@ -223,6 +230,7 @@ export function foldCall(
     key: firstKeyOf(request),
     cached: operation.cached,
     isReplicaRead: context.read === 'replica',
+    ...(context.read === 'stale' && { isStaleRead: true }),
   };
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }
@@ -241,7 +249,7 @@ function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Ope
 
 /** A call to PD does not name its operation, so it goes to the one that can have made it. */
 function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
-  if (call.type !== 'tso' && call.type !== 'get-region') return;
+  if (isRoutineCall(id) || (call.type !== 'tso' && call.type !== 'get-region')) return;
   const wants = call.type === 'tso' ? 'timestamp' : 'region';
   const open = world.clients[node]?.open ?? [];
   const asking = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
@@ -308,12 +316,31 @@ export function foldServed(
   const { request, scanned = [] } = operation;
   if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
     operation.scanned = [...scanned, region];
-  const read = 'read' in operation.request ? operation.request.read : undefined;
-  if (operation.readCall !== call) return;
-  if (read?.type === 'lease' && path !== 'local')
-    operation.fallback = { store, region, why: 'no-lease' };
-  if (read?.type === 'replica' && storeNode(read.store) !== store) {
-    const hasReplica = world.replicas[storeNode(read.store)]?.[region] !== undefined;
-    operation.fallback = { store, region, why: hasReplica ? 'unavailable' : 'no-replica' };
-  }
+  const fallback = fallbackOf(world, operation, call);
+  if (fallback !== null) operation.fallback = fallback;
+}
+
+/** Null if this call, which a store has just served, took the path that its operation asked for. */
+function fallbackOf(world: World, operation: Operation, call: number): Fallback | null {
+  const { request, served, readCalls = [], tries = [] } = operation;
+  const read = 'read' in request ? request.read : undefined;
+  const region = tries.find((each) => each.call === call)?.region;
+  if (!read || !served || region === undefined || !readCalls.includes(call)) return null;
+  const { store, path } = served;
+  if (read.type === 'lease' && path !== 'local')
+    return { store, region, asked: store, why: 'no-lease' };
+  if (!('store' in read) || path === read.type) return null;
+  const first = tries.findLast(
+    (each) =>
+      each.region === region && (read.type === 'stale' ? each.isStaleRead : each.isReplicaRead),
+  );
+  const asked = read.store === null ? first?.store : storeNode(read.store);
+  if (asked === undefined) return null;
+  const because = (why: Fallback['why']): Fallback => ({ store, region, asked, why });
+  if (world.replicas[asked]?.[region] === undefined) return because('no-replica');
+  if (read.type === 'replica') return asked === store ? null : because('unavailable');
+  // Later attempts have reasons of their own, such as a lock at the leader.
+  if (first === undefined || operation.fallback !== undefined) return null;
+  if (first.call === call || first.failure?.type === 'DataIsNotReady') return because('not-ready');
+  return because(first.isAnswered && !first.failure ? 'locked' : 'unavailable');
 }

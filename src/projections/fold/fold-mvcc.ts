@@ -169,7 +169,7 @@ function putRow<Name extends 'writes' | 'values'>(
 
 /** Timestamps are shown by their place in the order in which PD gave them out. */
 export function foldTimestamps(world: World, event: PdEvent): void {
-  if (event.type !== 'pd/tso-given') return;
+  if (event.type !== 'pd/tso-given' || event.isRoutine) return;
   const given = own(world, own(world, world, 'transactions'), 'given');
   const { timestamp, count } = event;
   const before = world.pd.given - count;

@@ -153,6 +153,7 @@ function awaken(replica: Own<Replica>, at: Micros): void {
   const { term, vote } = replica.disk;
   Object.assign(replica, { role: 'follower', term, vote, leaderId: 0, leader: null, lease: null });
   Object.assign(replica, { progress: [], heardAt: null, arriving: null, installing: null });
+  Object.assign(replica, { safeTs: 0, round: null });
 }
 
 function wipe(replica: Own<Replica>): void {

@@ -64,7 +64,13 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       return;
     case 'pd/tso-given':
       pd.timestamp = event.timestamp;
-      pd.given += event.count;
+      if (!event.isRoutine) pd.given += event.count;
+      return;
+    case 'pd/resolved-ts-reported':
+      pd.resolvedTs = {
+        min: Math.max(pd.resolvedTs.min, event.min),
+        stores: { ...pd.resolvedTs.stores, [event.store]: event.ts },
+      };
       return;
     case 'pd/safe-point-moved':
       pd.safePoint = event.txnSafePoint;

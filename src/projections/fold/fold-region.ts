@@ -56,6 +56,8 @@ export function newReplica(store: NodeId, region: number, peer: number): Replica
     progress: [],
     heardAt: null,
     lease: null,
+    safeTs: 0,
+    round: null,
     arriving: null,
     installing: null,
   };

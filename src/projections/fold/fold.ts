@@ -45,6 +45,7 @@ import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
+import { foldSafeTs } from './fold-safe-ts.ts';
 import { foldGenerated, foldInstalled, foldRecovered } from './fold-stored.ts';
 import type { IgnoredEvent } from './ignored.ts';
 import { markFault } from './fold-timeline.ts';
@@ -277,6 +278,9 @@ const FOLDS: {
   'raftstore/region-recreated': inRecovery,
   'raftstore/region-salvaged': inRecovery,
   'raftstore/members-edited': inRecovery,
+  'raftstore/safe-ts-changed': foldSafeTs,
+  'resolved-ts/resolved': foldSafeTs,
+  'resolved-ts/stalled': foldSafeTs,
 
   'client/outside-sent': inProgram,
   'client/outside-answered': inProgram,
@@ -290,6 +294,7 @@ const FOLDS: {
     foldClient(world, at, node, event);
     foldTwins(world, event.request);
   },
+  'client/stale-ts-chosen': inClient,
   'client/routed': inClient,
   'client/backed-off': inClient,
   'client/op-ended': (world, at, { node }, event) => {
@@ -348,6 +353,7 @@ const FOLDS: {
   'pd/command-refused': inPd,
   'pd/tso-bound-saved': inPd,
   'pd/tso-given': inPd,
+  'pd/resolved-ts-reported': inPd,
   'pd/safe-point-moved': inPd,
   'pd/operator-created': inPd,
   'pd/operator-started': inPd,

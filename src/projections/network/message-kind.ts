@@ -49,6 +49,10 @@ export function traitsOf(message: Message): MessageTraits {
       const sign = signOf(refusalOf(message) === null);
       return { ...PLAIN, kind: 'client-answer', region: message.regionId || null, sign };
     }
+    case 'check-leader':
+      return { ...PLAIN, kind: 'heartbeat' };
+    case 'check-leader-response':
+      return { ...PLAIN, kind: 'heartbeat-answer' };
     case 'pd-request':
       return { ...PLAIN, kind: 'pd' };
     case 'pd-raft':

@@ -38,6 +38,12 @@ export function messageLabel(message: Message): string {
       const error = refusalOf(message);
       return error === null ? t('answer') : t('refused: {error}', { error });
     }
+    case 'check-leader':
+      return t('am I still the leader?');
+    case 'check-leader-response':
+      return t('{count, plural, one {# Region} other {# Regions}} confirmed', {
+        count: message.confirmed.length,
+      });
     case 'pd-request':
       return pdCallLabel(message.call);
     case 'pd-raft':

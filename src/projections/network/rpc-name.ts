@@ -14,6 +14,7 @@ const PD_CALLS: Readonly<Partial<Record<string, string>>> = {
 const TXN_CALLS: Readonly<Partial<Record<string, string>>> = {
   rollback: 'KvBatchRollback',
   'resolve-lock-lite': 'KvResolveLock',
+  'get-store-safe-ts': 'GetStoreSafeTS',
   gc: 'KvGC',
   'unsafe-destroy-range': 'UnsafeDestroyRange',
   'acquire-pessimistic-lock': 'KvPessimisticLock',
@@ -47,6 +48,9 @@ export function rpcName(message: Message): string {
       return 'DeadlockResponse';
     case 'txn-response':
       return message.result.ok ? 'Response' : message.result.error.type;
+    case 'check-leader':
+    case 'check-leader-response':
+      return capitals(message.type);
     case 'pd-request':
       return pdName(message.call.type);
     // PD's orders come on the stream of answers to Region heartbeats.

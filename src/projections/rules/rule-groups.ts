@@ -15,6 +15,7 @@ const HEADINGS: Readonly<Record<string, () => string>> = {
   pd: () => t('Rules of PD'),
   txn: () => t('Rules of transactions'),
   mvcc: () => t('Rules of reads'),
+  'resolved-ts': () => t('Rules of stale reads'),
   client: () => t('Rules of clients'),
 };
 

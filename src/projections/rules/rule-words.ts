@@ -7,6 +7,7 @@ import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
 import { REASONS } from './rule-reasons.ts';
 import type { RuleWords } from './rule-entry.ts';
+import { STALE_READ_RULES } from './stale-read-rules.ts';
 import { STORE_RULES } from './store-rules.ts';
 import { TXN_RULES } from './txn-rules.ts';
 import { inQuotes, yesOrNo } from './written-words.ts';
@@ -22,6 +23,7 @@ const RULES: Readonly<Record<string, RuleWords>> = {
   ...RAFT_RULES,
   ...STORE_RULES,
   ...TXN_RULES,
+  ...STALE_READ_RULES,
   ...CLIENT_RULES,
 };
 
@@ -39,7 +41,7 @@ export function verdictWords(verdict: AnyVerdict): string {
       reason: inQuotes(journalWords(written)),
     });
   const words = RULES[verdict.rule];
-  return words === undefined
+  return words?.found === undefined
     ? verdict.rule
     : words.found((name) => factText(verdict.facts[name]), verdict.holds);
 }

@@ -40,7 +40,9 @@ export type UnseenPair = readonly [key: Bytes, value: Bytes];
 export interface Fallback {
   readonly store: NodeId;
   readonly region: RegionId;
-  readonly why: 'no-lease' | 'no-replica' | 'unavailable';
+  /** The store that was meant to serve it. */
+  readonly asked: NodeId;
+  readonly why: 'no-lease' | 'no-replica' | 'unavailable' | 'not-ready' | 'locked';
 }
 
 /** What was behind an operation's outcome, although the client could not see it. */
@@ -72,6 +74,8 @@ export interface Try {
   readonly cached: boolean;
   /** Any replica may serve it. */
   readonly isReplicaRead: boolean;
+  /** The replica may answer alone, up to its safe-ts. */
+  readonly isStaleRead?: true;
   /** The store has carried it out and sent its answer. */
   readonly isAnswered?: true;
   readonly failure?:
@@ -104,9 +108,11 @@ export interface Operation {
   /** It has chosen a store, and the call is not sent yet. */
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
-  readonly served: { store: NodeId; path: 'local' | 'read-index' | 'replica' } | null;
-  /** Of a read that names its path: its newest call that reads. Its other calls resolve locks, always at a leader. */
-  readonly readCall?: number;
+  readonly served: { store: NodeId; path: 'local' | 'read-index' | 'replica' | 'stale' } | null;
+  /** The timestamp that a stale read has chosen. */
+  readonly readTs?: number;
+  /** Of a read that names its path: its newest calls that read. Its other calls resolve locks, always at a leader. */
+  readonly readCalls?: readonly number[];
   readonly fallback?: Fallback;
   /** Of a scan: the Regions that have served a part of it, in order. */
   readonly scanned?: readonly RegionId[];

@@ -4,6 +4,7 @@ import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Majority, Membership } from './membership.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
+import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -51,6 +52,10 @@ export interface Replica {
   readonly heardAt: Micros | null;
   /** Until when it may answer reads alone, on its own clock. Only of a leader. */
   readonly lease: { state: 'valid' | 'suspect'; until: Micros } | null;
+  /** It may answer stale reads up to this timestamp. 0 means none. */
+  readonly safeTs: number;
+  /** Its last attempt, as a leader, to resolve a timestamp. */
+  readonly round: { readonly at: Micros; readonly outcome: ResolvedTsEvent } | null;
   /** The last term that it led by force, in an unsafe recovery. */
   readonly forcedTerm?: number;
   /** Only while it is frozen: the target of its merge. */

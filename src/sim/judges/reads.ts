@@ -116,7 +116,10 @@ export function readIndex(): Judge {
               witnesses: [asked?.by],
             };
           // A lease read asks no other peer, and no client knows of an entry that is committed but not yet applied.
-          return event.path === 'local' ? null : behind(asked, { node, region, index });
+          // A stale read is behind on purpose.
+          return event.path === 'local' || event.path === 'stale'
+            ? null
+            : behind(asked, { node, region, index });
         }
       }
     },

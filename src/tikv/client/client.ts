@@ -8,7 +8,14 @@ import { microsOf, type Settings } from '../config.ts';
 import { storeNode, type Micros, type NodeId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { Sink } from '../outbox.ts';
-import type { PdAnswer, PdCall, PdRequest, PdResponse } from '../pd/message.ts';
+import {
+  ROUTINE_CALL,
+  type PdAnswer,
+  type PdCall,
+  type PdRequest,
+  type PdResponse,
+  type StoreLabel,
+} from '../pd/message.ts';
 import { PdClient, type SavedPdClient } from '../pd/pd-client.ts';
 import {
   isRawWrite,
@@ -16,20 +23,20 @@ import {
   type KvResponse,
   type RequestContext,
 } from '../raftstore/message.ts';
-import type { Peer } from '../raftstore/region.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import { waitMs } from './backoff.ts';
-import { ClientMemory, type SavedMemory } from './client-memory.ts';
+import { ClientMemory } from './client-memory.ts';
 import type { CommitStep } from './commit-step.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
+import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
 import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
-import { isRaw, type ClientOutcome, type ClientRequest, type ReadPath } from './request.ts';
+import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import type { OpenTxn } from './transaction.ts';
-import { isRead, type Answer, type StoreRequest, type Wait } from './wait.ts';
+import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts';
 
 /** Operations at a time; more fail at once. */
 const OPERATIONS_MAX = 1024;
@@ -43,6 +50,7 @@ export interface ClientOptions {
   readonly sink: ClientSink;
   readonly settings: Settings;
   readonly rng: Rng;
+  readonly labels?: readonly StoreLabel[];
   readonly firstCall: number;
   /** Rules that are broken on purpose, now. */
   readonly broken: { readonly rules: Broken };
@@ -51,7 +59,9 @@ export interface ClientOptions {
 interface Saved {
   readonly nextCall: number;
   readonly cache: readonly CachedRegion[];
-  readonly memory: SavedMemory;
+  readonly memory: readonly Fate[];
+  readonly pdCache: ReturnType<PdCache['save']>;
+  readonly labels: readonly StoreLabel[];
   readonly operations: readonly SavedOperation[];
   readonly session: SavedSession;
   readonly pd: SavedPdClient;
@@ -74,6 +84,9 @@ export class Client {
   readonly #running = new Map<number, RunningOperation>();
   readonly #session: Session;
   readonly #pd: PdClient;
+  readonly #pdCache: PdCache;
+  /** The client prefers the replicas on stores that share these labels. */
+  labels: readonly StoreLabel[];
   #nextCall: number;
   /** The step of its next commit at which it is killed; null: at none. */
   #trap: CommitStep | null;
@@ -86,6 +99,8 @@ export class Client {
     this.#session = new Session(state?.session);
     const patience = () => microsOf(options.settings['client.rpc-timeout']);
     this.#pd = new PdClient({ patience, ...options }, state?.pd);
+    this.#pdCache = new PdCache(options.sink, (call) => this.#askRoutinely(call), state?.pdCache);
+    this.labels = state?.labels ?? options.labels ?? [];
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
     for (const kept of state?.operations ?? [])
@@ -101,6 +116,16 @@ export class Client {
     if (this.#running.size >= OPERATIONS_MAX)
       return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });
     if (!this.#session.waits({ op, request })) this.#begin(op, request);
+  }
+
+  refresh(): void {
+    this.#pdCache.refresh(this.#options.settings['resolved-ts.enable']);
+  }
+
+  #askRoutinely(call: PdCall): number {
+    const id = ROUTINE_CALL + this.#nextCall++;
+    this.#pd.send(id, call);
+    return id;
   }
 
   setTrap(step: CommitStep | null): void {
@@ -175,6 +200,7 @@ export class Client {
   }
 
   onPdResponse(from: NodeId, response: PdResponse): void {
+    this.#pdCache.learn(response);
     if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
   }
 
@@ -189,6 +215,7 @@ export class Client {
 
   onTimer(name: string): void {
     if (this.#pd.onTimer(name)) return;
+    if (name === REFRESH_TIMER) return this.refresh();
     const [kind, ...numbers] = name.split('/');
     const [number = 0, part = 0] = numbers.map(Number);
     if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
@@ -267,6 +294,8 @@ export class Client {
         return this.#callStore(asker, wait);
       case 'timestamp':
         return this.#callPd(asker, { type: 'tso', count: 1 });
+      case 'load-stores':
+        return this.#callPd(asker, { type: 'get-all-stores' });
       case 'ask-pd':
         return this.#callPd(asker, wait.call, wait.atMostMs);
       case 'back-off':
@@ -296,10 +325,10 @@ export class Client {
       case 'learn-fate':
         this.#memory.learnFate(wait.fate);
         return done;
-      case 'recall-safe-point':
-        return this.#memory.safePoint;
+      case 'recall':
+        return { type: 'recalled', heard: this.#pdCache.heard, labels: this.labels };
       case 'learn-safe-point':
-        this.#memory.learnSafePoint(wait.safePoint, wait.heardAt);
+        this.#pdCache.learnSafePoint(wait.safePoint, wait.heardAt);
         return done;
       case 'invalidate':
         if (this.#cache.remove(wait.regionId))
@@ -346,6 +375,7 @@ export class Client {
   #learn(answer: Answer | PdAnswer): Answer {
     if (answer.type === 'tso') return { type: 'timestamp', timestamp: answer.timestamp };
     if (answer.type === 'gc-state') return { type: 'pd-answer', answer };
+    if (answer.type === 'get-all-stores') return { type: 'done' };
     if (answer.type !== 'get-region') return answer as Answer;
     const { region, leader } = answer;
     if (region === null) return { type: 'refused', reason: 'it knows no Region for the key' };
@@ -356,29 +386,24 @@ export class Client {
   #callStore(asker: Asker, wait: Extract<Wait, { type: 'call' }>): null {
     const { running } = asker;
     const { region, peer, request, attempt, cached } = wait;
-    const read = this.#readPath(running, request);
+    const { settings, broken } = this.#options;
+    // Every request of a transaction reads before it writes.
+    const usesLease = settings['client.lease-reads'] && !isRawWrite(request);
     const to = storeNode(peer.storeId);
     const context: RequestContext = {
       regionId: region.id,
       regionEpoch: region.epoch,
       peer,
       term: 0,
-      ...(read === null ? {} : { read: readAt(peer, read) }),
+      ...(usesLease && { read: 'lease' }),
+      ...wait.how,
     };
     const { op } = running;
     this.#emit({ type: 'client/routed', op, regionId: region.id, to, attempt, cached });
-    const { settings, broken } = this.#options;
     const usual = microsOf(settings['client.rpc-timeout']);
     const id = this.#beginCall(asker, Math.max(usual, leastTimeout(request, broken.rules)));
     this.#options.sink.send(to, messageOf(id, context, request));
     return null;
-  }
-
-  /** Null: the store's own way, by a read index. Every request of a transaction reads before it writes. */
-  #readPath({ chosenPath }: RunningOperation, call: StoreRequest): ReadPath | null {
-    if (isRawWrite(call)) return null;
-    if (chosenPath !== null && isRead(call)) return chosenPath;
-    return this.#options.settings['client.lease-reads'] ? { type: 'lease' } : null;
   }
 
   #beginCall({ running, part }: Asker, timeout: Micros): number {
@@ -410,6 +435,8 @@ export class Client {
       nextCall: this.#nextCall,
       cache: this.#cache.save(),
       memory: this.#memory.save(),
+      pdCache: this.#pdCache.save(),
+      labels: this.labels,
       operations: [...this.#running.values()].map((running) => running.save()),
       session: this.#session.save(),
       pd: this.#pd.save(),
@@ -418,10 +445,6 @@ export class Client {
     return saved as unknown as Plain;
   }
 }
-
-/** Only the chosen replica answers as a follower. */
-const readAt = ({ storeId }: Peer, read: ReadPath): ReadPath['type'] =>
-  read.type === 'replica' && read.store !== storeId ? 'read-index' : read.type;
 
 function messageOf(
   id: number,

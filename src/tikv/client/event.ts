@@ -12,6 +12,8 @@ import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './reques
 
 /** What a transaction's operation comes to; timestamps are PD's. */
 export type ClientTxnEvent =
+  /** A client chose the timestamp of a stale read. */
+  | { readonly type: 'client/stale-ts-chosen'; readonly readTs: number }
   /** A client began to prewrite a transaction’s keys. */
   | {
       readonly type: 'client/txn-prewriting';

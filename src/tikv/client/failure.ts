@@ -40,6 +40,8 @@ export type Failure =
   | { readonly type: 'future-timestamp'; readonly at: number; readonly now: number }
   /** The open transaction began at an earlier timestamp, only to read. */
   | { readonly type: 'read-only'; readonly name: string }
+  /** `resolved-ts.enable` is false, so no replica could answer a stale read. */
+  | { readonly type: 'stale-reads-off' }
   | { readonly type: 'no-transaction' }
   /** `begin`, `move` and what exists only for raw keys are refused while a transaction is open. */
   | { readonly type: 'transaction-open'; readonly name: string }

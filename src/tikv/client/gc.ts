@@ -7,10 +7,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { resolvedBeforeGc, safePointBehindReaders } from '../txn/rules.ts';
-import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
+import { GC_LIFE_TIME, REFRESHED_GC_WAIT, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { settleForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
-import type { Part } from './wait.ts';
+import { recall, type Part } from './wait.ts';
 
 /** Locks that one call asks for. (client-go: GCScanLockLimit) */
 const LOCKS_MAX = 1024;
@@ -32,7 +32,8 @@ export function* collectGarbage(
   if (!resolvedBeforeGc(1, safePoint, calls.broken).holds)
     yield* everyRegion((region) => settleRegion(calls.anew(), region, safePoint));
   // Reads that began without knowing of it have ended by then, or will ask.
-  yield { type: 'rest', ms: 2 * SAFE_POINT_GOOD_FOR };
+  const isRefreshed = (yield* recall()).heard.refreshedSince !== null;
+  yield { type: 'rest', ms: isRefreshed ? REFRESHED_GC_WAIT : 2 * SAFE_POINT_GOOD_FOR };
   yield* calls.gcState({ type: 'advance-gc-safe-point', target: safePoint });
   let deleted = 0;
   yield* everyRegion(function* ({ startKey }) {

@@ -16,11 +16,11 @@ import {
   type ClientRequest,
   type ClientResult,
   type RawClientRequest,
-  type ReadPath,
   type TxnClientRequest,
 } from './request.ts';
 import { keepsReporting, obeysOptionsInTxn } from './rules.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
+import { staleRead } from './stale-read.ts';
 import { keysOf, newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
 import {
   alongside,
@@ -40,15 +40,15 @@ export function operation(
   broken: Broken = [],
 ): Operation {
   const calls = new Calls(maxBackoffMs, broken);
-  const read = chosenPath(request, broken);
-  if (read?.type === 'replica') calls.readAt = read.store;
+  calls.path = chosenPath(request, broken);
   return outcomeOf(run(calls, request, txn));
 }
 
 /** How the request wants its keys to be read; null if it does not say. */
-export function chosenPath(request: ClientRequest, broken: Broken): ReadPath | null {
+function chosenPath(request: ClientRequest, broken: Broken): Calls['path'] {
   if (!('read' in request)) return null;
-  return isRaw(request) || obeysOptionsInTxn(broken) ? (request.read ?? null) : null;
+  const isObeyed = isRaw(request) || request.type === 'read' || obeysOptionsInTxn(broken);
+  return isObeyed ? (request.read ?? null) : null;
 }
 
 function* outcomeOf(part: Part<ClientResult>): Operation {
@@ -74,10 +74,11 @@ function* runTransactional(
     return { type: 'begin', name: request.name ?? '', startTs: start.startTs };
   }
   if (request.type === 'read') {
-    const { keys, at } = request;
+    const { keys, at, read } = request;
+    if (read?.type === 'stale') return yield* staleRead(calls, request, read);
     const pairs =
       txn !== null && at === null
-        ? yield* txnGetAll(calls, txn, keys)
+        ? yield* txnGetAll(calls, forPath(calls, txn), keys)
         : yield* readNow(calls, keys, at);
     return { type: 'read', pairs };
   }
@@ -114,12 +115,8 @@ function* runInTxn(
     case 'insert':
       yield* insert(calls, txn, request.key);
       return { type: 'buffered' };
-    case 'txn-get': {
-      // A read that names its path goes to a store, even if the transaction has read the key before.
-      const isFresh = chosenPath(request, calls.broken) !== null;
-      const reading = isFresh ? { ...txn, snapshot: { ...txn.snapshot, values: [] } } : txn;
-      return { type: 'get', value: yield* txnGet(calls, reading, request.key) };
-    }
+    case 'txn-get':
+      return { type: 'get', value: yield* txnGet(calls, forPath(calls, txn), request.key) };
     case 'txn-scan':
       return { type: 'scan', pairs: yield* txnScan(calls, txn, request) };
     case 'lock':
@@ -133,6 +130,10 @@ function* runInTxn(
       return assertNever(request);
   }
 }
+
+/** A read that names its path goes to a store, even if the transaction has read the key before. */
+const forPath = ({ path }: Calls, txn: OpenTxn): OpenTxn =>
+  path === null ? txn : { ...txn, snapshot: { ...txn.snapshot, values: [] } };
 
 /** Outside any transaction. The newest value of one key needs no timestamp. */
 function* readNow(

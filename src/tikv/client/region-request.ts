@@ -3,18 +3,23 @@
 
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../ids.ts';
+import { PD_NODE, storeNode, type NodeId, type RegionId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
+import { tsOf } from '../mvcc/timestamp.ts';
 import { isRawWrite, type RegionError } from '../raftstore/message.ts';
 import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError, Doubt } from './failure.ts';
+import { nearestReplica } from './nearest-replica.ts';
+import type { ReadPath, StalePath } from './request.ts';
 import {
   Ended,
   failed,
   isRead,
+  recall,
   type Answer,
   type Part,
+  type ReadContext,
   type StoreRequest,
   type StoreResponse,
   type Wait,
@@ -55,9 +60,9 @@ export class Calls {
   isRetry = false;
   /** Hears of each such call. Forks inherit it, so that regrouping keys cannot lose a doubt. */
   onUnanswered: (request: StoreRequest, doubt: Doubt) => void = () => undefined;
-  /** The store whose replicas are asked first; null: the leaders. */
-  readAt: StoreId | null = null;
-  /** Regions whose replica there was asked: now the leader is. (client-go: ReplicaReadMixed) */
+  /** How the operation wants its keys to be read, if it says. */
+  path: ReadPath | StalePath | null = null;
+  /** The Regions whose chosen replica was asked, so that the leader is next. (client-go: ReplicaReadMixed) */
   readonly #askedThere = new Set<RegionId>();
   /** Would the call, if it was executed, decide a transaction for good? Then nothing may follow a store's own doubt. */
   decides: () => boolean = () => false;
@@ -83,6 +88,7 @@ export class Calls {
     const { waits, ...rest } = this.#patience;
     const calls = new Calls({ ...rest, waits: new Map(waits) });
     calls.isRetry = this.isRetry;
+    calls.path = this.path;
     calls.onUnanswered = this.onUnanswered;
     return calls;
   }
@@ -132,19 +138,29 @@ export class Calls {
 
   /** Null: this Region is not what it was; locate again. */
   *ask(located: Located, make: (target: Target) => StoreRequest): Part<Answered | null> {
-    const { region } = located;
-    const replicas = new Replicas(region, located.leader, this.#replicaToRead(region, make));
+    const { region, cached } = located;
+    const path = this.path && isRead(make({ region, isRetry: this.isRetry })) ? this.path : null;
+    const isFirstTry = path !== null && !this.#askedThere.has(region.id);
+    if (isFirstTry) this.#askedThere.add(region.id);
+    const first = isFirstTry ? yield* this.firstChoice(located) : null;
+    const replicas = new Replicas(region, located.leader, first);
+    const isStale = path?.type === 'stale';
     for (;;) {
       const peer = replicas.target();
       if (peer === null) {
+        // Older stale reads still work with the cached Region, so the client keeps it until PD can replace it.
+        if (isStale) yield* this.timestamp();
         yield { type: 'invalidate', regionId: region.id, reason: 'no replica leads' };
         return null;
       }
       this.#attempts += 1;
       const attempt = this.#attempts;
       const request = make({ region, isRetry: this.isRetry });
-      const answer = yield { type: 'call', region, peer, request, attempt, cached: located.cached };
+      const how = path === null ? undefined : yield* this.#howToRead(path, request, replicas);
+      const answer = yield { type: 'call', region, peer, request, how, attempt, cached };
       if (answer.type === 'response') {
+        // Any replica may have answered a stale read. If it met a lock, the leader gets the next attempt.
+        if (isStale) return { response: answer.response, region };
         // The replica works, so it also gets the next read: after a lock is resolved, or for the rest of a scan.
         if (replicas.wasFirst) this.#askedThere.delete(region.id);
         if (!replicas.wasFirst && replicas.leader?.id !== peer.id)
@@ -162,16 +178,43 @@ export class Calls {
         answer.type === 'region-error'
           ? yield* this.#onRegionError(answer.error, region, replicas)
           : yield* this.#onSendFailure(answer, replicas);
-      if (!again) return null;
+      if (again) continue;
+      // Only the cache was wrong, so the nearest replica may still be able to answer.
+      if (isStale && replicas.wasFirst && isNewEpoch(answer)) this.#askedThere.delete(region.id);
+      return null;
     }
   }
 
-  /** Null: the leader answers. */
-  #replicaToRead(region: Region, make: (target: Target) => StoreRequest): Peer | null {
-    if (this.readAt === null || this.#askedThere.has(region.id)) return null;
-    if (!isRead(make({ region, isRetry: this.isRetry }))) return null;
-    this.#askedThere.add(region.id);
-    return peerOn(region, this.readAt) ?? null;
+  /** The replica that a read asks first. Null means the leader. */
+  *firstChoice(located: Located): Part<Peer | null> {
+    const { path } = this;
+    if (path === null || !('store' in path)) return null;
+    if (path.store !== null) return peerOn(located.region, path.store) ?? null;
+    const { stores, refreshedSince } = (yield* recall()).heard;
+    if (stores.length === 0 || refreshedSince === null) yield { type: 'load-stores' };
+    const { heard, labels } = yield* recall();
+    return nearestReplica(located, heard.stores, labels);
+  }
+
+  /**
+   * A stale read that its first replica does not answer becomes an ordinary read at the leader, and then a replica
+   * read at the others. Those raise max_ts, so PD must first confirm that the timestamp is not in the future.
+   * (client-go: replica_selector.go nextForReplicaReadMixed, oracle ValidateReadTS)
+   */
+  *#howToRead(
+    path: ReadPath | StalePath,
+    request: StoreRequest,
+    { last, leader, wasFirst }: Replicas,
+  ): Part<ReadContext> {
+    if (path.type === 'replica')
+      return { read: wasFirst || last.storeId === path.store ? 'replica' : 'read-index' };
+    if (path.type !== 'stale' || !('version' in request)) return { read: path.type };
+    const at = tsOf(request.version);
+    const isUnchecked = at > (yield* recall()).heard.timestamp;
+    if (wasFirst) return { read: 'stale', ...(isUnchecked && { isUnchecked }) };
+    const now = isUnchecked ? yield* this.timestamp() : at;
+    if (at > now) throw failed({ type: 'future-timestamp', at, now });
+    return last.id === leader?.id ? {} : { read: 'replica' };
   }
 
   *#onSendFailure(answer: Answer, replicas: Replicas): Part<boolean> {
@@ -187,6 +230,8 @@ export class Calls {
         return yield* this.#onNotLeader(error, region, replicas);
       case 'EpochNotMatch':
         return yield* this.#onEpochNotMatch(error.currentRegions, region, replicas);
+      case 'DataIsNotReady':
+        return true;
       case 'StaleCommand':
       case 'UndeterminedResult':
         yield* this.backOff('staleCommand', refused(error.type));
@@ -342,6 +387,9 @@ function doubtOf(answer: Answer, { storeId }: Peer): Doubt | null {
     ? { type: 'undetermined', node, why: answer.error.why }
     : null;
 }
+
+const isNewEpoch = (answer: Answer): boolean =>
+  answer.type === 'region-error' && answer.error.type === 'EpochNotMatch';
 
 const refused = (error: RegionError['type']): CallError => ({ type: 'refused', error });
 

@@ -89,17 +89,33 @@ export type TxnClientRequest =
 /** What needs no open transaction, and works beside one. */
 export type SnapshotRequest =
   /** Reads several keys at one timestamp. Null means the open transaction's, or now if none is open. */
-  | { readonly type: 'read'; readonly keys: readonly Bytes[]; readonly at: number | null }
+  | {
+      readonly type: 'read';
+      readonly keys: readonly Bytes[];
+      readonly at: number | null;
+      readonly read?: ReadPath | StalePath;
+    }
   /** Forgets versions that nobody reads any more. Null: older than the life time, and behind every open transaction. */
   | { readonly type: 'gc'; readonly safePoint: number | null };
 
 /**
  * How a read is served: from the leader's lease if that is valid, by asking a majority, or by the replica on a given
- * store, which asks its leader for a read index.
+ * store, which asks its leader for a read index. A null store means the nearest one.
  */
 export type ReadPath =
   | { readonly type: 'lease' | 'read-index' }
-  | { readonly type: 'replica'; readonly store: StoreId };
+  | { readonly type: 'replica'; readonly store: StoreId | null };
+
+/** A replica answers alone if its safe-ts allows, and otherwise the leader does. It is never part of a transaction. */
+export interface StalePath {
+  readonly type: 'stale';
+  /** Null means the nearest replica. */
+  readonly store: StoreId | null;
+  /** How far in the past it reads, unless the request names a timestamp. */
+  readonly agoMs: number;
+  /** It reads as freshly as the replica can, and at most `agoMs` in the past. */
+  readonly isBound: boolean;
+}
 
 /** A transaction of its own: reads both accounts, writes both, commits, and starts over after a conflict. */
 export type MoveRequest = {
@@ -153,7 +169,12 @@ export type ClientResult =
     }
   /** The newest values of the locked keys, by key; null: there is none. An optimistic transaction has not looked. */
   | { readonly type: 'lock'; readonly values: readonly (readonly [Bytes, Bytes | null])[] }
-  | { readonly type: 'read'; readonly pairs: readonly (readonly [Bytes, Bytes])[] }
+  /** Only a stale read has `readTs`. */
+  | {
+      readonly type: 'read';
+      readonly pairs: readonly (readonly [Bytes, Bytes])[];
+      readonly readTs?: number;
+    }
   | { readonly type: 'gc'; readonly safePoint: number; readonly deleted: number }
   | { readonly type: 'rollback'; readonly startTs: number }
   /** `balances`: of both accounts after it, in the order of the request. */

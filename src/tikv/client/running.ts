@@ -3,8 +3,8 @@
 import type { Plain } from '../../base/plain.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import { Fibers, type Asked } from './fibers.ts';
-import { chosenPath, operation } from './operation.ts';
-import type { ClientOutcome, ClientRequest, ReadPath } from './request.ts';
+import { operation } from './operation.ts';
+import type { ClientOutcome, ClientRequest } from './request.ts';
 import type { OpenTxn } from './transaction.ts';
 import type { Answer, Wait } from './wait.ts';
 
@@ -62,10 +62,6 @@ export class RunningOperation {
 
   get request(): ClientRequest {
     return this.#begun.request;
-  }
-
-  get chosenPath(): ReadPath | null {
-    return chosenPath(this.#begun.request, this.#begun.broken);
   }
 
   get outcome(): ClientOutcome | null {

@@ -84,7 +84,8 @@ export class Session {
 
   /** Whether it is for the open transaction, or begins one. */
   #belongs(request: ClientRequest): boolean {
-    if (request.type === 'read') return request.at === null && this.#txn !== null;
+    if (request.type === 'read')
+      return request.at === null && request.read?.type !== 'stale' && this.#txn !== null;
     return !isRaw(request) && request.type !== 'gc';
   }
 

@@ -1,17 +1,16 @@
 // Reads at one timestamp. Locks that it meets are resolved, or skipped if they are known not to matter. A key that was
 // read once is not requested again. (client-go: txnkv/txnsnapshot/{snapshot,scan}.go)
 
-import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
-import { SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
+import { safePointGoodFor } from './pd-cache.ts';
 import type { Answered, Calls } from './region-request.ts';
 import { withRows, type HeldLock, type OpenTxn, type Snapshot } from './transaction.ts';
-import { failed, together, type Part, type StoreResponse } from './wait.ts';
+import { clock, failed, recall, together, type Part, type StoreResponse } from './wait.ts';
 
 const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 /** Pairs that one call of a scan asks for. (client-go: defaultScanBatchSize) */
@@ -61,7 +60,7 @@ export class Reader {
       isolation: 'SI' as const,
       resolvedLocks: [...this.#passed],
       committedLocks: [...this.#committed],
-      isReplicaRead: false,
+      isReplicaRead: this.#version === 'max' && this.#calls.path?.type === 'replica',
     };
   }
 
@@ -184,14 +183,14 @@ export class Reader {
   /** Was everything that this reader may see still there when it read? (client-go: tikv/kv.go CheckVisibility) */
   *#checkVisibility(): Part<void> {
     const version = tsOf(this.#version);
-    const heard = yield { type: 'recall-safe-point' };
-    const clock = yield { type: 'clock' };
-    assert(heard.type === 'safe-point' && clock.type === 'clock', 'a client knows its own state');
+    const { heard } = yield* recall();
+    const now = yield* clock();
     let { safePoint } = heard;
-    const goodUntil = Math.max(heard.heardAt, this.#visibleAt ?? 0) + SAFE_POINT_GOOD_FOR * 1000;
-    if (this.#version !== 'max' && clock.now > goodUntil) {
+    const goodUntil =
+      Math.max(heard.safePointAt, this.#visibleAt ?? 0) + safePointGoodFor(heard) * 1000;
+    if (this.#version !== 'max' && now > goodUntil) {
       ({ txnSafePoint: safePoint } = yield* this.#calls.gcState({ type: 'get-gc-state' }));
-      yield { type: 'learn-safe-point', safePoint, heardAt: clock.now };
+      yield { type: 'learn-safe-point', safePoint, heardAt: now };
     }
     if (version < safePoint) throw failed({ type: 'aborted-by-gc', startTs: version, safePoint });
   }

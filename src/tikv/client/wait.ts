@@ -4,12 +4,13 @@
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../ids.ts';
-import type { PdCall, PdAnswer } from '../pd/message.ts';
+import type { PdCall, PdAnswer, StoreLabel } from '../pd/message.ts';
 import {
   isRawRead,
   type RawRequest,
   type RawResponse,
   type RegionError,
+  type RequestContext,
 } from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { TxnAnswer } from '../txn/message.ts';
@@ -17,6 +18,7 @@ import type { BackoffKind } from './backoff.ts';
 import type { CommitStep } from './commit-step.ts';
 import type { ClientTxnEvent } from './event.ts';
 import type { CallError, Failure } from './failure.ts';
+import type { HeardFromPd } from './pd-cache.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 import type { OpenTxn } from './transaction.ts';
 import type { TxnRequest } from '../txn/request.ts';
@@ -26,7 +28,9 @@ export type StoreResponse = RawResponse | TxnAnswer;
 
 /** Only these follow a chosen read path. What a reader does about the locks it meets is for leaders. */
 export const isRead = (request: StoreRequest): boolean =>
-  request.type === 'get' || request.type === 'scan' || isRawRead(request);
+  'version' in request || isRawRead(request);
+
+export type ReadContext = Pick<RequestContext, 'read' | 'isUnchecked'>;
 
 /** A transaction's final outcome. A null `commitTs` means that it was rolled back. */
 export interface Fate {
@@ -43,12 +47,15 @@ export type Wait =
       readonly region: Region;
       readonly peer: Peer;
       readonly request: StoreRequest;
+      /** It is set for a read that has chosen its path. */
+      readonly how?: ReadContext | undefined;
       /** From 1. */
       readonly attempt: number;
       readonly cached: boolean;
     }
   /** Asks PD for a timestamp. */
   | { readonly type: 'timestamp' }
+  | { readonly type: 'load-stores' }
   | { readonly type: 'ask-pd'; readonly atMostMs?: number; readonly call: GcCall }
   | {
       readonly type: 'back-off';
@@ -85,8 +92,8 @@ export type Wait =
   /** Does this client know what became of a transaction? */
   | { readonly type: 'recall-fate'; readonly startTs: number }
   | { readonly type: 'learn-fate'; readonly fate: Fate }
-  /** Which safe point did this client hear of last, and when? */
-  | { readonly type: 'recall-safe-point' }
+  /** What has this client heard from PD, and where does it live? */
+  | { readonly type: 'recall' }
   | { readonly type: 'learn-safe-point'; readonly safePoint: number; readonly heardAt: Micros };
 
 export type TxnChange = Partial<Omit<OpenTxn, 'name' | 'startTs' | 'begunAt'>>;
@@ -125,7 +132,11 @@ export type Answer =
   | { readonly type: 'open-txn'; readonly txn: OpenTxn | null }
   /** Null: it does not. */
   | { readonly type: 'fate'; readonly fate: Fate | null }
-  | { readonly type: 'safe-point'; readonly safePoint: number; readonly heardAt: Micros }
+  | {
+      readonly type: 'recalled';
+      readonly heard: HeardFromPd;
+      readonly labels: readonly StoreLabel[];
+    }
   | { readonly type: 'done' };
 
 /** Parts that run side by side from now on. */
@@ -147,6 +158,12 @@ export function* clock(): Part<Micros> {
   const answer = yield { type: 'clock' };
   assert(answer.type === 'clock', 'a client knows the time');
   return answer.now;
+}
+
+export function* recall(): Part<Extract<Answer, { type: 'recalled' }>> {
+  const answer = yield { type: 'recall' };
+  assert(answer.type === 'recalled', 'a client knows its own state');
+  return answer;
 }
 
 /** Whether the transaction is still open, and has this heartbeat if one is named. */

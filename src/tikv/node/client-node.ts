@@ -8,6 +8,7 @@ import { Relay, type SavedRelay } from '../client/outside.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
+import type { StoreLabel } from '../pd/message.ts';
 import { firstCall } from './call-ids.ts';
 import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
@@ -28,6 +29,7 @@ export interface ClientNodeOptions {
   readonly rng: Rng;
   /** The random stream of the client's workloads. */
   readonly loadRng: Rng;
+  readonly labels: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
 }
@@ -43,7 +45,7 @@ export class ClientNode implements Node {
   readonly #relay: Relay;
 
   constructor(options: ClientNodeOptions, saved?: Plain) {
-    const { settings, rng, incarnation } = options;
+    const { settings, rng, incarnation, labels } = options;
     const state = saved as unknown as Saved | undefined;
     this.id = options.id;
     this.#rng = rng;
@@ -52,7 +54,7 @@ export class ClientNode implements Node {
     const sink = this.#out;
     const first = firstCall(incarnation);
     this.#client = new Client(
-      { sink, settings, rng, firstCall: first, broken: this.#broken },
+      { sink, settings, rng, labels, firstCall: first, broken: this.#broken },
       state?.client,
     );
     const firstOp = firstLoadOp(parseNodeId(options.id)?.number ?? 0, incarnation);
@@ -90,8 +92,10 @@ export class ClientNode implements Node {
         if (input.command.type === 'load-stop') this.#load.stop('stopped');
         if (input.command.type === 'kill-at') this.#client.setTrap(input.command.step);
         if (input.command.type === 'break-rules') this.#broken.rules = input.command.rules;
-        if (input.command.type === 'configure')
-          Object.assign(this.#settings, { [input.command.name]: input.command.value });
+        if (input.command.type === 'set-labels') this.#client.labels = input.command.labels;
+        if (input.command.type !== 'configure') return;
+        Object.assign(this.#settings, { [input.command.name]: input.command.value });
+        if (input.command.name === 'resolved-ts.enable') this.#client.refresh();
         return;
       case 'message':
         return this.#onMessage(input.from, input.message);
@@ -102,6 +106,7 @@ export class ClientNode implements Node {
         return input.name === LOAD_TIMER ? this.#load.onTimer() : this.#client.onTimer(input.name);
       // A client keeps nothing: what it had under way when its power went is gone.
       case 'boot':
+        return this.#client.refresh();
       case 'persisted':
         return;
     }

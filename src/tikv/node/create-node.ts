@@ -22,7 +22,7 @@ export interface NodeOptions {
   readonly settings: Settings;
   /** How many stores the cluster begins with. */
   readonly stores: number;
-  /** A store's location labels, which it reports to PD. */
+  /** A store reports its location labels to PD. A client prefers the replicas on stores that share its own. */
   readonly labels?: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken?: readonly string[];
@@ -58,6 +58,7 @@ export function createNode(options: NodeOptions): Node {
           settings,
           rng,
           loadRng: streams.open(`${id}#${incarnation} load`),
+          labels,
           broken,
         },
         saved,

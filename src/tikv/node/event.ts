@@ -4,6 +4,7 @@ import type { ClientEvent } from '../client/event.ts';
 import type { PdEvent } from '../pd/event.ts';
 import type { RaftEvent } from '../raft/event.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
+import type { ResolvedTsEvent } from '../resolved-ts/event.ts';
 import type { RegionTxnEvent } from '../txn/message.ts';
 import type { RuleAnswer } from '../written-rules.ts';
 
@@ -16,5 +17,6 @@ export type TikvEvent =
   | RaftEvent
   | RaftstoreEvent
   | RegionTxnEvent
+  | ResolvedTsEvent
   | PdEvent
   | ClientEvent;

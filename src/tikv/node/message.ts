@@ -2,6 +2,7 @@
 
 import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from '../pd/message.ts';
 import type { KvRequest, KvResponse, RaftMessage, SnapshotMessage } from '../raftstore/message.ts';
+import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
 import type { DeadlockRequest, DeadlockResponse } from '../txn/deadlock-detection.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 
@@ -14,6 +15,7 @@ export type Message =
   | TxnKvResponse
   | DeadlockRequest
   | DeadlockResponse
+  | CheckLeaderMessage
   | PdRequest
   | PdResponse
   | PdRaftMessage

@@ -10,7 +10,14 @@ import { microsOf, type Settings } from '../config.ts';
 import type { DiskImage, DiskQueue } from '../disk.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
-import { NOT_BOOTSTRAPPED, type PdAnswer, type PdCall, type StoreLabel } from '../pd/message.ts';
+import {
+  isRoutineCall,
+  NOT_BOOTSTRAPPED,
+  ROUTINE_CALL,
+  type PdAnswer,
+  type PdCall,
+  type StoreLabel,
+} from '../pd/message.ts';
 import { PdClient, type SavedPdClient } from '../pd/pd-client.ts';
 import {
   CLUSTER_ID,
@@ -23,6 +30,8 @@ import { Engines } from '../raftstore/engines.ts';
 import type { Usage } from '../raftstore/message.ts';
 import { RawCommands } from '../raftstore/raw.ts';
 import { Store } from '../raftstore/store.ts';
+import { ADVANCE_TIMER, AdvanceTsWorker, type Round } from '../resolved-ts/advance.ts';
+import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
 import { txnObserver } from '../txn/apply-observer.ts';
 import { TxnStorage } from '../txn/storage.ts';
 import { firstCall } from './call-ids.ts';
@@ -67,6 +76,7 @@ interface Saved {
   readonly store: ReturnType<Store['save']>;
   readonly raw: ReturnType<RawCommands['save']>;
   readonly txn: Plain;
+  readonly round: Round | null;
 }
 
 interface Progress {
@@ -109,6 +119,7 @@ export class StoreNode implements Node {
   #store!: Store;
   #raw!: RawCommands;
   #txn!: TxnStorage;
+  #advance!: AdvanceTsWorker;
   #watch!: RegionWatch;
   #pd!: StorePd;
 
@@ -139,6 +150,7 @@ export class StoreNode implements Node {
     this.#store = new Store(this.#storeOptions(), state?.store);
     this.#raw = new RawCommands(this.#out, this.#store, state?.raw);
     this.#txn = this.#newTxnStorage(state?.txn);
+    this.#advance = this.#newAdvanceWorker(state?.round);
     this.#watch = new RegionWatch(state?.watch);
     this.#pd = this.#newStorePd(state?.pd);
   }
@@ -166,6 +178,20 @@ export class StoreNode implements Node {
     const broken = this.#broken;
     const calls = { nextCall, askTimestamp, askFirstRegion };
     return new TxnStorage({ sink, store, pdRetry, broken, ...calls }, saved);
+  }
+
+  #newAdvanceWorker(saved?: Round | null): AdvanceTsWorker {
+    const options = {
+      sink: this.#out,
+      store: this.#store,
+      storeId: this.#storeId,
+      settings: this.#options.settings,
+      broken: this.#broken,
+      concurrency: this.#txn.concurrency,
+      askTimestamp: () =>
+        this.#pdClient.send(ROUTINE_CALL + this.#progress.nextCall++, { type: 'tso', count: 1 }),
+    };
+    return new AdvanceTsWorker(options, saved);
   }
 
   #newStorePd(saved?: SavedStorePd): StorePd {
@@ -249,7 +275,10 @@ export class StoreNode implements Node {
       case 'break-rules':
         return this.#store.breakRules(command.rules);
       case 'configure':
-        return void Object.assign(this.#options.settings, { [command.name]: command.value });
+        Object.assign(this.#options.settings, { [command.name]: command.value });
+        if (command.name.startsWith('resolved-ts.') && this.#progress.stage === 'running')
+          this.#advance.tick();
+        return;
       case 'disk-usage':
         return void (this.#usage.usage = command.usage);
       case 'request':
@@ -272,7 +301,9 @@ export class StoreNode implements Node {
     if (message.type === 'pd-response') {
       if (this.#pdClient.onResponse(from, message)) return;
       if (message.answer.type === 'tso')
-        return this.#txn.onTimestamp(message.id, message.answer.timestamp);
+        return isRoutineCall(message.id)
+          ? this.#advance.onTimestamp(message.answer.timestamp)
+          : this.#txn.onTimestamp(message.id, message.answer.timestamp);
       if (message.answer.type === 'get-region')
         return void this.#txn.deadlocks.onFirstRegion(message.id, message.answer.leader);
       if (this.#pd.onAnswer(message.id, message.answer)) return;
@@ -288,6 +319,14 @@ export class StoreNode implements Node {
     else if (message.type === 'pd-order') this.#pd.onOrder(message);
     else if (message.type === 'deadlock-request') this.#txn.deadlocks.onRequest(from, message);
     else if (message.type === 'deadlock-response') this.#txn.deadlocks.onResponse(message);
+    else if (message.type === 'check-leader' || message.type === 'check-leader-response')
+      this.#onCheckLeader(from, message);
+  }
+
+  /** A store that an unsafe recovery has given up speaks of a log that was discarded. */
+  #onCheckLeader(from: NodeId, message: CheckLeaderMessage): void {
+    const sender = must(parseNodeId(from), 'the sender of a CheckLeader').number;
+    if (!this.#engines.failedStores.includes(sender)) this.#advance.onMessage(sender, message);
   }
 
   #onSendFailed(to: NodeId, message: Message): void {
@@ -422,6 +461,7 @@ export class StoreNode implements Node {
       this.#store.setElectionTimeout(regionId, ticks);
     this.#progress.timeouts = [];
     this.#pd.begin();
+    this.#advance.tick();
   }
 
   // ---- the clock, and PD -----------------------------------------------------------------------------------
@@ -429,6 +469,7 @@ export class StoreNode implements Node {
   #onTimer(name: string): void {
     if (this.#pdClient.onTimer(name)) return;
     if (name === RETRY_TIMER) this.#askPd();
+    else if (name === ADVANCE_TIMER) this.#advance.tick();
     else if (!this.#pd.onTimer(name) && !this.#store.onTimer(name)) this.#txn.onTimer(name);
   }
 
@@ -455,6 +496,7 @@ export class StoreNode implements Node {
       store: this.#store.save(),
       raw: this.#raw.save(),
       txn: this.#txn.save(),
+      round: this.#advance.save(),
     };
     return clonePlain(saved) as unknown as Plain;
   }

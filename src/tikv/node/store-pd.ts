@@ -13,6 +13,7 @@ import type { PeerFsm } from '../raftstore/peer.ts';
 import { removalLease } from '../raftstore/recovery-rules.ts';
 import type { Store } from '../raftstore/store.ts';
 import type { OrderedAdmin } from '../raftstore/store-admin.ts';
+import { minResolvedTs } from '../resolved-ts/locks.ts';
 import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import { beatOf, isNews, reportOf, type Report } from './region-report.ts';
@@ -242,6 +243,7 @@ export class StorePd {
       store,
       stats: this.#stats(),
       ...(heldUpBy.length > 0 && { heldUpBy }),
+      ...(settings['resolved-ts.enable'] && { minResolvedTs: minResolvedTs(this.#options.store) }),
     });
     const recent = this.#beats.filter(({ at }) => out.now - at < removalLease(settings));
     this.#beats = [...recent, { call, at: out.now }];

@@ -35,6 +35,13 @@ export type StepDownReason =
   | 'key-deleted';
 
 export type PdEvent =
+  /** A store reported its lowest resolved timestamp. `min` is the cluster’s, over the stores with leaders. */
+  | {
+      readonly type: 'pd/resolved-ts-reported';
+      readonly store: StoreId;
+      readonly ts: number;
+      readonly min: number;
+    }
   /** A member of a PD group changed its Raft role or term. */
   | { readonly type: 'pd/member-changed'; readonly role: StateRole; readonly term: number }
   /** A member won the Raft election, and waits this long until the old leader’s lease has surely ended. */
@@ -158,6 +165,8 @@ export type PdEvent =
   /** PD issued timestamps. */
   | {
       readonly type: 'pd/tso-given';
+      /** It is for resolved-ts, and not for an operation. */
+      readonly isRoutine?: true;
       readonly to: NodeId;
       readonly timestamp: number;
       readonly count: number;

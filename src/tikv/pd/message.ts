@@ -109,6 +109,8 @@ export type PdCall =
       readonly report?: StoreReport;
       /** During an unsafe recovery: the stores that its forced leaders wait for. */
       readonly heldUpBy?: readonly StoreId[];
+      /** A store sends this while resolved-ts is on. (pdpb: ReportMinResolvedTS) */
+      readonly minResolvedTs?: number;
     }
   | ({ readonly type: 'region-heartbeat' } & RegionHeartbeat)
   /** Ids for `count` new Regions, which will be split off this one. */
@@ -180,6 +182,11 @@ export type PdAnswer =
 
 /** Why PD refuses stores before there is a first Region. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';
+
+/** A node adds this to the ids of the calls that it makes every second for stale reads, which no operation waits for. */
+export const ROUTINE_CALL = 2 ** 47;
+
+export const isRoutineCall = (id: number): boolean => id >= ROUTINE_CALL && id < 2 * ROUTINE_CALL;
 
 export interface PdRequest {
   readonly type: 'pd-request';

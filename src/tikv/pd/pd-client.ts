@@ -5,7 +5,7 @@
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
-import type { PdCall, PdRequest, PdResponse } from './message.ts';
+import { isRoutineCall, type PdCall, type PdRequest, type PdResponse } from './message.ts';
 
 const TIMER = 'pd-discovery';
 /** No caller numbers a call like this. */
@@ -95,9 +95,9 @@ export class PdClient {
       else this.#open.set(id, { ...open, state: 'checked' });
   }
 
-  /** The next heartbeat has newer figures. */
+  /** The next heartbeat or routine call has newer figures. */
   #repeat(id: number, { call }: OpenCall): void {
-    if (call.type === 'store-heartbeat') this.#open.delete(id);
+    if (call.type === 'store-heartbeat' || isRoutineCall(id)) this.#open.delete(id);
     else this.send(id, call);
   }
 

@@ -16,12 +16,14 @@ import { GcState } from './gc-state.ts';
 import { IdAllocator } from './id-allocator.ts';
 import { successorsOf } from './leftovers.ts';
 import {
+  isRoutineCall,
   NOT_BOOTSTRAPPED,
   type PdAnswer,
   type PdCall,
   type PdRequest,
   type PdResponse,
 } from './message.ts';
+import { MinResolvedTs } from './min-resolved-ts.ts';
 import { noteVersion } from './possible-versions.ts';
 import type { PdSink } from './operator-controller.ts';
 import { awaitsReaders } from './rules.ts';
@@ -83,6 +85,7 @@ export class PlacementDriver {
   readonly #ids: IdAllocator;
   readonly #cluster: RaftCluster;
   readonly #gc: GcState;
+  readonly #resolved: MinResolvedTs;
   #bootstrapped: boolean;
   /** The write of a bound; 0: none is under way. */
   #tsoWrite: number;
@@ -113,6 +116,7 @@ export class PlacementDriver {
     const parts = { sink, settings, rng, broken, newPeerId, write };
     this.#cluster = new RaftCluster(parts, state?.cluster);
     this.#gc = new GcState(state?.gc);
+    this.#resolved = new MinResolvedTs(state?.resolved);
   }
 
   boot(disk: DiskImage): void {
@@ -232,12 +236,17 @@ export class PlacementDriver {
     stats,
     report,
     heldUpBy,
+    minResolvedTs,
   }: PdCall & { type: 'store-heartbeat' }): Done {
     const reason = this.#cluster.onStoreHeartbeat(store, stats);
     if (reason !== null)
       return leasesRemovals(this.#broken.rules)
         ? now({ type: 'refused', reason, isBuried: true })
         : refused(reason);
+    if (minResolvedTs !== undefined) {
+      const news = this.#resolved.report(store, minResolvedTs, this.#cluster.regions.all());
+      if (news !== null) this.#sink.emit(news);
+    }
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
     const stranded = this.#cluster.recovery.strandedFor(store);
@@ -338,7 +347,8 @@ export class PlacementDriver {
     const { to, id, count } = call;
     if (grant.type === 'given') {
       const { timestamp } = grant;
-      this.#sink.emit({ type: 'pd/tso-given', to, timestamp, count });
+      const given = { type: 'pd/tso-given', to, timestamp, count } as const;
+      this.#sink.emit(isRoutineCall(id) ? { ...given, isRoutine: true } : given);
       this.#sink.send(to, { type: 'pd-response', id, answer: { type: 'tso', timestamp, count } });
     } else {
       const reason = grant.type === 'refused' ? grant.reason : CROWDED;
@@ -402,6 +412,7 @@ export class PlacementDriver {
       waitingTso: this.#waitingTso,
       cluster: this.#cluster.save(),
       gc: this.#gc.save(),
+      resolved: this.#resolved.save(),
       rng: { ...this.#rng },
     };
   }

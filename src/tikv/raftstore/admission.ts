@@ -19,7 +19,8 @@ interface Here {
   readonly rightDerive: boolean;
 }
 
-export function admit(context: RequestContext, here: Here): Admission {
+/** A stale read depends on the replica's safe-ts instead of its role, a snapshot or a merge. */
+export function admit(context: RequestContext, here: Here, isStaleRead: boolean): Admission {
   const { regionId } = context;
   const no = (error: RegionError): Admission => ({ ok: false, error });
   if (context.peer.storeId !== here.storeId)
@@ -32,18 +33,18 @@ export function admit(context: RequestContext, here: Here): Admission {
   if (peer === undefined) return no({ type: 'RegionNotFound', regionId });
   if (context.peer.id !== peer.peerId)
     return no({ type: 'MismatchPeerId', requested: context.peer.id, actual: peer.peerId });
-  if (!peer.isLeader && context.read !== 'replica') {
+  if (!peer.isLeader && context.read !== 'replica' && !isStaleRead) {
     peer.disturb();
     return no({ type: 'NotLeader', regionId, leader: peer.leader });
   }
   if (peer.force !== null) return no({ type: 'RecoveryInProgress', regionId });
   if (!peer.storage.initialized) return no({ type: 'RegionNotInitialized', regionId });
-  if (peer.installing)
+  if (peer.installing && !isStaleRead)
     return no({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
   if (!termRecent(context.term, peer.term).holds) return no({ type: 'StaleCommand' });
   const current = epochCurrent(context.regionEpoch, peer.region.epoch);
   if (unlessBroken(current, here.broken).holds)
-    return peer.merge.isFrozen
+    return peer.merge.isFrozen && !isStaleRead
       ? no({ type: 'ProposalInMergingMode', regionId })
       : { ok: true, peer };
   const currentRegions = withSiblings(peer.region, context.regionEpoch.version, here);

@@ -137,10 +137,18 @@ export type RaftstoreEvent =
   | {
       readonly type: 'raftstore/read-served';
       readonly region: RegionId;
-      readonly path: 'read-index' | 'local' | 'replica';
+      readonly path: 'read-index' | 'local' | 'replica' | 'stale';
       readonly readIndex: number;
       readonly client: string;
       readonly request: number;
+    }
+  /** A replica may now answer stale reads up to `safeTs`. It has applied entry `applied`. */
+  | {
+      readonly type: 'raftstore/safe-ts-changed';
+      readonly region: RegionId;
+      readonly safeTs: number;
+      readonly applied: number;
+      readonly why: SafeTsCause;
     }
   // The log is cut at its beginning
   /** A replica dropped its log up to and including `index`. `firstIndex` is the first entry that it keeps. */
@@ -383,3 +391,6 @@ export type RaftstoreEvent =
       readonly request: number;
       readonly error: RegionError;
     };
+
+/** A leader's promise raises a safe-ts, a merge may lower it, and a snapshot sets it to 0 until it is installed. */
+export type SafeTsCause = 'resolved' | 'merge' | 'snapshot';

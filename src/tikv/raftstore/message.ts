@@ -76,8 +76,13 @@ export interface RequestContext {
   readonly peer: Peer;
   /** The term that the client knows; 0 for none. */
   readonly term: number;
-  /** How a read may be served. The default is a read index. With `replica`, any peer serves it after asking its leader. */
-  readonly read?: 'lease' | 'read-index' | 'replica';
+  /**
+   * How a read may be served. The default is a read index. With `replica`, any peer serves it after asking its leader.
+   * With `stale`, any peer serves it alone, up to its safe-ts.
+   */
+  readonly read?: 'lease' | 'read-index' | 'replica' | 'stale';
+  /** A stale read's timestamp may be in the future, so not even a leader may serve it above its safe-ts. */
+  readonly isUnchecked?: true;
 }
 
 export type RawPair = readonly [key: Bytes, value: Bytes];
@@ -182,6 +187,8 @@ export type RegionError =
   | { readonly type: 'ProposalInMergingMode'; readonly regionId: RegionId }
   | { readonly type: 'RecoveryInProgress'; readonly regionId: RegionId }
   | { readonly type: 'ReadIndexNotReady'; readonly reason: FixedText }
+  /** A stale read's timestamp is above the replica's safe-ts. */
+  | { readonly type: 'DataIsNotReady'; readonly regionId: RegionId; readonly safeTs: number }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 
 /** What came before the write was applied here: the store will never know whether it was committed. */

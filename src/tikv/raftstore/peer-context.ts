@@ -36,7 +36,7 @@ export type PeerResult =
       readonly tag: number;
       readonly readIndex: number;
       readonly term: number;
-      readonly path: 'local' | 'read-index' | 'replica';
+      readonly path: 'local' | 'read-index' | 'replica' | 'stale';
       /** The leader's answer to the lock check of a follower's read; empty or absent if there was none. */
       readonly lockCheck?: Bytes;
     }
@@ -88,8 +88,8 @@ export interface MergeDesk {
   note(regionId: RegionId): void;
   /** Whether the source on this store has applied all that the target must find. */
   isReady(command: CommitMerge): boolean;
-  /** The write that ends the source is under way. */
-  stop(source: RegionId): void;
+  /** The write that ends the source is under way. Returns the source's last safe-ts. */
+  stop(source: RegionId): number;
   /** That write is durable. */
   finish(target: RegionId, source: Region): void;
   /** False while a source under the target's snapshot waits for a write of its own. */

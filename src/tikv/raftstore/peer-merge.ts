@@ -56,11 +56,15 @@ export class PeerMerge {
   }
 
   /** A leader's PrepareMerge is committed, and no rollback is applied. (is_merging) */
-  get distrustsLease(): boolean {
+  get isPrepared(): boolean {
     const { epochChecker, raw, term } = this.#peer;
-    const isCommitted =
-      this.state !== null || epochChecker.commits('prepare-merge', raw.raft.log.committed, term);
-    return isCommitted && !trustsLease(true, this.#options.broken.rules);
+    return (
+      this.state !== null || epochChecker.commits('prepare-merge', raw.raft.log.committed, term)
+    );
+  }
+
+  get distrustsLease(): boolean {
+    return this.isPrepared && !trustsLease(true, this.#options.broken.rules);
   }
 
   get isUnderWay(): boolean {

@@ -91,7 +91,7 @@ export class PeerReads {
   ask(tag: number, mode: ReadMode, version: number, lockCheck: Bytes = ''): RegionError | null {
     const peer = this.#peer;
     const { results, sink } = this.#options;
-    if (mode === 'lease' && peer.isLeader && this.#mayReadLocally()) {
+    if (mode === 'lease' && peer.isLeader && this.mayReadLocally()) {
       const { term, applied: readIndex } = peer;
       results.push({ type: 'readable', tag, readIndex, term, path: 'local' });
       return null;
@@ -134,7 +134,7 @@ export class PeerReads {
     this.#peer.sayBeside('wake-up');
   }
 
-  #mayReadLocally(): boolean {
+  mayReadLocally(): boolean {
     const { sink, broken } = this.#options;
     const { term, storage } = this.#peer;
     const lease = this.#lease.inspect(sink.now);

@@ -33,6 +33,7 @@ import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerMerge } from './peer-merge.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';
+import { ReadProgress } from './read-progress.ts';
 import type { Force } from './recovery.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
 import { createsPeers } from './route-raft-message.ts';
@@ -66,6 +67,7 @@ export abstract class PeerState {
   protected readonly unpersisted = newList<Unpersisted>();
   protected readonly proposals: ProposalQueue;
   readonly reads: PeerReads;
+  readonly readProgress: ReadProgress;
   readonly admin: PeerAdmin;
   readonly merge: PeerMerge;
   readonly epochChecker: CmdEpochChecker;
@@ -106,6 +108,7 @@ export abstract class PeerState {
       this.unpersisted.push({ ...ready, messages: [...ready.messages] });
     this.proposals = new ProposalQueue(state?.proposals);
     this.reads = new PeerReads(this, options, state?.reads);
+    this.readProgress = new ReadProgress(this, options, state?.readProgress);
     this.admin = new PeerAdmin(this, options, state?.admin);
     this.merge = new PeerMerge(this, options, state?.merge);
     this.epochChecker = new CmdEpochChecker(state?.epochs);
@@ -528,6 +531,7 @@ export abstract class PeerState {
       unpersisted: this.unpersisted.map((ready) => ({ ...ready, messages: [...ready.messages] })),
       proposals: this.proposals.save(),
       reads: this.reads.save(),
+      readProgress: this.readProgress.save(),
       admin: this.admin.save(),
       merge: this.merge.save(),
       storage: this.storage.save(),

@@ -13,6 +13,7 @@ import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
 import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
+import { covers } from './merge.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
 import { READY_TIMER, SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
@@ -52,6 +53,7 @@ export class PeerFsm extends PeerState {
     this.tellRaftEvents();
     if (engines.regionState(this.regionId)?.state === 'Applying') {
       this.installation = resumeInstall(this.place(), recovery);
+      this.readProgress.setInstalling(true);
       if (recovery === 0) this.#installStep(exchangeData(this.place(), this.installation));
       return;
     }
@@ -295,6 +297,8 @@ export class PeerFsm extends PeerState {
     const at = this.options.merges.replaceSources(this.region, region, (tombstones) =>
       beginInstall(this.place(), ready, tombstones),
     );
+    this.readProgress.setInstalling(true);
+    if (at.before === null || !covers(at.before, region)) this.readProgress.grow(at.index, 0);
     this.merge.held = null;
     this.tellEntries(ready.entries);
     this.compacted = [];
@@ -329,6 +333,7 @@ export class PeerFsm extends PeerState {
     this.tell({ type: 'raftstore/snapshot-installed', to: this.region, index, term, state });
     this.fate = this.condemned;
     if (this.fate !== null) return this.touch();
+    this.readProgress.setInstalling(false);
     if (number > 0) {
       this.raw.onPersistReady(number);
       this.raw.advanceApplyTo(index);
@@ -464,7 +469,8 @@ export class PeerFsm extends PeerState {
       if (exec?.type === 'log-compacted') this.compacted.push(exec);
       else if (exec !== undefined)
         this.changing = { entry, exec, before, rest: entries.slice(i + 1) };
-      if (exec?.type === 'region-merged') merges.stop(exec.source.id);
+      if (exec?.type === 'region-merged')
+        this.readProgress.grow(entry.index, merges.stop(exec.source.id));
       if (own === null) continue;
       if (entry.term === this.term) this.reads.renewLease(own.at);
       if (own.tag === 0) continue;
@@ -500,6 +506,7 @@ export class PeerFsm extends PeerState {
     }
     const waited = this.epochChecker.applied(this.applied);
     if (waited.length > 0) this.refuse(waited, this.epochNotMatch());
+    this.readProgress.onApplied();
     this.reads.serve();
   }
 

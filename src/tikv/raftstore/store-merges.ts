@@ -197,11 +197,12 @@ export class StoreMerges implements MergeDesk {
     return sourceCaughtUp(peer.applied, commit, this.#parts.broken.rules);
   }
 
-  stop(source: RegionId): void {
+  stop(source: RegionId): number {
     const peer = this.#store.peers.get(source);
-    if (peer === undefined) return;
+    if (peer === undefined) return 0;
     peer.abandon('merged');
     this.#remove(peer);
+    return peer.readProgress.safeTs;
   }
 
   finish(target: RegionId, source: Region): void {

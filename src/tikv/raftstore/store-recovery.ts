@@ -172,6 +172,7 @@ export class StoreRecovery {
     for (const peer of this.#store.peers.values()) {
       // The merge may not survive. If it does, the target on this store or PD's plan ends the source.
       if (distrustsNews(broken.rules)) peer.merge.mergedInto = null;
+      peer.readProgress.forgetPending();
       if (peer.force !== null) peer.force.orderedAt = now;
       const [, removed = []] = order.removed?.find(([id]) => id === peer.regionId) ?? [];
       const failed = [...order.failed, ...removed];

@@ -494,10 +494,11 @@ export class Store {
   // ---- requests ----------------------------------------------------------------------------------------------
 
   /** May this request be taken in? */
-  admit(context: RequestContext): Admission {
+  admit(context: RequestContext, isStaleRead = false): Admission {
     const { storeId, broken, settings } = this.#options;
     const rightDerive = settings['raftstore.right-derive-when-split'];
-    return admit(context, { storeId, peers: this.#peers, broken: broken.rules, rightDerive });
+    const here = { storeId, peers: this.#peers, broken: broken.rules, rightDerive };
+    return admit(context, here, isStaleRead);
   }
 
   /** Asks for a state that may be read; the answer is a result. Null: under way. (raftkv async_snapshot) */
@@ -506,7 +507,8 @@ export class Store {
     if (!admission.ok) return admission.error;
     const { peer } = admission;
     const { version } = context.regionEpoch;
-    const error = peer.read(tag, context.read ?? 'read-index', version, lockCheck);
+    const { read = 'read-index' } = context;
+    const error = peer.read(tag, read === 'stale' ? 'lease' : read, version, lockCheck);
     peer.shareReady();
     return error;
   }
@@ -559,6 +561,11 @@ export class Store {
       engines.stage({ type: 'delete-range', cf, from: range.startKey, to: range.endKey });
     for (const peer of this.#peers.values()) if (regionsOverlap(peer.region, range)) peer.measure();
     return engines.writeKv({}, true);
+  }
+
+  /** The peers that have data. */
+  replicas(): PeerFsm[] {
+    return [...this.#peers.values()].filter(({ region }) => isKnown(region));
   }
 
   /** The peers that lead, by Region. */

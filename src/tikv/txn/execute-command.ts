@@ -64,6 +64,7 @@ function startTsOf(request: TxnRequest): Ts {
 
 function dispatch(work: Work, request: TxnRequest): Done {
   assert(request.type !== 'unsafe-destroy-range', 'the GC worker destroys ranges');
+  assert(request.type !== 'get-store-safe-ts', 'the store answers for its replicas');
   switch (request.type) {
     case 'prewrite':
       return prewrite(work, request);

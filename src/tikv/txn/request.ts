@@ -198,7 +198,15 @@ export interface MvccGetByStartTsRequest {
   readonly startTs: Ts;
 }
 
+/** Asks for the lowest safe-ts of a store's replicas from `startKey` to `endKey` (empty: no end). It needs no Region. */
+export interface StoreSafeTsRequest {
+  readonly type: 'get-store-safe-ts';
+  readonly startKey: Bytes;
+  readonly endKey: Bytes;
+}
+
 export type TxnRequest =
+  | StoreSafeTsRequest
   | PrewriteRequest
   | CommitRequest
   | RollbackRequest

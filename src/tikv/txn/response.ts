@@ -98,6 +98,7 @@ export type TxnResponse =
   | { readonly type: 'scan'; readonly pairs: readonly KvPair[] }
   | { readonly type: 'scan-lock'; readonly locks: readonly LockInfo[] }
   | { readonly type: 'gc'; readonly found: number; readonly deleted: number }
+  | { readonly type: 'get-store-safe-ts'; readonly safeTs: number }
   | { readonly type: 'unsafe-destroy-range' }
   | ({ readonly type: 'mvcc-get-by-key' } & MvccInfo)
   | ({ readonly type: 'mvcc-get-by-start-ts'; readonly key: Bytes | null } & MvccInfo);

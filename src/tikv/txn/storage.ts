@@ -8,8 +8,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Micros, NodeId, RegionId } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
+import { tsOf } from '../mvcc/timestamp.ts';
 import type { Sink } from '../outbox.ts';
 import { RAFT_INIT_LOG_TERM } from '../raftstore/bootstrap.ts';
+import type { Admission } from '../raftstore/admission.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
 import type { PeerResult } from '../raftstore/peer-context.ts';
@@ -19,6 +21,7 @@ import type { Store } from '../raftstore/store.ts';
 import {
   loadConcurrencyManager,
   newConcurrencyManager,
+  raisedMaxTs,
   saveConcurrencyManager,
   type ConcurrencyManager,
   type SavedConcurrencyManager,
@@ -61,6 +64,7 @@ import {
   type SchedulerStep,
   type StoreMemory,
 } from './scheduler.ts';
+import { admitStaleRead, storeSafeTs } from './stale-read.ts';
 import type { TxnRequest } from './request.ts';
 
 const WAIT_TIMER = 'txn-lock-wait';
@@ -170,7 +174,11 @@ export class TxnStorage {
       if (!isTaken) this.#send(owner, refused(BUSY));
       return;
     }
-    const admission = this.#store.admit(context);
+    if (request.type === 'get-store-safe-ts') {
+      const response = { type: request.type, safeTs: storeSafeTs(this.#store, request) };
+      return this.#send(owner, { ok: true, response });
+    }
+    const admission = this.#admitStale(context, request) ?? this.#store.admit(context);
     if (!admission.ok) return this.#send(owner, admission);
     const cookie = this.#next++;
     this.#owners.set(cookie, owner);
@@ -178,6 +186,16 @@ export class TxnStorage {
     const step = isFull ? null : submit(this.#scheduler, request, cookie);
     if (step === null) return this.#answer(cookie, refused(BUSY));
     this.#carryOut(step, context.regionId);
+  }
+
+  /** Null if the request takes the ordinary way. */
+  #admitStale(context: RequestContext, request: TxnRequest): Admission | null {
+    if (context.read !== 'stale' || !('version' in request)) return null;
+    return admitStaleRead(this.#store, context, request.version, this.#broken);
+  }
+
+  get concurrency(): ConcurrencyManager {
+    return this.#concurrency;
   }
 
   /** True if the result with this tag is for a command of this layer. */
@@ -294,6 +312,11 @@ export class TxnStorage {
     const lockCheck = context.read === 'replica' ? lockCheckOf(request) : '';
     const tag = this.#store.nextTag();
     const pending: Pending = { task, cookie, events: [] };
+    const stale = this.#admitStale(context, request);
+    if (stale?.ok === true) {
+      const { applied: readIndex, term } = stale.peer;
+      return this.#run(pending, { type: 'readable', tag, readIndex, term, path: 'stale' });
+    }
     this.#pending.set(tag, pending);
     const error = this.#store.asyncSnapshot(context, tag, lockCheck);
     if (error === null) return;
@@ -314,7 +337,10 @@ export class TxnStorage {
     const served = { region: regionId, path, readIndex, client };
     this.#sink.emit({ type: 'raftstore/read-served', ...served, request: call });
     const snapshot = this.#store.data;
-    const own = this.#concurrency;
+    let own = this.#concurrency;
+    // Nothing commits at or below a safe-ts anyway, so a stale read raises only a copy of max_ts.
+    if (path === 'stale' && 'version' in request)
+      own = { ...own, maxTs: raisedMaxTs(own.maxTs, tsOf(request.version)) };
     const concurrency = read.lockCheck ? withLeaderLocks(own, read.lockCheck) : own;
     const { pessimisticLocks, context: setting } = this.#memory(region, read.term);
     const memory = { concurrency, pessimisticLocks, context: setting, snapshot };

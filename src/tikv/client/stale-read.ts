@@ -1,0 +1,65 @@
+// A stale read chooses a timestamp in the past without asking PD, so that a nearby replica can answer alone.
+// (client-go: oracle/oracles/pd.go GetStaleTimestamp; TiDB: expression/builtin_time.go, tidb_bounded_staleness)
+
+import type { Bytes } from '../../base/bytes.ts';
+import { encodeKey } from '../mvcc/key.ts';
+import { composeTs, physicalOf, tsOf } from '../mvcc/timestamp.ts';
+import { batchesOf } from './batches.ts';
+import type { Calls } from './region-request.ts';
+import type { ClientResult, StalePath } from './request.ts';
+import { Reader } from './snapshot.ts';
+import { newSnapshot } from './transaction.ts';
+import { clock, Ended, failed, recall, together, type Part } from './wait.ts';
+
+export function* staleRead(
+  calls: Calls,
+  { keys, at }: { readonly keys: readonly Bytes[]; readonly at: number | null },
+  { agoMs, isBound }: StalePath,
+): Part<ClientResult> {
+  if ((yield* recall()).heard.refreshedSince === null) throw failed({ type: 'stale-reads-off' });
+  if (at !== null) return yield* readAt(calls, keys, at);
+  const oldest = timestampAt((yield* estimateNow(calls)) - agoMs);
+  const safeTs = isBound ? yield* nearbySafeTs(calls, keys) : 0;
+  try {
+    return yield* readAt(calls, keys, Math.max(oldest, safeTs));
+  } catch (end) {
+    const why = end instanceof Ended && end.outcome.status === 'failed' ? end.outcome.why : null;
+    if (why?.type !== 'future-timestamp') throw end;
+    // The caller asked for the past, so only the estimate was wrong: this client's clock has outrun PD's.
+    return yield* readAt(calls, keys, timestampAt(physicalOf(why.now) - agoMs));
+  }
+}
+
+/** Nothing was committed before the cluster began, so all earlier moments read alike. */
+const timestampAt = (physicalMs: number): number => Math.max(1, composeTs(physicalMs, 0));
+
+/** PD's time in milliseconds, from its last timestamp and the time that has passed here since. */
+function* estimateNow(calls: Calls): Part<number> {
+  const { timestamp, timestampAt: arrivedAt } = (yield* recall()).heard;
+  if (timestamp === 0) return physicalOf(yield* calls.timestamp());
+  return physicalOf(timestamp) + Math.max(0, Math.floor(((yield* clock()) - arrivedAt) / 1000));
+}
+
+/** The newest timestamp at which the nearest replicas can answer for all keys. It is 0 if one of them does not say. */
+function* nearbySafeTs(calls: Calls, keys: readonly Bytes[]): Part<number> {
+  const known: number[] = [];
+  function* ask(startKey: Bytes, last: Bytes): Part<void> {
+    const located = yield* calls.locate(encodeKey(startKey));
+    const peer = (yield* calls.firstChoice(located)) ?? located.leader;
+    const { region, cached } = located;
+    const request = { type: 'get-store-safe-ts', startKey, endKey: `${last}\0` } as const;
+    const answer = peer && (yield { type: 'call', region, peer, request, attempt: 1, cached });
+    const response = answer?.type === 'response' ? answer.response : null;
+    known.push(response?.type === request.type ? tsOf(response.safeTs) : 0);
+  }
+  const sorted = keys.toSorted().map((key) => ({ key }));
+  const batches = yield* batchesOf(calls, sorted, { primary: null });
+  yield* together(batches.map(({ items }) => ask(items[0]!.key, items.at(-1)!.key)));
+  return known.length === 0 ? 0 : Math.min(...known);
+}
+
+function* readAt(calls: Calls, keys: readonly Bytes[], readTs: number): Part<ClientResult> {
+  yield { type: 'tell', event: { type: 'client/stale-ts-chosen', readTs } };
+  const pairs = yield* new Reader(calls, newSnapshot(readTs), null).getAll(keys);
+  return { type: 'read', pairs, readTs };
+}

@@ -1,0 +1,31 @@
+// The cluster's resolved timestamp: the lowest that a store with leaders has reported. It is kept only in memory.
+// (PD: server/cluster/cluster.go checkAndUpdateMinResolvedTS)
+
+import type { StoreId } from '../ids.ts';
+import type { PdEvent } from './event.ts';
+import type { KnownRegion } from './regions.ts';
+
+export class MinResolvedTs {
+  readonly #byStore: Map<StoreId, number>;
+  #min: number;
+
+  constructor(saved?: ReturnType<MinResolvedTs['save']>) {
+    this.#byStore = new Map(saved?.byStore);
+    this.#min = saved?.min ?? 0;
+  }
+
+  /** Returns null if nothing has changed. A Region without a known leader keeps the minimum where it is. */
+  report(store: StoreId, ts: number, regions: readonly KnownRegion[]): PdEvent | null {
+    const isSame = (this.#byStore.get(store) ?? 0) === ts;
+    this.#byStore.set(store, ts);
+    const led = regions.map(({ leader }) => this.#byStore.get(leader?.storeId ?? 0) ?? 0);
+    const min = Math.max(this.#min, led.length === 0 ? 0 : Math.min(...led));
+    if (isSame && min === this.#min) return null;
+    this.#min = min;
+    return { type: 'pd/resolved-ts-reported', store, ts, min };
+  }
+
+  save() {
+    return { byStore: [...this.#byStore], min: this.#min };
+  }
+}

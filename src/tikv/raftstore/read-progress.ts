@@ -1,0 +1,116 @@
+// One replica's safe-ts: the timestamp up to which it may answer reads alone. It is kept only in memory, so it is 0
+// after a restart. (TiKV: raftstore/src/store/util.rs RegionReadProgress)
+
+import { NONE } from '../../base/lists.ts';
+import type { RegionId } from '../ids.ts';
+import type { SafeTsCause } from './event.ts';
+import type { PeerOptions } from './peer-context.ts';
+import { obeys } from './safe-ts-rules.ts';
+
+/** A leader's promise: a replica that has applied `index` has every commit at or below `ts`. (kvrpcpb: ReadState) */
+export interface ResolvedState {
+  readonly index: number;
+  readonly ts: number;
+}
+
+/** When this many promises wait for their entries, every other one is dropped. */
+const PENDING_MAX = 128;
+
+interface Replica {
+  readonly regionId: RegionId;
+  readonly applied: number;
+}
+
+export class ReadProgress {
+  readonly #replica: Replica;
+  readonly #options: Pick<PeerOptions, 'sink' | 'broken'>;
+  #ts: number;
+  #pending: readonly ResolvedState[];
+  /** A promise from before this index may be for fewer keys than the replica now has. (last_merge_index) */
+  #floor: number;
+  #isPaused: boolean;
+  /** The last promise that this replica made as a leader. */
+  published: ResolvedState | null;
+
+  constructor(
+    replica: Replica,
+    options: Pick<PeerOptions, 'sink' | 'broken'>,
+    saved?: ReturnType<ReadProgress['save']>,
+  ) {
+    this.#replica = replica;
+    this.#options = options;
+    this.#ts = saved?.ts ?? 0;
+    this.#pending = saved?.pending ?? NONE;
+    // A replica that starts does not know when its Region last grew.
+    this.#floor = saved?.floor ?? replica.applied;
+    this.#isPaused = saved?.isPaused ?? false;
+    this.published = saved?.published ?? null;
+  }
+
+  get safeTs(): number {
+    return this.#isPaused ? 0 : this.#ts;
+  }
+
+  /** A promise stays true after its leader is deposed, so it does not matter who sent it. */
+  take(state: ResolvedState): void {
+    if (state.index < this.#floor || state.ts <= this.#ts) return;
+    const pending = this.#pending;
+    if (pending.some(({ index, ts }) => index <= state.index && ts >= state.ts)) return;
+    const kept = pending.length < PENDING_MAX ? pending : pending.filter((_, i) => i % 2 === 0);
+    this.#pending = [...kept, state];
+    this.#advance();
+  }
+
+  onApplied(): void {
+    if (this.#pending.length > 0) this.#advance();
+  }
+
+  #advance(): void {
+    const waits = obeys('resolved-ts/wait-for-index', this.#options.broken);
+    const from = this.safeTs;
+    for (const { index, ts } of this.#pending)
+      if (!waits || index <= this.#replica.applied) this.#ts = Math.max(this.#ts, ts);
+    this.#pending = this.#pending.filter(({ ts }) => ts > this.#ts);
+    this.#report(from, 'resolved');
+  }
+
+  /** At `index`, the Region gains keys that are complete only up to `safeTs`. */
+  grow(index: number, safeTs: number): void {
+    if (!obeys('resolved-ts/merge-takes-minimum', this.#options.broken)) return;
+    const from = this.safeTs;
+    this.#floor = index;
+    this.#pending = this.#pending.filter((state) => state.index >= index);
+    this.#ts = Math.min(this.#ts, safeTs);
+    this.#report(from, 'merge');
+  }
+
+  /** While a snapshot is being installed, the applied index is ahead of the data. */
+  setInstalling(isInstalling: boolean): void {
+    const from = this.safeTs;
+    this.#isPaused = isInstalling && obeys('resolved-ts/pause-for-snapshot', this.#options.broken);
+    this.#report(from, 'snapshot');
+    this.onApplied();
+  }
+
+  /** An unsafe recovery may put other entries at the indexes that the waiting promises name. */
+  forgetPending(): void {
+    if (obeys('resolved-ts/forget-lost-indexes', this.#options.broken)) this.#pending = NONE;
+  }
+
+  #report(from: number, why: SafeTsCause): void {
+    const { safeTs } = this;
+    if (safeTs === from) return;
+    const { regionId: region, applied } = this.#replica;
+    this.#options.sink.emit({ type: 'raftstore/safe-ts-changed', region, safeTs, applied, why });
+  }
+
+  save() {
+    return {
+      ts: this.#ts,
+      pending: this.#pending,
+      floor: this.#floor,
+      isPaused: this.#isPaused,
+      published: this.published,
+    };
+  }
+}

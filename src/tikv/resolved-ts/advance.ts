@@ -1,0 +1,185 @@
+// A store's rounds. In each, it gets a timestamp from PD, has a majority confirm that it still leads, and promises that
+// nothing more commits at or below that timestamp or the oldest lock. No step goes through Raft, so a sleeping Region
+// sleeps on. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
+
+import { clonePlain } from '../../base/plain.ts';
+import { microsOf, type Settings } from '../config.ts';
+import { storeNode, type StoreId } from '../ids.ts';
+import type { Sink } from '../outbox.ts';
+import type { PeerFsm } from '../raftstore/peer.ts';
+import { peerById, peerOn, sameEpoch } from '../raftstore/region.ts';
+import { obeys } from '../raftstore/safe-ts-rules.ts';
+import type { Store } from '../raftstore/store.ts';
+import { raisedMaxTs, type ConcurrencyManager } from '../txn/concurrency.ts';
+import type { OldestLock, ResolvedTsEvent, Stall } from './event.ts';
+import { older, oldestMemoryLock, oldestStoredLock } from './locks.ts';
+import type { CheckLeaderMessage, LeaderInfo } from './message.ts';
+
+export const ADVANCE_TIMER = 'advance-ts';
+
+interface AdvanceOptions {
+  readonly sink: Sink<CheckLeaderMessage, ResolvedTsEvent>;
+  readonly store: Store;
+  readonly storeId: StoreId;
+  readonly settings: Settings;
+  readonly broken: { readonly rules: readonly string[] };
+  readonly concurrency: ConcurrencyManager;
+  /** The answer comes through `onTimestamp`, or not at all. */
+  readonly askTimestamp: () => void;
+}
+
+interface Claim {
+  readonly info: LeaderInfo;
+  readonly confirmedBy: StoreId[];
+}
+
+export interface Round {
+  readonly ts: number;
+  readonly memoryLock: OldestLock | null;
+  readonly answered: StoreId[];
+  /** The claims that still lack a majority. */
+  open: Claim[];
+}
+
+export class AdvanceTsWorker {
+  readonly #options: AdvanceOptions;
+  #round: Round | null;
+
+  constructor(options: AdvanceOptions, saved: Round | null = null) {
+    this.#options = options;
+    this.#round = clonePlain(saved);
+  }
+
+  /** Begins a round and schedules the next, unless resolved-ts is off. */
+  tick(): void {
+    const { sink, settings, store, askTimestamp } = this.#options;
+    if (!settings['resolved-ts.enable']) return void (this.#round = null);
+    sink.timer(ADVANCE_TIMER, sink.now + microsOf(settings['resolved-ts.advance-ts-interval']));
+    if (store.leaders().length > 0) askTimestamp();
+    else this.#endRound();
+  }
+
+  onTimestamp(ts: number): void {
+    const { store, storeId, settings, concurrency, broken } = this.#options;
+    if (!settings['resolved-ts.enable'] || ts === this.#round?.ts) return;
+    this.#endRound();
+    // An async commit either has its lock in memory by now, or will compute its commit timestamp from this max_ts.
+    if (obeys('resolved-ts/raise-max-ts', broken))
+      concurrency.maxTs = raisedMaxTs(concurrency.maxTs, ts);
+    const memoryLock = obeys('resolved-ts/count-memory-locks', broken)
+      ? oldestMemoryLock(concurrency.lockTable)
+      : null;
+    const leaders = store.leaders();
+    this.#askFollowers(leaders, ts);
+    const open = leaders.map((peer) => ({ info: infoOf(peer), confirmedBy: [storeId] }));
+    this.#round = { ts, memoryLock, answered: [], open };
+    this.#settle(this.#round);
+  }
+
+  #askFollowers(led: readonly PeerFsm[], ts: number): void {
+    const { sink, storeId } = this.#options;
+    const stores = new Set(led.flatMap(({ region }) => region.peers.map((peer) => peer.storeId)));
+    stores.delete(storeId);
+    for (const to of stores) {
+      const leaders = led.filter(({ region }) => peerOn(region, to)).map(infoOf);
+      sink.send(storeNode(to), { type: 'check-leader', ts, leaders });
+    }
+  }
+
+  onMessage(from: StoreId, message: CheckLeaderMessage): void {
+    const { sink, store } = this.#options;
+    const { ts } = message;
+    if (message.type === 'check-leader') {
+      for (const { regionId, state } of message.leaders)
+        if (state !== null) store.peer(regionId)?.readProgress.take(state);
+      const known = message.leaders.filter((info) => this.#agreeingPeer(info) !== null);
+      const confirmed = known.map(({ regionId }) => regionId);
+      return sink.send(storeNode(from), { type: 'check-leader-response', ts, confirmed });
+    }
+    const round = this.#round;
+    if (round?.ts !== ts) return;
+    round.answered.push(from);
+    const confirmed = new Set(message.confirmed);
+    for (const { info, confirmedBy } of round.open)
+      if (confirmed.has(info.regionId)) confirmedBy.push(from);
+    this.#settle(round);
+  }
+
+  /** This store's replica, if it knows the same leader, term and epoch. */
+  #agreeingPeer({ regionId, peerId, term, epoch }: LeaderInfo): PeerFsm | null {
+    const peer = this.#options.store.peer(regionId);
+    if (peer?.term !== term || peer.raw.raft.leaderId !== peerId) return null;
+    return sameEpoch(peer.region.epoch, epoch) ? peer : null;
+  }
+
+  /** Each Region is resolved as soon as it has its majority, so a slow store delays only those that need its vote. */
+  #settle(round: Round): void {
+    round.open = round.open.filter(({ info, confirmedBy }) => {
+      const peer = this.#agreeingPeer(info);
+      const stall = peer && this.#stallOf(peer);
+      if (peer === null || stall !== null) this.#stall(info, stall ?? { type: 'changed' });
+      else if (this.#isConfirmed(peer, confirmedBy)) this.#resolve(peer, round);
+      else return true;
+      return false;
+    });
+  }
+
+  #stallOf(peer: PeerFsm): Stall | null {
+    const { broken } = this.#options;
+    if (peer.force !== null) return { type: 'recovering' };
+    // A new leader may not have applied the prewrites that its predecessor acknowledged.
+    if (!peer.appliedOwnTerm && obeys('resolved-ts/scan-before-resolving', broken))
+      return { type: 'new-leader' };
+    // The target may already take writes for these keys.
+    return peer.merge.isPrepared && obeys('resolved-ts/freeze-source', broken)
+      ? { type: 'merging' }
+      : null;
+  }
+
+  /** A majority that follows this leader after PD gave the timestamp proves that no successor has written below it. */
+  #isConfirmed({ raw, region }: PeerFsm, stores: readonly StoreId[]): boolean {
+    if (!obeys('resolved-ts/confirm-leader', this.#options.broken)) return true;
+    return raw.raft.tracker.hasQuorum((id) => stores.includes(peerById(region, id)?.storeId ?? 0));
+  }
+
+  #resolve({ region, applied: index, readProgress }: PeerFsm, round: Round): void {
+    const { sink, store, broken } = this.#options;
+    const stored = obeys('resolved-ts/stop-at-locks', broken)
+      ? oldestStoredLock(store.data, region)
+      : null;
+    const oldest = older(stored, round.memoryLock);
+    const lock = oldest !== null && oldest.startTs < round.ts ? oldest : null;
+    // A transaction that began below the safe-ts may prewrite late, but then it commits above it.
+    const ts = Math.max(readProgress.safeTs, lock?.startTs ?? round.ts);
+    sink.emit({ type: 'resolved-ts/resolved', region: region.id, index, ts, lock });
+    readProgress.published = { index, ts };
+    readProgress.take(readProgress.published);
+  }
+
+  #endRound(): void {
+    const round = this.#round;
+    if (round === null) return;
+    this.#round = null;
+    this.#settle(round);
+    for (const { info, confirmedBy } of round.open) {
+      const missing = (this.#options.store.region(info.regionId)?.peers ?? [])
+        .filter(({ role, storeId }) => role !== 'Learner' && !confirmedBy.includes(storeId))
+        .map(({ storeId }) => storeId);
+      const disagreed = missing.filter((store) => round.answered.includes(store));
+      const silent = missing.filter((store) => !disagreed.includes(store));
+      this.#stall(info, { type: 'unconfirmed', disagreed, silent });
+    }
+  }
+
+  #stall({ regionId: region }: LeaderInfo, why: Stall): void {
+    this.#options.sink.emit({ type: 'resolved-ts/stalled', region, why });
+  }
+
+  save(): Round | null {
+    return this.#round;
+  }
+}
+
+function infoOf({ regionId, peerId, term, region, readProgress }: PeerFsm): LeaderInfo {
+  return { regionId, peerId, term, epoch: region.epoch, state: readProgress.published };
+}

@@ -1,0 +1,33 @@
+// What a round comes to, for each Region that its store leads.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { RegionId, StoreId } from '../ids.ts';
+
+export interface OldestLock {
+  readonly key: Bytes;
+  readonly startTs: number;
+  /** Its prewrite is not applied yet. Such a lock holds back every Region that its store leads. */
+  readonly isInMemory: boolean;
+}
+
+export type Stall =
+  /** `new-leader` has applied no entry of its term. `changed` means that leader or epoch changed during the round. */
+  | { readonly type: 'new-leader' | 'merging' | 'recovering' | 'changed' }
+  /** Too few voters confirmed the leader before the next round. The others disagreed, or did not answer. */
+  | {
+      readonly type: 'unconfirmed';
+      readonly disagreed: readonly StoreId[];
+      readonly silent: readonly StoreId[];
+    };
+
+export type ResolvedTsEvent =
+  /** A leader promised that a replica with entry `index` has every commit up to `ts`. `lock` kept that below PD’s time. */
+  | {
+      readonly type: 'resolved-ts/resolved';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly ts: number;
+      readonly lock: OldestLock | null;
+    }
+  /** A leader could not resolve a timestamp in this round. */
+  | { readonly type: 'resolved-ts/stalled'; readonly region: RegionId; readonly why: Stall };

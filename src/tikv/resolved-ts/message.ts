@@ -1,0 +1,31 @@
+// The one message per round that a store sends to each other store, and its answer. (kvproto: kvrpcpb.proto CheckLeader)
+
+import type { PeerId, RegionId } from '../ids.ts';
+import type { ResolvedState } from '../raftstore/read-progress.ts';
+import type { RegionEpoch } from '../raftstore/region.ts';
+
+/** A claim to lead one Region. */
+export interface LeaderInfo {
+  readonly regionId: RegionId;
+  readonly peerId: PeerId;
+  readonly term: number;
+  readonly epoch: RegionEpoch;
+  /** What this leader resolved in an earlier round, if anything. */
+  readonly state: ResolvedState | null;
+}
+
+export interface CheckLeaderRequest {
+  readonly type: 'check-leader';
+  /** The timestamp from PD with which the round began. It identifies the round. */
+  readonly ts: number;
+  readonly leaders: readonly LeaderInfo[];
+}
+
+export interface CheckLeaderResponse {
+  readonly type: 'check-leader-response';
+  readonly ts: number;
+  /** The Regions whose replica knows the same leader, term and epoch. */
+  readonly confirmed: readonly RegionId[];
+}
+
+export type CheckLeaderMessage = CheckLeaderRequest | CheckLeaderResponse;

@@ -1,0 +1,43 @@
+// A store's side of a stale read. At or below its safe-ts, any replica answers from its own data, without a message.
+// (TiKV: raftstore/src/store/worker/read.rs, check_stale_read_safe; worker/check_leader.rs, get_range_safe_ts)
+
+import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
+import { boundOf, upperBoundOf } from '../raftstore/key-space.ts';
+import type { RequestContext } from '../raftstore/message.ts';
+import type { Admission } from '../raftstore/admission.ts';
+import type { PeerFsm } from '../raftstore/peer.ts';
+import { regionsOverlap } from '../raftstore/region.ts';
+import { obeys } from '../raftstore/safe-ts-rules.ts';
+import type { Store } from '../raftstore/store.ts';
+import type { StoreSafeTsRequest } from './request.ts';
+
+/**
+ * Admits a read that the replica can answer alone. Null means that a leader serves it from its lease instead. That
+ * read raises max_ts, unlike TiKV's, because an async commit could otherwise land below a read that has finished.
+ */
+export function admitStaleRead(
+  store: Store,
+  context: RequestContext,
+  version: PlainTs,
+  broken: { readonly rules: readonly string[] },
+): Admission | null {
+  const admission = store.admit(context, true);
+  if (!admission.ok) return admission;
+  const { regionId, readProgress, reads, isLeader } = admission.peer;
+  const { safeTs } = readProgress;
+  if (safeTs > 0 && tsOf(version) <= safeTs) return admission;
+  if (!obeys('resolved-ts/read-within-safe-ts', broken)) return admission;
+  if (isLeader && !context.isUnchecked && reads.mayReadLocally()) return null;
+  return { ok: false, error: { type: 'DataIsNotReady', regionId, safeTs } };
+}
+
+/** Replicas without a safe-ts do not count. The result is 0 if none has one. */
+export function lowestSafeTs(replicas: readonly PeerFsm[]): number {
+  const known = replicas.map(({ readProgress }) => readProgress.safeTs).filter((ts) => ts > 0);
+  return known.length === 0 ? 0 : Math.min(...known);
+}
+
+export function storeSafeTs(store: Store, { startKey, endKey }: StoreSafeTsRequest): number {
+  const range = { startKey: boundOf('txn', startKey), endKey: upperBoundOf('txn', endKey) };
+  return lowestSafeTs(store.replicas().filter(({ region }) => regionsOverlap(region, range)));
+}
