@@ -16,7 +16,7 @@ test('the generated parts of the manual are up to date', async () => {
 
 test('the page of events has every event that the engine and the simulator name', () => {
   const named = ['tikv', 'sim'].flatMap((floor) =>
-    sourcesOf(floor).flatMap((text) => text.match(/(?<=\btype: ')[a-z]+\/[a-z-]+/g) ?? []),
+    sourcesOf(floor).flatMap((text) => text.match(/(?<=\btype: ')[a-z-]+\/[a-z-]+/g) ?? []),
   );
   const listed = readFileSync(`${src}manual/events.md`, 'utf8').match(/(?<=^### ).*/gm);
   expect(new Set(listed)).toEqual(new Set(named));

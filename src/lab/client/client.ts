@@ -5,8 +5,9 @@ import { bytesOf } from '../../base/bytes.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { answerOf, refused, type Answer, type Asked } from './answer.ts';
-import { refusal } from './options.ts';
-import { RawClient } from './raw-client.ts';
+import { argumentRefusal, refusal } from './options.ts';
+import { pairsOf, RawClient, type Pair } from './raw-client.ts';
+import { stalePathOf, type StaleOptions } from './stale-read.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
 /** Asks this client of the cluster, or (null) one that has no transaction open. */
@@ -70,6 +71,21 @@ export class Client {
       (keys) => this.#ask({ type: 'read', keys: keys.map(bytesOf), at }, null),
       () => this.#begin({ at }),
     );
+  }
+
+  /** Reads the recent past at a nearby replica. The answer has the pairs that existed, and the timestamp that was read. */
+  async staleRead(
+    keys: readonly string[],
+    options: StaleOptions,
+  ): Promise<Answer<{ readonly pairs: Pair[]; readonly timestamp: number }>> {
+    const path = argumentRefusal('staleRead', ['keys'], [keys]) ?? stalePathOf(options ?? {});
+    if (!path.ok) return path;
+    const request = { type: 'read', keys: keys.map(bytesOf), at: null, read: path.value } as const;
+    const asked = await this.#ask(request, options.client ?? null);
+    return answerOf(asked, 'read', ({ pairs, readTs = 0 }) => ({
+      pairs: pairsOf(pairs),
+      timestamp: readTs,
+    }));
   }
 
   /** A new timestamp of PD. */

@@ -50,7 +50,7 @@ const PARAMETERS = {
 type Signature = readonly (keyof typeof PARAMETERS | 'options')[];
 
 /** Null if the arguments fit. Extra arguments pass unless they are options, because `map` and `forEach` add their own. */
-function argumentRefusal(
+export function argumentRefusal(
   method: string,
   signature: Signature,
   args: unknown[],

@@ -32,6 +32,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   first: () => t('the oldest such event'),
   last: () => t('the newest such event'),
   ev: () => t('all such events that Loom still has'),
+  safeTs: () => t('the timestamp up to which a replica answers stale reads, or 0'),
   key: () => t('the value of a key: applied, or committed by a transaction'),
   txn: () =>
     t(

@@ -106,6 +106,10 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),
+    safeTs: fn(
+      'safeTs(store, [region])',
+      ([at, id]) => world.replicas[store(at)]?.[regionId(id, oldestRegion(world))]?.safeTs ?? null,
+    ),
     client: fn('client(id)', ([id]) => clientView(world, nodeId(world, id, 'client'))),
     op: fn('op(number)', ([number]) => operationView(opOf(world, number))),
     ops: fn('ops([client])', ([id]) => operationsOf(world, id)),
@@ -217,7 +221,8 @@ const noSuchNode = (kind: string, name: string): string =>
       });
 
 /** Only the chapter is checked, because an event that has not happened yet may still come. */
-const EVENT = /^(?:raft|raftstore|pd|client|network|disk|node|command|world|mvcc|txn)\/./;
+const EVENT =
+  /^(?:raft|raftstore|pd|client|network|disk|node|command|world|mvcc|txn|resolved-ts)\/./;
 
 function eventType(journal: JournalTail, value: CallArgument | undefined): string {
   const text = typeof value === 'string' ? value : '';

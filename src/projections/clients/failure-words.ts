@@ -89,7 +89,11 @@ function failureWords(why: Failure): string {
         'the first lock of a transaction becomes its primary, so with --if-exists it must be a single key',
       );
     case 'aborted-by-gc':
-      return t('versions that it needs may be collected already. Begin a new transaction');
+      return why.isStaleRead
+        ? t(
+            'that moment is behind the GC safe point, so its versions may be gone. Read a more recent one',
+          )
+        : t('versions that it needs may be collected already. Begin a new transaction');
     case 'future-timestamp':
       return t('PD has not issued this timestamp yet');
     case 'stale-reads-off':

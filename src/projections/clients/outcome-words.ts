@@ -14,7 +14,7 @@ import { nodeName, series, shown } from '../state/format.ts';
 import { setbackStatement, statements, whyWords } from './failure-words.ts';
 import { wordOf } from '../wording/line-word.ts';
 import { asSentence, textOfParts } from '../wording/line.ts';
-import { firstFew, pairWords, requestWords, touchedKeysWords } from './request-words.ts';
+import { firstFew, pairWords, requestWords, touchedKeysWords, withAge } from './request-words.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
 /** What has become of a request. */
@@ -216,8 +216,11 @@ function doneStatement(client: string, request: ClientRequest, result: ClientRes
       return t('{client} locked {keys}', { client, keys: lockedWords(request, result) });
     case 'read':
       return result.pairs.length === 0 && 'keys' in request
-        ? t('{client} read {keys}: not found', { client, keys: keysWord(request.keys) })
-        : t('{client} read {pairs}', { client, pairs: pairsWords(result.pairs) });
+        ? t('{client} read {keys}: not found', {
+            client,
+            keys: withAge(keysWord(request.keys), request),
+          })
+        : t('{client} read {pairs}', { client, pairs: withAge(pairsWords(result.pairs), request) });
     case 'gc':
       return t('{client} collected {count, plural, one {# old version} other {# old versions}}', {
         client,

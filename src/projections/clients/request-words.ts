@@ -48,7 +48,7 @@ export function requestWords(request: ClientRequest): string {
     case 'lock':
       return t('lock {keys}', { keys: keysWord(request.keys) });
     case 'read':
-      return t('read {keys}', { keys: keysWord(request.keys) });
+      return t('read {keys}', { keys: withAge(keysWord(request.keys), request) });
     case 'gc':
       return t('collect garbage');
     case 'move':
@@ -145,4 +145,13 @@ export function loadWords({ kind, rate, duration: time }: Load): string {
   return time === null
     ? t('{requests}, {rate} a second', { requests, rate })
     : t('{requests}, {rate} a second, for {time}', { requests, rate, time: duration(time) });
+}
+
+/** Adds how old a stale read may be to its keys or pairs: `ann = 100 as of 3 s ago`. */
+export function withAge(what: string, request: ClientRequest): string {
+  if (request.type !== 'read' || request.read?.type !== 'stale' || request.at !== null) return what;
+  const age = duration(request.read.agoMs * 1000);
+  return request.read.isBound
+    ? t('{what} as of at most {age} ago', { what, age })
+    : t('{what} as of {age} ago', { what, age });
 }

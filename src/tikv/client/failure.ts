@@ -35,7 +35,12 @@ export type Failure =
   /** An optimistic transaction does not look at a key that it locks, so it cannot lock it "only if it exists". */
   | { readonly type: 'not-pessimistic' }
   /** Versions that the transaction may need have been collected. */
-  | { readonly type: 'aborted-by-gc'; readonly startTs: number; readonly safePoint: number }
+  | {
+      readonly type: 'aborted-by-gc';
+      readonly startTs: number;
+      readonly safePoint: number;
+      readonly isStaleRead?: true;
+    }
   /** PD has not given out this timestamp yet. */
   | { readonly type: 'future-timestamp'; readonly at: number; readonly now: number }
   /** The open transaction began at an earlier timestamp, only to read. */

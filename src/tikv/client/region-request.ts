@@ -211,10 +211,14 @@ export class Calls {
     if (path.type !== 'stale' || !('version' in request)) return { read: path.type };
     const at = tsOf(request.version);
     const isUnchecked = at > (yield* recall()).heard.timestamp;
-    if (wasFirst) return { read: 'stale', ...(isUnchecked && { isUnchecked }) };
+    const isLeader = last.id === leader?.id;
+    // A bounded read's timestamp is usually a safe-ts, so even at a leader it would be checked in vain.
+    if (wasFirst && isUnchecked && (!isLeader || path.isBound))
+      return { read: 'stale', isUnchecked };
     const now = isUnchecked ? yield* this.timestamp() : at;
     if (at > now) throw failed({ type: 'future-timestamp', at, now });
-    return last.id === leader?.id ? {} : { read: 'replica' };
+    if (wasFirst) return { read: 'stale' };
+    return isLeader ? {} : { read: 'replica' };
   }
 
   *#onSendFailure(answer: Answer, replicas: Replicas): Part<boolean> {

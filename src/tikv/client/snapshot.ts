@@ -192,7 +192,9 @@ export class Reader {
       ({ txnSafePoint: safePoint } = yield* this.#calls.gcState({ type: 'get-gc-state' }));
       yield { type: 'learn-safe-point', safePoint, heardAt: now };
     }
-    if (version < safePoint) throw failed({ type: 'aborted-by-gc', startTs: version, safePoint });
+    if (version >= safePoint) return;
+    const kind = this.#calls.path?.type === 'stale' && ({ isStaleRead: true } as const);
+    throw failed({ type: 'aborted-by-gc', startTs: version, safePoint, ...kind });
   }
 }
 

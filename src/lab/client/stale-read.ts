@@ -1,0 +1,43 @@
+// Turns the options of `client.staleRead` into a read path.
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
+
+import type { StalePath } from '../../tikv/client/request.ts';
+import { parseNodeId } from '../../tikv/ids.ts';
+import { STALENESS_MAX_MS } from '../syntax/argument-limits.ts';
+import { refused, type Answer } from './answer.ts';
+import { refusal } from './options.ts';
+
+export interface StaleOptions {
+  /** Reads as of this many milliseconds ago. */
+  readonly stale?: number;
+  /** Reads as freshly as the replica can, and at most this many milliseconds in the past. */
+  readonly maxStale?: number;
+  /** The store to ask first, such as `s3`. The default is the nearest. */
+  readonly store?: string;
+  /** The client that asks, such as `c2`, whose zone decides what is near. The default is the first free one. */
+  readonly client?: string;
+}
+
+const TYPES = { stale: 'number', maxStale: 'number', store: 'string', client: 'string' } as const;
+
+export function stalePathOf(options: StaleOptions): Answer<StalePath> {
+  const problem = refusal('staleRead', options, TYPES);
+  if (problem !== null) return problem;
+  const { stale = null, maxStale = null, store = null } = options;
+  const agoMs = stale ?? maxStale;
+  if (agoMs === null || (stale !== null && maxStale !== null))
+    return refused(
+      'misuse',
+      'staleRead needs either `stale` or `maxStale`, as in { stale: 3000 }.',
+    );
+  if (!Number.isInteger(agoMs) || agoMs < 0 || agoMs > STALENESS_MAX_MS)
+    return refused(
+      'misuse',
+      `A staleness is a whole number of milliseconds from 0 to ${STALENESS_MAX_MS}.`,
+    );
+  const node = store === null ? null : parseNodeId(store);
+  if (store !== null && node?.kind !== 'store')
+    return refused('misuse', 'The option `store` of staleRead must name a store, such as s3.');
+  const isBound = maxStale !== null;
+  return { ok: true, value: { type: 'stale', store: node?.number ?? null, agoMs, isBound } };
+}
