@@ -14,7 +14,7 @@ export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {
   'resolved-ts/count-memory-locks': {
     rule: () =>
       t(
-        'A resolved timestamp stays behind the async and one-phase commits that are still being replicated.',
+        'A resolved timestamp stays behind the async and one-phase commits that are still being replicated, because they may already have their commit timestamps.',
       ),
   },
   'resolved-ts/confirm-leader': {
@@ -32,7 +32,7 @@ export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {
   'resolved-ts/stop-at-locks': {
     rule: () =>
       t(
-        'A resolved timestamp stays at or below the start of the Region’s oldest prewrite, which may commit at any time after that.',
+        'A resolved timestamp stays at or below the start of the Region’s oldest prewrite, because that may commit at any time after that.',
       ),
   },
   'resolved-ts/freeze-source': {
@@ -44,13 +44,13 @@ export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {
   'resolved-ts/wait-for-index': {
     rule: () =>
       t(
-        'A resolved timestamp becomes a replica’s safe-ts only once the replica has applied the entry that came with it.',
+        'A resolved timestamp becomes a replica’s safe-ts only once the replica has applied the entry that came with it, because it may lack commits until then.',
       ),
   },
   'resolved-ts/merge-takes-minimum': {
     rule: () =>
       t(
-        'A merged replica takes the lower of the two safe timestamps, and ignores those that were resolved before the merge.',
+        'A merged replica takes the lower of the two safe timestamps, and ignores those that were resolved before the merge, because they cover only some of its keys.',
       ),
   },
   'resolved-ts/pause-for-snapshot': {
@@ -66,6 +66,9 @@ export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {
       ),
   },
   'resolved-ts/read-within-safe-ts': {
-    rule: () => t('A replica answers a stale read alone only at or below its safe-ts.'),
+    rule: () =>
+      t(
+        'A replica answers a stale read alone only at or below its safe-ts, because it may lack newer commits.',
+      ),
   },
 };

@@ -88,229 +88,183 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       t(
         'After PrepareMerge, the source of a merge rejects reads and writes, because its target takes over only the log up to there.',
       ),
-    found: (_, holds) => (holds ? t('it is not merging') : t('it is frozen')),
   },
   'raftstore/merge-suspects-lease': {
     rule: () =>
       t(
         'A leader stops trusting its lease as soon as PrepareMerge is committed, because other stores can finish the merge without it.',
       ),
-    found: (_, holds) =>
-      holds ? t('no PrepareMerge is committed') : t('PrepareMerge is committed'),
   },
   'raftstore/merge-catches-up': {
     rule: () =>
       t(
         'A store applies CommitMerge only after its replica of the source has applied everything up to PrepareMerge.',
       ),
-    found: (f) =>
-      t('it applied up to {applied}, and PrepareMerge is entry {commit}', {
-        applied: f('applied'),
-        commit: f('commit'),
-      }),
   },
   'raftstore/merge-rollback-quorum': {
     rule: () =>
       t(
         'A merge is rolled back only if a majority of the source’s replicas have seen the target change.',
       ),
-    found: (_, holds) => (holds ? t('a majority has') : t('no majority has')),
   },
   'raftstore/merge-syncs-max-ts': {
     rule: () =>
       t(
         'After a merge, the leader gets a fresh timestamp before it computes commit timestamps, because another store may have served later reads.',
       ),
-    found: (_, holds) => (holds ? t('it has one') : t('it waits for PD')),
   },
   'raftstore/force-needs-survivors': {
     rule: () =>
       t(
         'A forced leader needs the vote of every surviving voter, and commits an entry only when all of them have it, so that whichever survivor leads next has that entry.',
       ),
-    found: (_, holds) => (holds ? t('all survivors agree') : t('a survivor has not answered')),
   },
   'raftstore/recover-through-log': {
     rule: () =>
       t(
         'Unsafe recovery takes failed stores out of a Region with a log entry, so that all survivors agree on the members.',
       ),
-    found: (_, holds) =>
-      holds ? t('the change is in the log') : t('each survivor edits its own list'),
   },
   'raftstore/cancel-own-removal': {
     rule: () =>
       t(
         'A forced leader cancels its own removal if its log holds one, and a replica whose removal another survivor has applied is never forced to lead.',
       ),
-    found: (_, holds) => (holds ? t('the removal is canceled') : t('the removal is applied')),
   },
   'raftstore/force-from-applied': {
     rule: () =>
       t(
         'A survivor that has applied more than its log holds replaces that log with a snapshot of its own data before it leads by force.',
       ),
-    found: (_, holds) => (holds ? t('it goes on from its data') : t('it goes on from its log')),
   },
   'raftstore/distrust-lost-news': {
     rule: () =>
       t(
         'During an unsafe recovery, a store destroys no replica because another node says that it was removed or merged.',
       ),
-    found: (_, holds) => (holds ? t('the replica stays') : t('the replica goes')),
   },
   'raftstore/outrank-tombstones': {
     rule: () =>
       t(
         'Unsafe recovery raises a Region’s epoch above those of the tombstones on surviving stores, and removes the members that ended there.',
       ),
-    found: (_, holds) =>
-      holds ? t('the tombstones are outdated') : t('a tombstone may look newer'),
   },
   'raftstore/ignore-failed-stores': {
     rule: () => t('Stores and PD drop messages from a store that an unsafe recovery has given up.'),
-    found: (_, holds) => (holds ? t('the message is dropped') : t('the message counts')),
   },
   'pd/keep-last-copy': {
     rule: () =>
       t(
         'PD does not tell a replica of its removal while the Region has no majority, or an unsafe recovery is running.',
       ),
-    found: (_, holds) => (holds ? t('PD does not answer') : t('PD answers')),
   },
   'pd/count-coming-voters': {
     rule: () =>
       t(
         'Unsafe recovery also counts the voters that a Region will have once its survivor has applied its whole log.',
       ),
-    found: (_, holds) =>
-      holds ? t('the log’s membership changes count') : t('only applied changes count'),
   },
   'pd/forget-unheld-regions': {
     rule: () =>
       t(
         'During an unsafe recovery, PD forgets every Region that no survivor holds in that state, even if most of its listed voters are alive.',
       ),
-    found: (_, holds) => (holds ? t('PD forgets it') : t('PD keeps it')),
   },
   'pd/salvage-keys': {
     rule: () =>
       t('Keys that only an outdated replica holds become a new Region with that replica’s data.'),
-    found: (_, holds) => (holds ? t('the data is kept') : t('the keys get an empty Region')),
   },
   'pd/name-holdup': {
     rule: () =>
       t(
         'When an unsafe recovery times out, PD names the stores that a forced leader was waiting for.',
       ),
-    found: (_, holds) => (holds ? t('PD names those stores') : t('PD names the forced leader')),
   },
   'pd/force-above-terms': {
     rule: () =>
       t('A survivor that is forced to lead asks for votes in a term above those of all survivors.'),
-    found: (_, holds) =>
-      holds ? t('it starts above their terms') : t('it starts from its own term'),
   },
   'pd/await-readers': {
     rule: () =>
       t(
         'After PD was paused or cut off, or its clock jumped, the safe point waits until readers have had time to report.',
       ),
-    found: (_, holds) => (holds ? t('PD waits for their reports') : t('PD takes them for gone')),
   },
   'pd/outrank-forgotten': {
     rule: () =>
       t(
         'A PD that has restarted gives a recovered Region a version above any that it may have allowed before.',
       ),
-    found: (_, holds) => (holds ? t('the version jumps ahead') : t('a lost version can come back')),
   },
   'raftstore/removal-lease': {
     rule: () =>
       t(
         'A store deletes a replica on another node’s word only if PD has just confirmed that its keys have a majority.',
       ),
-    found: (_, holds) => (holds ? t('it waits for PD') : t('it deletes the replica at once')),
   },
   'pd/outrank-missed-split': {
     rule: () =>
       t('Salvaged keys get a version above that of any split that a survivor may still apply.'),
-    found: (_, holds) => (holds ? t('the version jumps ahead') : t('a lost version can come back')),
   },
   'pd/bury-with-whole-map': {
     rule: () =>
       t(
         'PD makes a deleted store a tombstone only while it knows a Region for every key, and no unsafe recovery is running.',
       ),
-    found: (_, holds) =>
-      holds ? t('PD waits for the missing Regions') : t('PD takes the store for empty'),
   },
   'pd/liveness-by-heartbeat': {
     rule: () =>
       t('PD tells whether a store is alive by its heartbeats, even after the store was deleted.'),
-    found: (_, holds) => (holds ? t('its heartbeats arrive') : t('its heartbeats do not arrive')),
   },
   'raftstore/safe-removal': {
     rule: () =>
       t(
         'A peer is destroyed only on proof of its removal, and the last voter of a Region never forgets or misses that proof.',
       ),
-    found: (_, holds) => (holds ? t('the change is on disk') : t('the change is not on disk yet')),
   },
   'pd/refit-replicas': {
     rule: () =>
       t(
         'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',
       ),
-    found: (_, holds) =>
-      holds ? t('PD plans all replicas together') : t('PD waits for a free store'),
   },
   'raftstore/room-among-answering': {
     rule: () =>
       t(
         'When a leader looks for a majority with room on its disks, it counts only the replicas that answer.',
       ),
-    found: (_, holds) =>
-      holds ? t('silent replicas do not count') : t('silent replicas count too'),
   },
   'raftstore/force-feeds-survivors': {
     rule: () =>
       t('A forced leader sends its entries to every survivor, even to one whose disk is full.'),
-    found: (_, holds) => (holds ? t('every survivor gets them') : t('a full store gets none')),
   },
   'raftstore/drop-leftovers': {
     rule: () =>
       t(
         'A store deletes its replica of a Region that no longer exists, once PD confirms that newer, working Regions hold all its keys.',
       ),
-    found: (_, holds) => (holds ? t('newer Regions hold its keys') : t('the replica stays')),
   },
   'raftstore/drop-unused-peers': {
     rule: () =>
       t(
         'A store drops an empty replica that has long been without a leader, unless PD lists it as a member.',
       ),
-    found: (_, holds) => (holds ? t('PD does not list it') : t('the replica stays')),
   },
   'pd/try-every-repair': {
     rule: () =>
       t(
         'When one repair of a Region is impossible, PD goes on to the others that the Region needs.',
       ),
-    found: (_, holds) =>
-      holds ? t('PD tries the next repair') : t('PD waits for the first repair'),
   },
   'pd/drop-tombstone-replicas': {
     rule: () =>
       t('PD removes a replica on a tombstone store, even if no other store can take its place.'),
-    found: (_, holds) => (holds ? t('PD removes the replica') : t('PD waits for a free store')),
   },
   'pd/step-makes-progress': {
     rule: () =>
       t(
         'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
       ),
-    found: (_, holds) => (holds ? t('the step makes progress') : t('the step is stuck')),
   },
   'pd/leader-lease': {
     rule: () =>
