@@ -52,6 +52,7 @@ const BROKEN: Readonly<Record<string, () => string>> = {
   'only-garbage': () => t('data that is still needed was deleted'),
   'sees-acknowledged': () => t('a transaction missed a finished commit'),
   'true-failure': () => t('a committed transaction was reported as failed'),
+  'safe-ts': () => t('a replica lacked a commit below its safe-ts'),
   'true-commit': () => t('a client reported a commit that no version matches'),
   'same-total': () => t('the total of the accounts is wrong'),
 };

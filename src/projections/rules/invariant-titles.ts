@@ -49,6 +49,7 @@ const TITLES: Readonly<Record<string, () => string>> = {
   'only-garbage': () => t('Only garbage'),
   'sees-acknowledged': () => t('Sees acknowledged'),
   'true-failure': () => t('True failure'),
+  'safe-ts': () => t('Safe-ts'),
   'true-commit': () => t('True commit'),
   'same-total': () => t('Same total'),
 };

@@ -103,6 +103,8 @@ const STATEMENTS: Readonly<Record<string, () => string>> = {
     t('A transaction sees every commit that was acknowledged before it began.'),
   'true-failure': () =>
     t('A transaction that its client reports as failed has no version, and never gets one.'),
+  'safe-ts': () =>
+    t('A replica has every commit at or below its safe-ts, and nothing commits there later.'),
   'true-commit': () =>
     t('The commit timestamp that a client reports is the one that the versions have.'),
   'same-total': () => t('Transactions never change the total of the accounts that a scene names.'),

@@ -38,6 +38,7 @@ import { readIndex } from './reads.ts';
 import { noLostLock, noOrphanLock, oneLock, pessimisticLock } from './locks.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 import { routeMonotonic } from './routes.ts';
+import { safeTsComplete } from './safe-ts.ts';
 import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
 import {
   commitAfterReads,
@@ -98,6 +99,7 @@ export function allJudges(): Judge[] {
     sameTotal(),
     trueFailure(),
     trueCommit(),
+    safeTsComplete(),
   ];
 }
 

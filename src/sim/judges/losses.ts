@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
-import type { RegionId } from '../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { partsOutside, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
@@ -79,6 +79,30 @@ export function noteApplied(
   firsts.records.splice(0, KEPT);
   firsts.shapes = firsts.shapes.filter(({ index }) => index > firsts.base);
   firsts.merges = firsts.merges.filter(({ index }) => index > firsts.base);
+}
+
+/** A replica has what was first applied to the keys of `range` up to record `upTo`, and nothing later. */
+export interface Holding {
+  readonly range: Region;
+  readonly upTo: number;
+  /** Its Region has gone on, or was merged away. */
+  readonly isBehind: boolean;
+}
+
+/** Null for a replica without data, one that a recovery has given up, or one that has applied lost entries. */
+export function holdingOf(
+  { regions, keys }: AppliedOrder,
+  { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
+): Holding | null {
+  const told = keys.replicas.get(node)?.get(region);
+  const firsts = regions.get(region);
+  if (told === undefined || firsts === undefined) return null;
+  const { base, records, shapes, mergedAt } = firsts;
+  const upTo = records[Math.max(0, applied - base)];
+  if (upTo === undefined) return null;
+  // A replica reports a split or a merge only once it is on disk, but answers for the new range at once.
+  const range = shapes.findLast(({ index }) => index <= applied)?.region ?? told;
+  return { range, upTo, isBehind: mergedAt !== null || upTo !== records.at(-1) };
 }
 
 /** Takes any record but `raftstore/applied`. Returns the losses that it causes. */

@@ -9,10 +9,12 @@ import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import { forgetDestroyed, forgetVersions } from './excuses.ts';
 import {
+  holdingOf,
   newAppliedOrder,
   noteApplied,
   noteLosses,
   type AppliedOrder,
+  type Holding,
   type Loss,
 } from './losses.ts';
 import { Indexed } from './indexed.ts';
@@ -236,6 +238,13 @@ export class RaftPast {
     const known = this.#regions.get(region);
     const peer = known?.peerOn(node);
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
+  }
+
+  /** What a running replica has now, or once it has applied entry `index`. */
+  holding(region: RegionId, node: NodeId, index?: number): Holding | null {
+    const peer = this.peer(region, node);
+    if (peer?.alive !== true || !peer.initialized) return null;
+    return holdingOf(this.#order, { region, node, applied: index ?? peer.applied });
   }
 
   /** Takes a record in. Reading `type` is slow where events of every shape pass, so a caller that has it hands it over. */

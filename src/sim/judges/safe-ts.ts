@@ -1,0 +1,150 @@
+// The promise behind stale reads: a replica has every commit at or below its safe-ts, now and later. A reader that meets
+// a lock still gets the right value, so the judges of reads would miss most ways to break it.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { keysInRange } from '../../base/key-ranges.ts';
+import { phrase } from '../../base/phrase.ts';
+import { printable } from '../../base/printable.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import { boundOf, keyOfBound } from '../../tikv/raftstore/key-space.ts';
+import { regionHolds, regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
+import type { RecordId } from '../record-id.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import type { Holding } from './losses.ts';
+import type { RaftPast } from './raft-past.ts';
+import { isData, type Told } from './txn-past.ts';
+import { isRewrite, txnWords } from './txns.ts';
+
+/** A replica's safe-ts, and what the replica held when it took it. */
+interface Claim {
+  readonly region: RegionId;
+  readonly safeTs: Ts;
+  readonly held: Holding;
+  readonly by: RecordId;
+}
+
+export function safeTsComplete(): Judge {
+  const claims = new Map<number, Claim>();
+  /** Transactions that prewrote again after a recovery tore them. They may have chosen their commit_ts before that. */
+  const relocked = new Set<Ts>();
+  return judgeOf({
+    id: 'inv:safe-ts',
+    name: 'safe-ts',
+    reads: [
+      'raftstore/safe-ts-changed',
+      'raftstore/region-merged',
+      'raftstore/snapshot-installed',
+      'raftstore/peer-started',
+      'raftstore/peer-destroyed',
+      'mvcc/lock-written',
+      'mvcc/write-written',
+    ],
+    memory: { claims, relocked },
+    // Only a safe-ts that rests on lost entries is excused.
+    forget(_, losses) {
+      for (const [replica, { held }] of claims)
+        if (
+          losses.some(
+            ({ region, since }) => held.upTo > since && regionsOverlap(region, held.range),
+          )
+        )
+          claims.delete(replica);
+    },
+    find({ event, id }, past) {
+      if (claims.size === 0 && event.type !== 'raftstore/safe-ts-changed') return null;
+      const region = event.type === 'raftstore/peer-started' ? event.region.id : event.region;
+      const replica = replicaKey(region, id.node);
+      switch (event.type) {
+        case 'raftstore/peer-started':
+        case 'raftstore/peer-destroyed':
+          claims.delete(replica);
+          return null;
+        case 'raftstore/safe-ts-changed': {
+          const held = past.holding(region, id.node);
+          claims.delete(replica);
+          if (held === null || event.safeTs === 0) return null;
+          const claim = { region, safeTs: event.safeTs, held, by: id };
+          claims.set(replica, claim);
+          return missingCommit(claim, past, relocked);
+        }
+        // The safe-ts now speaks for other keys.
+        case 'raftstore/region-merged':
+        case 'raftstore/snapshot-installed': {
+          const claim = claims.get(replica);
+          const held = past.holding(region, id.node, event.index);
+          return claim && held ? missingCommit({ ...claim, held }, past, relocked) : null;
+        }
+        case 'mvcc/lock-written':
+          if (past.txns.torn.has(tsOf(event.startTs)) && past.isFirst(region, id.node))
+            relocked.add(tsOf(event.startTs));
+          return null;
+        case 'mvcc/write-written':
+          if (!past.isFirst(region, id.node) || relocked.has(tsOf(event.startTs))) return null;
+          return lateCommit(event, claims.values(), past);
+      }
+    },
+  });
+}
+
+/** A commit that some replica has applied, and that this one vouches for without having it. */
+function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): Finding | null {
+  const { region, safeTs, held, by } = claim;
+  if (!held.isBehind) return null;
+  for (const key of keysIn(past, held.range)) {
+    const missed = past.txns.keys.get(key)?.writes.findLast((write) => {
+      const { ts, startTs, replaced } = write;
+      // A rollback may have been folded into a commit that the replica already has.
+      const { n } = replaced?.startTs === startTs ? replaced : write;
+      return n > held.upTo && ts <= safeTs && isData(write) && !excused.has(startTs);
+    });
+    if (missed === undefined) continue;
+    const { ts, startTs } = missed;
+    return {
+      says: phrase(
+        '{store} has the safe-ts {safeTs} for {key}, but lacks what {txn} committed at {ts}.',
+        { store: called(by.node), safeTs, key: printable(key), txn: txnWords(past, startTs), ts },
+      ),
+      facts: { node: by.node, region, key, safeTs, commitTs: ts },
+      witnesses: [missed.by],
+    };
+  }
+  return null;
+}
+
+/** No replica has this commit yet, so none may have vouched for its timestamp. */
+function lateCommit(
+  event: Told<'mvcc/write-written'>,
+  claims: Iterable<Claim>,
+  past: RaftPast,
+): Finding | null {
+  const { key, writeType: type } = event;
+  if (!isData({ type }) || isRewrite(event, past.txns.keys.get(key))) return null;
+  const ts = tsOf(event.commitTs);
+  const bound = boundOf('txn', key);
+  for (const { region, safeTs, by } of claims) {
+    const held = safeTs < ts ? null : past.holding(region, by.node);
+    if (held === null || !regionHolds(held.range, bound)) continue;
+    const txn = txnWords(past, tsOf(event.startTs));
+    return {
+      says: phrase('{txn} commits {key} at {ts}, but {store} already has the safe-ts {safeTs}.', {
+        txn,
+        key: printable(key),
+        ts,
+        store: called(by.node),
+        safeTs,
+      }),
+      facts: { node: by.node, region, key, safeTs, commitTs: ts },
+      witnesses: [by],
+    };
+  }
+  return null;
+}
+
+function keysIn({ txns }: RaftPast, range: Bounds): Bytes[] {
+  const start = keyOfBound(range.startKey);
+  const end = keyOfBound(range.endKey);
+  if (end?.space === 'raw') return [];
+  const keys = keysInRange(txns.keys, start?.space === 'txn' ? start.key : '', end?.key ?? null);
+  return keys.filter((key) => regionHolds(range, boundOf('txn', key)));
+}
