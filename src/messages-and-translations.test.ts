@@ -22,6 +22,7 @@ test.each([
   ["() => t('It leads.', { store })", 'does not use the value store'],
   ['() => t("wrote \'{key}\'", { key })', 'does not use the value key'],
   ["() => t('{n, plural, one {#}}', { n })", 'not valid ICU'],
+  ["() => t('{n, number, ::.#}', { n })", 'Replace the skeleton'],
   ["() => rich('<bold>It leads.</bold>')", '{bold} is missing'],
   ["() => phrase('{n, number} leads', { n })", 'only simple placeholders'],
   ['() => t(sentence)', 'must be a string literal'],
@@ -54,6 +55,7 @@ test.each(languageCodes())('%s.json has every message', (code) => {
 test.each([
   ['{store} leads', '', 'is missing'],
   ['{store} leads', '{store 是 Leader', 'not valid ICU'],
+  ['{n, number}', '{n, number, ::.#}', 'Replace the skeleton'],
   ['{store} leads', '它是 Leader', 'lacks {store}'],
   ['It leads', '{store} 是 Leader', 'has {store}'],
   ['<strong>It</strong> leads', '它是 Leader', 'lacks <strong>'],

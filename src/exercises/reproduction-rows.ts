@@ -16,9 +16,10 @@ import {
 } from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
-import { tsWord, txnName, txnStateWords } from '../projections/transactions/txn-words.ts';
+import { tsWord, txnName } from '../projections/transactions/txn-words.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import { asSentence } from '../projections/wording/line.ts';
+import { txnStateWords } from '../projections/transactions/progress-words.ts';
 
 export interface Cell {
   /** Its place in the row, from 0. */

@@ -10,7 +10,7 @@ import type { Experiment, FailedRun, Measure, Point, Varied } from './experiment
 export const numberWords = (value: number): string =>
   Math.abs(value) >= 100
     ? t('{value, number, integer}', { value })
-    : t('{value, number, ::@##}', { value });
+    : t('{value, number, measured}', { value });
 
 /** A setting that counts things, or that is a switch, has no unit. Neither has any other name. */
 export function unitOf(setting: string): string {
@@ -25,7 +25,7 @@ export function withUnit(number: string, unit: string): string {
 
 /** `1.14 s`, `156 ms` or `83.5%`. */
 export function measureWords({ percent, unit }: Measure, value: number): string {
-  if (percent) return t('{value, number, ::percent .#}', { value });
+  if (percent) return t('{value, number, share}', { value });
   if (unit === 'ms' && Math.abs(value) >= 999.5) return withUnit(numberWords(value / 1000), 's');
   return withUnit(numberWords(value), unit);
 }
@@ -35,7 +35,7 @@ export function variedWords({ values, names, unit }: Varied, index: number): str
   const value = must(values[index], 'a varied value');
   if (names !== null) return must(names[index], 'the name of a value');
   return typeof value === 'number'
-    ? withUnit(t('{value, number, ::.######}', { value }), unit)
+    ? withUnit(t('{value, number, exact}', { value }), unit)
     : `${value}`;
 }
 

@@ -6,8 +6,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { planOf } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
-import { LabCore } from './lab-core.ts';
-import type { Lab } from './lab.ts';
+import { Lab } from './lab.ts';
 import { runTo } from './histories/destination.ts';
 import { Histories, type Draft } from './histories/histories.ts';
 import { memoryShelf } from './histories/shelf.ts';
@@ -51,10 +50,10 @@ export function historiesInMemory(
   return Object.assign(histories, { copyOfLab: () => copyOf(lab) });
 }
 
-async function copyOf(lab: Lab): Promise<LabCore> {
+async function copyOf(lab: Lab): Promise<Lab> {
   const recording = lab.conductor.recording();
   const { base } = recording;
-  const copy = new LabCore({ ...lab.version, edition: lab.edition });
+  const copy = new Lab({ ...lab.version, edition: lab.edition });
   if (base !== undefined) copy.begin(base);
   const hosts = memoryHosts({ images: base ?? [] });
   copy.attach(await replay(recording, { hosts, onRecords: (records) => copy.take(records) }));

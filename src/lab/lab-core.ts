@@ -13,7 +13,6 @@ import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
-import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
 import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import type { Marked } from '../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
@@ -27,11 +26,12 @@ import { openOperations } from '../projections/cluster/questions.ts';
 import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { namesIn } from './console/world-names.ts';
-import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
+import type { Evaluation } from './conditions/evaluation.ts';
 import type { Upstream } from './recording/feed.ts';
 import { Gate, limitProblem } from './recording/gate.ts';
-import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
+import type { Goal } from './conditions/goal.ts';
 import { JournalTail } from './conditions/journal-tail.ts';
+import type * as labParts from './lab-parts.ts';
 import type { Names } from './syntax/line-args.ts';
 import type {
   EventsAnswer,
@@ -44,7 +44,6 @@ import { printCommand } from './commands/print-command.ts';
 import { refuse, writeRecording, type Read } from './recording/recording-format.ts';
 import { lineRefused, type LineRefused, type RefusalKind, type Refused } from './verbs/refusals.ts';
 import type { Action, HistoryRequest } from './verbs/verb.ts';
-import { vocabularyOf } from './conditions/vocabulary.ts';
 
 /** A challenge's referee, as far as the lab needs to know it. */
 interface Supervisor {
@@ -98,7 +97,8 @@ export class LabCore {
   /** The edition whose console reads the lines. */
   readonly edition: number;
   readonly #options: LabOptions;
-  readonly #vocabulary: Vocabulary;
+  readonly #parts: () => typeof labParts;
+  #known: Vocabulary | null = null;
   /** What is remembered under a name, beside what the vocabulary knows. */
   readonly #bound: Record<string, () => Value> = {};
   #gate = new Gate();
@@ -111,20 +111,28 @@ export class LabCore {
   /** An expression has asked for `now` since this was last cleared. */
   #wasClockRead = false;
 
-  constructor(options: LabOptions) {
+  constructor(options: LabOptions, parts: () => typeof labParts) {
     const { loom, build, edition = NEWEST_EDITION } = options;
     this.edition = edition;
     this.version = { loom, build, recording: RECORDING_FORMAT };
     this.#options = options;
-    const { world, journal } = this;
+    this.#parts = parts;
+  }
+
+  get #vocabulary(): Vocabulary {
+    return (this.#known ??= this.#newVocabulary());
+  }
+
+  #newVocabulary(): Vocabulary {
+    const { world, journal, edition } = this;
     const now = (): Micros => {
       this.#wasClockRead = true;
       return this.conductor.now;
     };
-    const known = vocabularyOf({ world, journal, edition, now });
-    this.#vocabulary = {
+    const known = this.#parts().vocabularyOf({ world, journal, edition, now });
+    return {
       names: Object.assign(this.#bound, known.names),
-      functions: Object.assign(known.functions, options.functions),
+      functions: Object.assign(known.functions, this.#options.functions),
     };
   }
 
@@ -230,6 +238,7 @@ export class LabCore {
   }
 
   #pdRefused(sentence: string): LineRefused {
+    const { journalWords, readJournalSentence } = this.#parts();
     const detail = readJournalSentence(sentence)?.kind;
     return { ...this.refuse('pd-refused', journalWords(sentence)), ...(detail && { detail }) };
   }
@@ -249,6 +258,7 @@ export class LabCore {
         to: from + place.to,
       };
     }
+    const { Goal, WITHIN } = this.#parts();
     const time = { now: this.conductor.now, within: within ?? WITHIN };
     const goal = new Goal(parsed.expression, this.#vocabulary, time);
     const answer = await this.reach(goal);
@@ -332,7 +342,7 @@ export class LabCore {
 
   /** What an expression is worth now. */
   evaluate(expression: string): Evaluation {
-    return evaluateText(expression, this.#vocabulary);
+    return this.#parts().evaluateText(expression, this.#vocabulary);
   }
 
   /** From now on expressions know this value by this name, such as `$term`. */
@@ -345,6 +355,7 @@ export class LabCore {
 
   /** A condition for a caller that moves time itself; a text says what is wrong with it. */
   goal(expression: string, within: number | string | undefined): Goal | string {
+    const { readGoal } = this.#parts();
     return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
   }
 

@@ -1,7 +1,8 @@
 // The lab is the only interface to a running cluster: all that lab-core.ts does, console lines, and links.
 
 import type { Cut } from '../sim/replay.ts';
-import { LabCore } from './lab-core.ts';
+import { LabCore, type LabOptions } from './lab-core.ts';
+import * as labParts from './lab-parts.ts';
 import { linkToNow, linkToPast } from './links.ts';
 import type { LinkMade } from './recording/moment-link.ts';
 import { runLine } from './run-line.ts';
@@ -10,6 +11,10 @@ import type { RunAnswer } from './verbs/answers.ts';
 export type { LabOptions, Linking } from './lab-core.ts';
 
 export class Lab extends LabCore {
+  constructor(options: LabOptions) {
+    super(options, () => labParts);
+  }
+
   /** One console line. See page-api.ts for what it answers. */
   run(line: string): Promise<RunAnswer> {
     return runLine(this, line);

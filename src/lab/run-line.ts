@@ -12,7 +12,7 @@ import { why, whyText } from '../projections/why/why.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
-import { nothingToUndo } from './histories/histories.ts';
+import { nothingToUndo } from './histories/history.ts';
 import { lookInside } from './look-inside.ts';
 import { runWish } from './run-wish.ts';
 import type { RunAnswer } from './verbs/answers.ts';

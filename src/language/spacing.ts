@@ -2,7 +2,7 @@
 
 import { TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';
-import type { Formatter } from './translate.ts';
+import { FORMATS, type Formatter } from './translate.ts';
 
 const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
 /** These marks have their own room on both sides. */
@@ -102,7 +102,8 @@ function filled(chunks: readonly unknown[], spaces: string[]): unknown[] {
 
 /** Formats as `plain` does, but keeps a space beside a value or a tag only where the script wants one. */
 export function withSpacing(plain: IntlMessageFormat): Formatter {
-  const gapped = new IntlMessageFormat(withGaps(plain.getAst()), plain.resolvedOptions().locale);
+  const { locale } = plain.resolvedOptions();
+  const gapped = new IntlMessageFormat(withGaps(plain.getAst()), locale, FORMATS);
   return {
     format(values = {}) {
       const waiting: Record<string, unknown> = { [GAP_NAME]: GAP };

@@ -32,6 +32,15 @@ export interface Part {
 
 export const ENGLISH: Language = { locale: 'en-US', translate: () => undefined };
 
+/** The styles of `{value, number, STYLE}` besides ICU's own. The page has no parser for ICU's skeletons. */
+export const FORMATS = {
+  number: {
+    measured: { maximumSignificantDigits: 3 },
+    share: { style: 'percent', maximumFractionDigits: 1 },
+    exact: { maximumFractionDigits: 6 },
+  },
+} as const;
+
 /** Parsing costs far more than formatting, so each language keeps its parsed messages. */
 interface Parsed {
   readonly language: Language;
@@ -93,7 +102,7 @@ function parsed(message: string, hasTags: boolean): Formatter {
   const plain = new IntlMessageFormat(
     translation ?? message.replace(CONTEXT, ''),
     translation === undefined ? ENGLISH.locale : locale,
-    undefined,
+    FORMATS,
     { ignoreTag: !hasTags },
   );
   const format: Formatter = translation !== undefined && refine ? refine(plain) : plain;

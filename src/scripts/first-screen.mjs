@@ -77,7 +77,8 @@ function divideStyles(css, code) {
   const canMatch = selectorTest(code);
   whole.walkAtRules('font-face', (face) => void face.remove());
   first.walkRules((rule) => {
-    if (!rule.selectors.some(canMatch)) rule.remove();
+    if (rule.selectors.some(canMatch)) rule.selectors = rule.selectors.filter(canMatch);
+    else rule.remove();
   });
   first.walkRules('[data-theme=dark]', (rule) => {
     // The system's theme applies until a script has set one.

@@ -9,6 +9,10 @@ const LIST = 'virtual:languages';
 const LANGUAGE = /([\w-]+)\.language\.js$/;
 /** Page tests ask for it by its code. No control offers it. */
 const SCRAMBLED = 'scrambled';
+/** No message may have a skeleton (message-check.mjs), so the first download does without their parser. */
+const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
+const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
+export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;
 
 /** @param {string} path relative to `src` @returns {string} */
 const source = (path) => normalizePath(join(root, 'src', path));
@@ -53,8 +57,9 @@ export const languages = () => ({
     handler: (id) => (id === LIST ? `\0${id}` : `\0${id.replace(':', ':languages/')}`),
   },
   load: {
-    filter: { id: /virtual:languages/ },
+    filter: { id: [/virtual:languages/, SKELETON_PARSER] },
     async handler(id) {
+      if (SKELETON_PARSER.test(id)) return NO_SKELETONS;
       const code = LANGUAGE.exec(id)?.[1];
       if (code === undefined) return listModule();
       if (code !== SCRAMBLED) this.addWatchFile(translationsPath(code));

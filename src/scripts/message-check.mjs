@@ -155,6 +155,13 @@ function gluedParts(node) {
   return node.type === 'BinaryExpression' && node.operator === '+' ? [node.left, node.right] : [];
 }
 
+/** Throws if the page could not parse the message. @type {typeof parse} */
+export function parseMessage(message, options) {
+  if (/,\s*::/.test(message))
+    throw new Error('Replace the skeleton with a style from FORMATS in translate.ts');
+  return parse(message, options);
+}
+
 /** @param {Node} call @returns {string[]} */
 function callProblems(call) {
   const [message, values = { type: 'ObjectExpression', properties: [] }] = call.arguments;
@@ -166,7 +173,7 @@ function callProblems(call) {
   /** @type {Set<string | undefined>} */
   let used;
   try {
-    used = new Set(namesIn(parse(message.value, { ignoreTag: tags.length === 0 })));
+    used = new Set(namesIn(parseMessage(message.value, { ignoreTag: tags.length === 0 })));
   } catch (error) {
     return [`The message is not valid ICU (${String(error)}): ${message.value}`];
   }

@@ -13,6 +13,8 @@ const PARTS = {
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
+  // The next two parts both need these words, and neither should wait for the other.
+  reasons: /\/failure-words\.ts$/,
   judges: /\/soon-code\.ts$/,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,

@@ -1,5 +1,6 @@
 // Compares a language's translations with the English.
-import { parse, TYPE } from '@formatjs/icu-messageformat-parser';
+import { TYPE } from '@formatjs/icu-messageformat-parser';
+import { parseMessage } from './message-check.mjs';
 
 /**
  * @typedef {import('@formatjs/icu-messageformat-parser').MessageFormatElement} Element
@@ -36,7 +37,7 @@ function foreignForms(element, locale) {
 /** In a message for `t`, an angle bracket is text. @param {string} english @returns {boolean} */
 function canHaveTags(english) {
   try {
-    parse(english);
+    parseMessage(english);
     return true;
   } catch {
     return false;
@@ -46,11 +47,11 @@ function canHaveTags(english) {
 /** @param {string} english @param {string} translation @param {string} locale @returns {string | null} */
 export function messageProblem(english, translation, locale) {
   const options = { ignoreTag: !canHaveTags(english) };
-  const source = flattened(parse(english, options));
+  const source = flattened(parseMessage(english, options));
   /** @type {Element[]} */
   let target;
   try {
-    target = flattened(parse(translation, options));
+    target = flattened(parseMessage(translation, options));
   } catch (error) {
     return `is not valid ICU (${String(error)})`;
   }

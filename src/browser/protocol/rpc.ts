@@ -46,7 +46,7 @@ export function serve<Table>(
   table: Answering<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
   /** What a call has to wait for, if anything. Later calls wait behind it, so that the order holds, unless a download fails. */
-  prepare: (call: string) => Promise<void> | null = () => null,
+  prepare: (call: string, args: readonly unknown[]) => Promise<void> | null = () => null,
 ): void {
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
   /** The start of the newest call that is waiting. */
@@ -63,7 +63,7 @@ export function serve<Table>(
   };
   const answer = async ({ call, id, args }: Request) => {
     try {
-      const needed = prepare(call);
+      const needed = prepare(call, args);
       if (needed !== null || queue !== null) await waitInLine(needed);
       const value = await finish(call, await functions[call]?.(...args));
       port.postMessage({ answer: id, value } satisfies Answer);

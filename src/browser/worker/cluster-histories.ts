@@ -6,7 +6,7 @@ import { partingOf, type Destination } from '../../lab/histories/destination.ts'
 import { Histories, shortLine, type Draft, type Switched } from '../../lab/histories/histories.ts';
 import type { WithShelf } from '../../lab/histories/shelf.ts';
 import type { LabCore } from '../../lab/lab-core.ts';
-import type { LinkMade } from '../../lab/recording/moment-link.ts';
+import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { lineRefused, type Refused } from '../../lab/verbs/refusals.ts';
@@ -20,10 +20,24 @@ import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
-import { inMemory, storeAndGoOn, whole } from './live-cluster.ts';
-import { prepare, QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
-import { replaceLive, type Running, type RunningCluster } from './running-cluster.ts';
+import { type LiveCluster, inMemory, storeAndGoOn, whole } from './live-cluster.ts';
+import { type Rehearser, prepare, QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
 import { noRoom, replayRefusal } from './switch-refusals.ts';
+import { type Running, replaceLive } from './running.ts';
+import type { EngineState } from '../protocol/protocol.ts';
+import type { Outbox } from './outbox.ts';
+
+/** The `RunningCluster`, which loads this file and so cannot be imported here. */
+interface Cluster extends Rehearser {
+  readonly running: Running | null;
+  readonly state: EngineState;
+  readonly outbox: Outbox;
+  set(change: Partial<EngineState>): void;
+  told(): Promise<unknown> | null;
+  progress(quietMs: number): (done: Micros, of: Micros) => Promise<void>;
+  enter(rehearsal: Rehearsal, live: LiveCluster): Running;
+  stop(running: Running): Promise<void>;
+}
 
 /** Where the open cluster keeps its histories and disks. */
 interface Keeping {
@@ -41,10 +55,10 @@ type Rehearsed = Draft & { readonly lab: LabCore };
 const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'step']);
 
 export class ClusterHistories extends Histories<Rehearsed> {
-  readonly #cluster: RunningCluster;
+  readonly #cluster: Cluster;
   readonly #moves: Moves;
 
-  constructor(cluster: RunningCluster, keeping: Keeping) {
+  constructor(cluster: Cluster, keeping: Keeping) {
     const moves = new Moves(cluster, keeping);
     super({
       shelf: keeping.shelf,
@@ -111,7 +125,6 @@ export class ClusterHistories extends Histories<Rehearsed> {
     if (!read.ok) return { ...read, recording: null };
     const { recording } = read;
     const hash = read.hash ?? (await rebase(recording)).hash;
-    const { writeLink } = await this.#cluster.loadSoon();
     return writeLink({ recording, hash, build: this.#cluster.running?.lab.version.build ?? '' });
   }
 }
@@ -135,10 +148,10 @@ class Moves {
   /** The instant at which a challenge begins, and the commands of its script. */
   fence: Micros | null = null;
   fenced = 0;
-  readonly #cluster: RunningCluster;
+  readonly #cluster: Cluster;
   readonly #keeping: Keeping;
 
-  constructor(cluster: RunningCluster, keeping: Keeping) {
+  constructor(cluster: Cluster, keeping: Keeping) {
     this.#cluster = cluster;
     this.#keeping = keeping;
   }
@@ -227,8 +240,8 @@ class Moves {
   }
 }
 
-function storageRefusal(error: unknown, cluster: RunningCluster): Refused {
-  if (isQuotaExceeded(error)) return noRoom(cluster);
+function storageRefusal(error: unknown, cluster: Cluster): Refused {
+  if (isQuotaExceeded(error)) return noRoom(cluster.state);
   if (error instanceof DamagedData)
     return refuse(
       paragraph([t('Loom cannot store this cluster’s histories.'), error.what]),

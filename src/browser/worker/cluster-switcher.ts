@@ -2,7 +2,7 @@
 // thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import { must } from '../../base/assert.ts';
-import { nothingToUndo } from '../../lab/histories/histories.ts';
+import { listHistories, type History, nothingToUndo } from '../../lab/histories/history.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
@@ -26,13 +26,13 @@ import {
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { isAllStored } from '../protocol/storage-advice.ts';
 import { persistently, storeAgain } from './store-again.ts';
-import { ClusterHistories } from './cluster-histories.ts';
+import type { ClusterHistories } from './cluster-histories.ts';
 import { listClusters } from './cluster-rows.ts';
-import { openElsewhere, refusalOf } from './switch-refusals.ts';
+import { RerunEnded, openElsewhere, refusalOf } from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelves, removeKept, shelfName, storedShelf, textOf } from './kept-histories.ts';
-import { RerunEnded, type RunningCluster } from './running-cluster.ts';
+import type { RunningCluster } from './running-cluster.ts';
 import { startFromRecording, startNew, whole, type Surroundings } from './live-cluster.ts';
 import { claim, type Locks, type Release } from '../storage/locks.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
@@ -352,7 +352,7 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const refused = refusalOf(error, this.#cluster);
+      const refused = refusalOf(error, this.#cluster.state);
       if (refused === null || this.#list === null) throw error;
       await this.#leave();
       this.#inMemory(refused.reason);
@@ -436,7 +436,7 @@ export class ClusterSwitcher {
       if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
       return (
-        refusalOf(error, this.#cluster) ??
+        refusalOf(error, this.#cluster.state) ??
         refuse(
           t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
           'cannot-start',
@@ -610,7 +610,7 @@ export class ClusterSwitcher {
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
         // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
-        if (refusalOf(error, this.#cluster) !== null) throw error;
+        if (refusalOf(error, this.#cluster.state) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => this.#discard(entry.id));
@@ -634,12 +634,13 @@ export class ClusterSwitcher {
     return entry ? removeKept(this.#shelf(id), key, entry) : DONE;
   }
 
-  /** The histories of the cluster that runs here, or null if none does. */
+  /** The histories of the cluster that runs here, or null if none does or their code has yet to arrive. */
   get histories(): ClusterHistories | null {
     const id = this.#entry?.id;
-    if (id === undefined || this.#cluster.running === null) return null;
+    const { running, soon } = this.#cluster;
+    if (id === undefined || running === null || soon === null) return null;
     if (this.#histories?.id === id) return this.#histories.of;
-    const of = new ClusterHistories(this.#cluster, {
+    const of = new soon.ClusterHistories(this.#cluster, {
       shelf: this.#shelf(id),
       entry: () => must(this.#entry, 'an open cluster'),
       session: () => this.#held?.session ?? null,
@@ -647,6 +648,20 @@ export class ClusterSwitcher {
     });
     this.#histories = { id, of };
     return of;
+  }
+
+  /** The first screen's cluster lists its one history before the code that changes histories has arrived. */
+  async listHistories(): Promise<History[]> {
+    if (this.histories !== null) return this.histories.list();
+    const { running } = this.#cluster;
+    if (this.#entry === null || running === null) return [];
+    const { id, generation, last } = this.#entry;
+    return listHistories({
+      shelf: this.#shelf(id),
+      generations: () => ({ live: generation, next: last + 1 }),
+      conductor: () => running.lab.conductor,
+      date: Date.now,
+    });
   }
 
   /** If this fails, the row is brought up to date when its generation is retired. */

@@ -1,4 +1,4 @@
-// The first screen's cluster starts before the judges and the links have arrived.
+// The first screen's cluster starts before the code in soon-code.ts has arrived.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fake-page.ts';
@@ -27,4 +27,21 @@ test('a link can be made and opened at once', async () => {
   await other.call.give({ type: 'kill', node: 's1' });
   expect(await other.call.openLink(made.ok ? made.fragment : '')).toEqual({ ok: true });
   expect(await other.call.hash()).toBe(await call.hash());
+});
+
+test.each<[string, (call: FakePage['call']) => Promise<unknown>, object]>([
+  ['a condition', (call) => call.until('true', {}), { met: true }],
+  ['a watched condition', (call) => call.reach('true', {}), { met: true }],
+  ['an expression', (call) => call.evaluate('1 + 1'), { value: 2 }],
+  ['a program’s request', (call) => call.ask({ type: 'get', key: 'a' }, null), { ok: true }],
+  ['a history’s new name', (call) => call['histories.rename'](1, 'Mine'), { ok: true }],
+  [
+    'a command that PD refuses',
+    (call) => call.give({ type: 'pd', request: { type: 'transfer-leader', region: 99, store: 1 } }),
+    { kind: 'pd-refused' },
+  ],
+])('%s can be the first call', async (_name, send, answer) => {
+  const { call, session } = await firstScreen();
+  expect(session.state().histories).toMatchObject([{ number: 1, live: true }]);
+  expect(await send(call)).toMatchObject(answer);
 });

@@ -4,7 +4,6 @@
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
-import { ask } from '../../lab/client/ask.ts';
 import { readRecording, refuse, writeRecording } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
@@ -17,7 +16,7 @@ import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import type { Follower, FeedSocket } from './follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
-import { goLive, moves, RunningCluster, type Running } from './running-cluster.ts';
+import { RunningCluster } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -37,6 +36,8 @@ import { serve, type Answering, type Port } from '../protocol/rpc.ts';
 import type { Done, Given } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import { tryOnce } from '../protocol/downloads.ts';
+import type { Command } from '../../sim/command.ts';
+import { type Running, moves, goLive } from './running.ts';
 
 export interface ServiceOptions {
   readonly loom: string;
@@ -54,8 +55,12 @@ export interface ServiceOptions {
 }
 
 const notRunning = (): string => t('No cluster is running on this page.');
-/** These calls use links or start a cluster. If they waited for that code in their turn, they would hold up saving. */
-const NEEDS_SOON_CODE = /^(?:link|open|import|create|remove|startOver|undo|histories\.(?!list))/;
+/** These calls use conditions, links or histories, or start a cluster. If they waited for that code in their turn, they would hold up saving. */
+const NEEDS_SOON_CODE =
+  /^(?:ask|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
+/** That code also has the words for PD's refusals. */
+const needsSoonCode = (call: string, [first]: readonly unknown[]): boolean =>
+  call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_SOON_CODE.test(call);
 const GOES_ON: PumpAnswer = { ended: false };
 const noCluster = perLanguage(() => answersOfEnded(notRunning()));
 
@@ -66,9 +71,9 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
     port,
     service.calls,
     (call, value) => service.finish(call, value),
-    (call) =>
-      options.languageArriving?.()?.then(async () => void (await service.prepare(call))) ??
-      service.prepare(call),
+    (call, args) =>
+      options.languageArriving?.()?.then(async () => void (await service.prepare(call, args))) ??
+      service.prepare(call, args),
   );
   service.greet();
 }
@@ -129,18 +134,18 @@ class ConductorService {
   }
 
   /** Loads the code that a call needs. Null if it is there. Saving never waits for a download. */
-  prepare(call: string): Promise<void> | null {
+  prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const isLater = ['run', 'inside', 'histories.actAt'].includes(call) || !(call in this.calls);
     if (isLater && this.#later === null) return this.#loadRest();
     const { running, soon } = this.#cluster;
-    const isSoon = NEEDS_SOON_CODE.test(call) || running?.judging.needsJudges === true;
+    const isSoon = needsSoonCode(call, args) || running?.judging.needsJudges === true;
     return isSoon && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
   }
 
   /** For the calls that `prepare` has held back. */
   get #soon() {
-    return must(this.#cluster.soon, 'the code for links');
+    return must(this.#cluster.soon, 'the code that this call needs');
   }
 
   async #loadRest(): Promise<void> {
@@ -223,7 +228,7 @@ class ConductorService {
           noCluster().give,
         ),
       ask: (request, client) =>
-        this.#onLab(({ lab }) => ask(lab, request, client), noCluster().ask),
+        this.#onLab(({ lab }) => this.#soon.ask(lab, request, client), noCluster().ask),
       run: (line) =>
         this.#onLab(
           (running) => must(this.#later, 'the console').runOn(running, line),
@@ -304,7 +309,7 @@ class ConductorService {
 
   async #showHistories(): Promise<void> {
     this.#follower?.leaveIfReplaced();
-    const histories = (await this.#switcher.histories?.list().catch(() => null)) ?? [];
+    const histories = await this.#switcher.listHistories().catch(() => []);
     if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
   }
 

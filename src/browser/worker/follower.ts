@@ -19,7 +19,8 @@ import { planOf, RECORDING_FORMAT, type Recording } from '../../sim/recording.ts
 import type { Done, Following } from '../protocol/session-types.ts';
 import { pumpMax } from './advance-frame.ts';
 import { Playback } from './playback.ts';
-import type { Running, RunningCluster } from './running-cluster.ts';
+import type { RunningCluster } from './running-cluster.ts';
+import type { Running } from './running.ts';
 
 /** As much of a WebSocket as is needed. */
 export type FeedSocket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;

@@ -11,7 +11,7 @@ import {
   type Shelf,
   type WithShelf,
 } from '../../lab/histories/shelf.ts';
-import { historyIsLive } from '../../lab/histories/histories.ts';
+import { historyIsLive } from '../../lab/histories/history.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';

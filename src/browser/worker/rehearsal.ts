@@ -39,7 +39,7 @@ export interface Rehearsal {
   readonly handOver: (onRecords: Surroundings['onRecords']) => Stretch;
 }
 
-interface Cluster {
+export interface Rehearser {
   newReaders(savepoints: Savepoints): Readers;
   surroundings(readers: Readers): Surroundings;
 }
@@ -47,7 +47,7 @@ interface Cluster {
 type Live = Pick<Readers, 'lab' | 'savepoints'>;
 
 /** Readers and disks as they were at the last savepoint before an instant, and a function that starts the conductor. */
-function restore(cluster: Cluster, live: Live, recording: Recording, instant: Micros) {
+function restore(cluster: Rehearser, live: Live, recording: Recording, instant: Micros) {
   const readers = cluster.newReaders(live.savepoints.before(instant));
   const point = readers.savepoints.newest;
   const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
@@ -70,7 +70,7 @@ const NEAR_ENOUGH = 100;
 const PREPARED_MAX = 300_000;
 
 /** Takes savepoints up to just before a past moment of the live history, so that acting there replays almost nothing. */
-export async function prepare(cluster: Cluster, live: Live, cut: Cut): Promise<void> {
+export async function prepare(cluster: Rehearser, live: Live, cut: Cut): Promise<void> {
   const recording = live.lab.conductor.recording();
   const { records, now } = live.lab.conductor;
   const from = live.savepoints.before(cut.at).newest?.records ?? 0;
@@ -92,7 +92,7 @@ export async function prepare(cluster: Cluster, live: Live, cut: Cut): Promise<v
 
 /** @throws ReplayRefused, or what `onProgress` throws. */
 export async function rehearse(
-  cluster: Cluster,
+  cluster: Rehearser,
   live: Live,
   destination: Destination,
   onProgress: (done: Micros, of: Micros) => Promise<void>,

@@ -2,7 +2,6 @@
 // journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
-import { t } from '../../language/translate.ts';
 import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
@@ -26,51 +25,15 @@ import type { Locks } from '../storage/locks.ts';
 import { Outbox } from './outbox.ts';
 import type { Playback } from './playback.ts';
 import { STARTING, type EngineState, type News } from '../protocol/protocol.ts';
-import type { WatchedCondition } from './watched-condition.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import type { NewHistory, Notice } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
-import type { Activity } from './activity.ts';
 import { Readers, type Known } from './readers.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { Savepoints } from './savepoints.ts';
-
-export interface Running {
-  readonly lab: LabCore;
-  /** It is replaced when a history that began in memory gets its disks. */
-  live: LiveCluster;
-  /** How many calls are moving time. */
-  movers: number;
-  readonly readers: Readers;
-  readonly underWay: Activity;
-  readonly judging: Judging;
-  readonly savepoints: Savepoints;
-  /** The recording that is followed. */
-  playback: Playback | null;
-  /** What frames move time towards. */
-  shown: WatchedCondition | null;
-}
-
-/** From here on the history is the visitor's own: no recording is followed any more. */
-export function goLive(running: Running): void {
-  running.playback = null;
-  running.live.conductor.goLive();
-}
-
-/** A call begins or ceases to move time. */
-export function moves(running: Running, does: boolean): void {
-  running.movers += does ? 1 : -1;
-  running.live.moves(does);
-}
-
-/** The same history goes on over other disks. Call it in the lab's turn. */
-export function replaceLive(running: Running, live: LiveCluster): void {
-  running.live = live;
-  running.lab.attach(live.conductor);
-  for (let mover = 0; mover < running.movers; mover++) live.moves(true);
-  if (running.playback === null) live.conductor.goLive();
-  else running.playback.attach(live.conductor);
-}
+import { must } from '../../base/assert.ts';
+import { RerunEnded } from './switch-refusals.ts';
+import { goLive, type Running } from './running.ts';
 
 export interface EngineOptions {
   readonly post: (news: News) => void;
@@ -88,18 +51,6 @@ export interface EngineOptions {
 export interface NextGeneration {
   readonly prepare: () => Promise<Home>;
   readonly flip: () => Promise<void>;
-}
-
-/** You canceled a replay. */
-export class RerunEnded extends Error {
-  override readonly name = 'RerunEnded';
-  /** What they want in its place: the cluster without its history, or another cluster. */
-  readonly instead: 'disks' | 'other';
-
-  constructor(instead: 'disks' | 'other') {
-    super(t('You canceled it.'));
-    this.instead = instead;
-  }
 }
 
 type NoticeFacts = Notice extends infer Each
@@ -262,7 +213,8 @@ export class RunningCluster {
       if (linking !== null) return toldSeldom(() => this.set({ linking }));
       return this.set({ linking });
     };
-    const lab = new LabCore({ loom, build, onLinking, paced: true });
+    const parts = () => must(this.soon, 'the code for conditions');
+    const lab = new LabCore({ loom, build, onLinking, paced: true }, parts);
     lab.histories = this.historyLines;
     const judging = new Judging(() => this.soon && new this.soon.InvariantMonitor());
     return new Readers(lab, savepoints, judging);

@@ -1,8 +1,11 @@
-// What the first screen's cluster can do without for a moment: the judges, links, and the other ways to start.
-// Every other cluster waits for them.
+// What the first screen's cluster can do without for a moment: the judges, conditions, links, histories, and the other
+// ways to start. Every other cluster waits for them.
 
+export * from '../../lab/lab-parts.ts';
+export { ask } from '../../lab/client/ask.ts';
+export { ClusterHistories } from './cluster-histories.ts';
 export { linkToNow, linkToPast } from '../../lab/links.ts';
-export { readLink, writeLink } from '../../lab/recording/moment-link.ts';
+export { readLink } from '../../lab/recording/moment-link.ts';
 export { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 export { divergenceOf } from '../../lab/recording/divergence.ts';
 export { startFromDisks, withoutRecording } from './from-disks.ts';

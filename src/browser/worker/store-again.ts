@@ -10,7 +10,8 @@ import { dropGeneration } from './generations.ts';
 import { rowsOn, storedShelf } from './kept-histories.ts';
 import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluster.ts';
 import { QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
-import { replaceLive, type Running, type RunningCluster } from './running-cluster.ts';
+import type { RunningCluster } from './running-cluster.ts';
+import { type Running, replaceLive } from './running.ts';
 
 interface Keeping {
   readonly entry: ClusterEntry;

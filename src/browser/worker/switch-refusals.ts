@@ -8,7 +8,19 @@ import { ReplayRefused } from '../../sim/replay.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
 import { isQuotaExceeded } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
-import { RerunEnded, type RunningCluster } from './running-cluster.ts';
+import type { EngineState } from '../protocol/protocol.ts';
+
+/** You canceled a replay. */
+export class RerunEnded extends Error {
+  override readonly name = 'RerunEnded';
+  /** What they want in its place: the cluster without its history, or another cluster. */
+  readonly instead: 'disks' | 'other';
+
+  constructor(instead: 'disks' | 'other') {
+    super(t('You canceled it.'));
+    this.instead = instead;
+  }
+}
 
 export const openElsewhere = ({ name }: ClusterEntry): Refused =>
   refuse(t('{name} is open in another tab. Close it there first.', { name }), 'open-elsewhere');
@@ -19,10 +31,10 @@ export function replayRefusal(error: unknown): Refused | null {
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
-export const noRoom = ({ state }: RunningCluster): Refused =>
+export const noRoom = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');
 
 /** A refusal that a person can do something about. Null means a bug in Loom. */
-export function refusalOf(error: unknown, cluster: RunningCluster): Refused | null {
-  return isQuotaExceeded(error) ? noRoom(cluster) : replayRefusal(error);
+export function refusalOf(error: unknown, state: EngineState): Refused | null {
+  return isQuotaExceeded(error) ? noRoom(state) : replayRefusal(error);
 }

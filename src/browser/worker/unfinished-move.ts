@@ -4,7 +4,8 @@
 import { recordingOn, type WithShelf } from '../../lab/histories/shelf.ts';
 import { rowsOn } from './kept-histories.ts';
 import { startFromRecording, whole } from './live-cluster.ts';
-import { RerunEnded, type NextGeneration, type RunningCluster } from './running-cluster.ts';
+import type { NextGeneration, RunningCluster } from './running-cluster.ts';
+import { RerunEnded } from './switch-refusals.ts';
 
 /** True if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one is kept. */
 export async function finishMove(

@@ -1,10 +1,6 @@
 // What a program gets: a value, or an error that says what happened, what to do, and whether trying again can help.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
-import { inEnglish } from '../../language/translate.ts';
-import type { Setback } from '../../projections/state/clients.ts';
-import { capital } from '../../projections/state/format.ts';
-import { whyWords } from '../../projections/clients/failure-words.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -16,7 +12,9 @@ export type Asked =
       readonly ok: true;
       readonly client: NodeId;
       readonly outcome: ClientOutcome | null;
-      readonly setback?: Setback | null;
+      /** Why it did not succeed, and if only a part was done, why the rest failed. */
+      readonly message?: string;
+      readonly restMessage?: string;
     }
   | { readonly ok: false; readonly reason: string };
 
@@ -74,13 +72,9 @@ export function answerOf<Type extends ClientResult['type'], T>(
   valueOf: (result: Extract<ClientResult, { type: Type }>) => T,
 ): Answer<T> {
   if (!asked.ok) return refused('misuse', asked.reason);
-  const { client, outcome, setback } = asked;
+  const { client, outcome, message = '' } = asked;
   if (outcome === null) return refused('client-died', `${client} lost its power.`);
-  if (outcome.status !== 'ok')
-    return refused(
-      errorOf(outcome),
-      inEnglish(() => `${capital(whyWords(outcome, setback))}.`),
-    );
+  if (outcome.status !== 'ok') return refused(errorOf(outcome), message);
   const { result } = outcome;
   return result.type === type
     ? { ok: true, value: valueOf(result as Extract<ClientResult, { type: Type }>) }

@@ -1,7 +1,7 @@
 // Sends a program's request to a client and waits for the outcome. Each request is one command in the recording.
 
 import { inEnglish } from '../../language/translate.ts';
-import type { Operation } from '../../projections/state/clients.ts';
+import type { Operation, Setback } from '../../projections/state/clients.ts';
 import { nextTransaction, operation } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
@@ -12,6 +12,8 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { LabCore } from '../lab-core.ts';
 import type { Asked } from './answer.ts';
 import { Client } from './client.ts';
+import { capital } from '../../projections/state/format.ts';
+import { whyWords } from '../../projections/clients/failure-words.ts';
 
 /** Virtual time after which nobody waits any more. Only a lock that is never released takes so long. */
 const WITHIN = '10m';
@@ -31,8 +33,20 @@ export async function ask(
     if (command?.type !== 'request' || given.kind !== 'command' || given.op === null) continue;
     const outcome = await outcomeOf(lab, given.op);
     const setback = operation(lab.world, given.op)?.setback ?? null;
-    return { ok: true, client: command.client, outcome, setback };
+    return { ok: true, client: command.client, outcome, ...messagesOf(outcome, setback) };
   }
+}
+
+/** They are worded here, so that the page's client can do without the words for every failure. */
+function messagesOf(outcome: ClientOutcome | null, setback: Setback | null) {
+  if (outcome === null || outcome.status === 'ok') return {};
+  const say = (failed: typeof outcome): string =>
+    inEnglish(() => `${capital(whyWords(failed, setback))}.`);
+  const { why } = outcome;
+  return {
+    message: say(outcome),
+    ...(why.type === 'partly-done' && { restMessage: say({ status: 'failed', why: why.rest }) }),
+  };
 }
 
 function commandFor(world: World, request: ClientRequest, client: NodeId | null): Command {

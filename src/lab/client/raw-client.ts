@@ -36,7 +36,8 @@ function writtenBy(asked: Asked, type: 'put' | 'delete', keys: number): [Answer<
   const why = asked.ok && asked.outcome?.status === 'undetermined' ? asked.outcome.why : null;
   if (asked.ok && why?.type === 'partly-done') {
     const outcome = { status: 'failed', why: why.rest } as const;
-    return [answerOf({ ...asked, outcome }, type, () => undefined), why.done];
+    const message = asked.restMessage ?? '';
+    return [answerOf({ ...asked, outcome, message }, type, () => undefined), why.done];
   }
   const answer = answerOf(asked, type, () => undefined);
   return [answer, answer.ok ? keys : 0];

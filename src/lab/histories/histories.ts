@@ -21,7 +21,17 @@ import { readRecording, refuse, type Read } from '../recording/recording-format.
 import type { Refused } from '../verbs/refusals.ts';
 import type { HistoryRequest } from '../verbs/verb.ts';
 import { partingOf, sharedCommands, type Destination } from './destination.ts';
-import { begunWords, historiesText, historyName, type History } from './history.ts';
+import {
+  historyIsLive,
+  listHistories,
+  liveRow,
+  nothingToUndo,
+  type HistoryPlace,
+  begunWords,
+  historiesText,
+  historyName,
+  type History,
+} from './history.ts';
 import {
   fixNumbers,
   nextNumber,
@@ -31,7 +41,6 @@ import {
   removeFrom,
   type NumberedHistory,
   type Shelf,
-  type WithShelf,
 } from './shelf.ts';
 
 /** A cluster at a destination, which nobody has seen yet. */
@@ -42,14 +51,7 @@ export interface Draft {
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
 }
 
-/** Where a cluster runs. */
-export interface HistoryHost<D extends Draft = Draft> {
-  readonly shelf: WithShelf;
-  conductor(): Conductor;
-  /** The generation that the live history runs in, and the one that the next will. */
-  generations(): { readonly live: number; readonly next: number };
-  /** Milliseconds since 1970. */
-  date(): number;
+export interface HistoryHost<D extends Draft = Draft> extends HistoryPlace {
   draft(destination: Destination): Promise<Read<{ readonly draft: D }>>;
 }
 
@@ -81,15 +83,6 @@ const missing = (number: number): Refused =>
 const damaged = (problem: string): Refused =>
   refuse(paragraph([t('This history is damaged.'), problem]), 'damaged-data');
 
-export const nothingToUndo = (): Refused =>
-  refuse(t('There is nothing to undo.'), 'nothing-to-undo');
-
-export const historyIsLive = (): Refused =>
-  refuse(
-    t('You are in this history. Switch to another one before you delete it.'),
-    'history-is-live',
-  );
-
 export class Histories<D extends Draft = Draft> {
   readonly #host: HistoryHost<D>;
 
@@ -97,29 +90,8 @@ export class Histories<D extends Draft = Draft> {
     this.#host = host;
   }
 
-  /** All histories, with the live one, in the order of their numbers. */
-  async list(): Promise<History[]> {
-    const rows = await this.#host.shelf('read', numberedRows);
-    const live = this.#liveRow(rows);
-    const others = rows.filter(({ key }) => key !== live.key);
-    return [...others, live]
-      .map((row) => ({ ...row, live: row === live }))
-      .toSorted((a, b) => a.number - b.number);
-  }
-
-  /** The live history has no stored row until it is named or left. */
-  #liveRow(rows: readonly NumberedHistory[]): NumberedHistory {
-    const host = this.#host;
-    const { live: generation } = host.generations();
-    const { commands, now: until } = host.conductor();
-    const { hash: _outdated, ...row } = rows.find((each) => each.generation === generation) ?? {
-      key: `root-${generation}-${nextNumber(rows)}`,
-      kept: host.date(),
-      number: nextNumber(rows),
-      generation,
-      hash: '',
-    };
-    return { ...row, kind: 'earlier', commands: commands.length, until };
+  list(): Promise<History[]> {
+    return listHistories(this.#host);
   }
 
   #storeLive(shelf: Shelf, row: NumberedHistory): Promise<NumberedHistory> {
@@ -131,7 +103,9 @@ export class Histories<D extends Draft = Draft> {
   async store(always = false): Promise<void> {
     const { live } = this.#host.generations();
     const rows = await this.#host.shelf('read', numberedRows);
-    const row = always ? this.#liveRow(rows) : rows.find(({ generation }) => generation === live);
+    const row = always
+      ? liveRow(this.#host, rows)
+      : rows.find(({ generation }) => generation === live);
     if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
   }
 
@@ -200,7 +174,7 @@ export class Histories<D extends Draft = Draft> {
   #enter(draft: D, decide: Rows): Promise<Read<Switched>> {
     const store = async (shelf: Shelf): Promise<Read<Switched>> => {
       const rows = await fixNumbers(shelf);
-      const decided = decide(this.#liveRow(rows), rows);
+      const decided = decide(liveRow(this.#host, rows), rows);
       if (!decided.ok) return decided;
       const left = await this.#storeLive(shelf, decided.left);
       const { conductor, dropped } = draft;
@@ -298,7 +272,7 @@ export class Histories<D extends Draft = Draft> {
   rename(number: number, name: string): Promise<Read<unknown>> {
     return this.#host.shelf('write', async (shelf) => {
       const rows = await fixNumbers(shelf);
-      const live = this.#liveRow(rows);
+      const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
       if (found === undefined) return missing(number);
       const { name: _old, undone: _no, ...row } = found;
@@ -311,7 +285,7 @@ export class Histories<D extends Draft = Draft> {
   remove(number: number): Promise<Read<unknown>> {
     return this.#host.shelf('write', async (shelf) => {
       const rows = await fixNumbers(shelf);
-      const live = this.#liveRow(rows);
+      const live = liveRow(this.#host, rows);
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
       if (found === undefined) return missing(number);

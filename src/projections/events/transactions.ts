@@ -10,8 +10,9 @@ import { txnOf } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import { shown } from '../state/format.ts';
-import { keysWord, tsWord, txnErrorWords, txnName } from '../transactions/txn-words.ts';
+import { keysWord, tsWord, txnName } from '../transactions/txn-words.ts';
 import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
+import { txnErrorWords } from '../transactions/progress-words.ts';
 
 export const transactions = {
   'client/txn-begun': ({ op, name: txn, startTs }, site) =>

@@ -17,15 +17,14 @@ import { shortfallsOf, type Availability } from '../status/availability.ts';
 import type { Vacancy } from '../status/election-words.ts';
 import {
   forcedSentence,
-  lacksSpareStore,
   missingVoters,
-  repairWords,
   troubleSentence,
   troubleWords,
 } from '../status/outage-words.ts';
 import { lastLeadership, regionStatus } from '../status/region-status.ts';
 import { asSentence } from '../wording/line.ts';
 import { telling, type Claim, type Told } from './told.ts';
+import { repairWords, lacksSpareStore } from '../status/repair-words.ts';
 
 interface Troubles {
   readonly stopped: Availability[];

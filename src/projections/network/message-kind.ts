@@ -146,3 +146,6 @@ export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null
 /** Heartbeats are only counted. They are hidden at high speed, and never get a line of their own. */
 export const isHeartbeat = (kind: MessageKind): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-answer';
+
+/** The calls that go to PD on a timer. */
+export const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;

@@ -6,9 +6,8 @@ import { isReplication, type Message as RaftCoreMessage } from '../../tikv/raft/
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
-import { refusalOf } from '../network/message-kind.ts';
+import { REPORTS, refusalOf } from '../network/message-kind.ts';
 import { messageLabel } from '../network/message-label.ts';
-import { REPORTS } from '../spacetime/routine.ts';
 import { capital } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { Flight } from '../state/messages.ts';

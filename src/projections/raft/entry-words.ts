@@ -9,8 +9,8 @@ import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { shown } from '../state/format.ts';
 import { keyRangeWords } from '../clients/request-words.ts';
-import { txnEntryWords } from '../transactions/txn-words.ts';
 import { STATE_WORDS } from './entry-state-words.ts';
+import { txnEntryWords } from '../transactions/progress-words.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   empty: () =>

@@ -3,9 +3,7 @@
 import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
-import { isHeartbeat, type MessageTraits } from '../network/message-kind.ts';
-
-export const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;
+import { REPORTS, isHeartbeat, type MessageTraits } from '../network/message-kind.ts';
 
 /** The journal does not say whether a client waits for a read index round. One that begins this soon after a call is shown. */
 const SOON: Micros = 500_000;

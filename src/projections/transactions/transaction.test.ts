@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import { txnStateWords } from './txn-words.ts';
 import { heldLocks, txnOf, txnState } from './transaction.ts';
+import { txnStateWords } from './progress-words.ts';
 
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
 

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { RecordNumbers } from './triggers.ts';
 import { Consequences } from './consequences.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import type { Line } from '../wording/line.ts';
 import { newWorld } from '../state/world.ts';
+import { RecordNumbers } from './record-numbers.ts';
 
 /** A cluster where S3 leads, and the lines of its journal. */
 async function stand() {

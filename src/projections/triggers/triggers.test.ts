@@ -3,17 +3,12 @@ import { must } from '../../base/assert.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import {
-  triggerOf,
-  triggeredBy,
-  lineOfRecord,
-  RecordNumbers,
-  type EventIndex,
-} from './triggers.ts';
+import { triggerOf, triggeredBy, lineOfRecord, type EventIndex } from './triggers.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import { lineText, type Glyph, type Line } from '../wording/line.ts';
 import { newWorld } from '../state/world.ts';
+import { RecordNumbers } from './record-numbers.ts';
 
 async function toldOf(): Promise<EventIndex> {
   const kept: JournalRecord[] = [];

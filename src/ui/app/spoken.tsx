@@ -8,7 +8,6 @@ import { isHeartbeat } from '../../projections/network/message-kind.ts';
 import { doomWords } from '../../projections/network/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/network/message-label.ts';
-import { txnStateWords } from '../../projections/transactions/txn-words.ts';
 import { momentOf } from '../../projections/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { overviewOf } from '../../projections/picture/overview.ts';
@@ -20,6 +19,7 @@ import { linesInSceneVoice } from '../state/lesson/scene-voice.ts';
 import { announcement } from './announce.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { isInStatusLine } from '../actions/follow-commands.ts';
+import { txnStateWords } from '../../projections/transactions/progress-words.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);

@@ -6,9 +6,10 @@ import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { longName, shown } from '../../../projections/state/format.ts';
 import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
-import { tsWord, txnStateWords } from '../../../projections/transactions/txn-words.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { fieldsOf, NOTHING, type Inspected, type InspectedTable } from './inspected.ts';
+import { txnStateWords } from '../../../projections/transactions/progress-words.ts';
 
 const ofTxn = () => ({
   start_ts: t('It reads every key as it was at this timestamp.'),

@@ -5,7 +5,6 @@ import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { endsOf } from '../../../projections/picture/rows.ts';
 import { shortfallsOf } from '../../../projections/status/availability.ts';
-import { repairWords } from '../../../projections/status/outage-words.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { endsWords } from '../../../projections/cluster/region.ts';
 import { votersWho, votesOf } from '../../../projections/raft/vote.ts';
@@ -38,6 +37,7 @@ import { neededCount } from '../../../projections/raft/quorum-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { RegionFlow } from '../../../tikv/pd/event.ts';
+import { repairWords } from '../../../projections/status/repair-words.ts';
 
 /** A refusal of PD is news for so long, in virtual time. */
 const REFUSAL_SHOWN: Micros = 10_000_000;

@@ -5,7 +5,7 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { languageNow, type Language } from '../../../language/translate.ts';
-import { RecordNumbers, type EventIndex } from '../../../projections/triggers/triggers.ts';
+import type { EventIndex } from '../../../projections/triggers/triggers.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import type { Line } from '../../../projections/wording/line.ts';
@@ -15,6 +15,7 @@ import { resetVersions } from '../selection/versions-store.ts';
 import { EventLines } from './event-lines.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
+import { RecordNumbers } from '../../../projections/triggers/record-numbers.ts';
 
 type Subscribe = (listener: () => void) => () => void;
 
