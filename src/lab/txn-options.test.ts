@@ -75,7 +75,11 @@ test('a commit after a follower’s read gets a later timestamp than the read', 
 
 test('an option that cannot be obeyed is refused', async () => {
   const { lab, run, said } = await cluster();
-  for (const line of ['read a --store s3', 'lock a --path lease', 'lock a --nowait --wait 1s'])
+  for (const line of [
+    'read a --path lease --store s3',
+    'lock a --path lease',
+    'lock a --nowait --wait 1s',
+  ])
     expect(await lab.run(line)).toMatchObject({ ok: false });
   await run('begin', 'lock a --if-exists', 'wait 1s');
   expect(said(6)).toContain('only a pessimistic transaction');

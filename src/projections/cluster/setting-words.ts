@@ -98,7 +98,7 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
       'Whether leaders tell replicas up to which timestamp they may answer alone. Stale reads need this.',
     ),
   'resolved-ts.advance-ts-interval': () =>
-    t('How often a leader resolves a new timestamp. Its followers learn of it one round later.'),
+    t('How often a leader resolves a new timestamp. Its followers get it one round later.'),
   'replication.max-replicas': () =>
     t(
       'How many replicas PD keeps of each Region. If the cluster starts with fewer stores, PD keeps one replica on each of them.',

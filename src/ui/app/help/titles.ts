@@ -18,6 +18,7 @@ export const titles = (): string[] => [
   t('Storms and reproductions'),
   t('Unsafe recovery'),
   t('Slow and hung disks'),
+  t('Stale reads'),
   t('How Loom differs from TiKV'),
   t('Teach'),
   t('Teaching'),
