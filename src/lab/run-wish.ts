@@ -7,7 +7,7 @@ import { paragraph, t } from '../language/translate.ts';
 import { BALANCE, type ActionPlan, type Setup, type Wish } from '../projections/actions/offer.ts';
 import { offerOf } from '../projections/actions/offers.ts';
 import { endedSentence } from '../projections/clients/outcome-words.ts';
-import { openOperations, operation } from '../projections/cluster/questions.ts';
+import { openOperations, operation, replicasOf } from '../projections/cluster/questions.ts';
 import { duration } from '../projections/state/format.ts';
 import { SETUP_TXN } from '../projections/state/samples.ts';
 import { heldLocks } from '../projections/transactions/transaction.ts';
@@ -18,11 +18,17 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { LabCore } from './lab-core.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import type { LineRefused } from './verbs/refusals.ts';
+import { ageOf, isStaleRead, type StaleRead } from '../projections/transactions/staleness.ts';
+import { regionOfKey, versionsOfKey } from '../projections/transactions/key-home.ts';
+import { microsOf } from '../tikv/config.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
 const LOOK_EVERY: Micros = 10_000;
 /** Followers apply an entry one message after their leader. */
 const SETTLED: Micros = 100_000;
+const RIPE_WITHIN: Micros = 10_000_000;
+/** A client's estimate of PD's time is late by the trip from PD. */
+const ESTIMATE_LAG: Micros = 500_000;
 
 /** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
 export const runWish = (lab: LabCore, wish: Wish): Promise<RunAnswer> =>
@@ -66,6 +72,8 @@ class ActionRun {
       await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
       for (const command of commands) {
+        if (command.type === 'request' && isStaleRead(command.request))
+          await this.#ripen(command.request);
         const role = roleIn(plan, command);
         const given = await this.#give(command, role);
         if (role !== 'setup') answer = given;
@@ -104,6 +112,31 @@ class ActionRun {
     const written = new Set([...pairs.map(([key]) => key), ...create]);
     await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
     await this.#pass(SETTLED);
+  }
+
+  /**
+   * Lets time pass, so that Loom's own setup does not spoil a stale read: a converted sample has no past, and a safe-ts
+   * needs two rounds to reach a follower. If a fault holds it back, the read goes ahead and shows that.
+   */
+  async #ripen({ keys, read }: StaleRead): Promise<void> {
+    const { world, conductor } = this.#lab;
+    const hasSetUp = this.#hasBegun;
+    const young = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
+    const firstTs = Math.max(
+      0,
+      ...young.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
+    );
+    // A safe-ts may be left from the last time that resolved-ts was on.
+    const needed = hasSetUp ? world.pd.timestamp : firstTs;
+    const age = ageOf(world, firstTs, conductor.now);
+    const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
+    const limit = conductor.now + Math.min(RIPE_WITHIN, hasSetUp ? rounds : rounds - age);
+    const missing = microsOf(read.agoMs) + ESTIMATE_LAG - age;
+    if (firstTs > 0 && !read.isBound && missing > 0 && missing <= RIPE_WITHIN)
+      await this.#pass(missing);
+    const isSafe = (key: Bytes): boolean =>
+      replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > needed);
+    await this.#waitFor(() => conductor.now >= limit || young.every(isSafe));
   }
 
   /** The values to carry over. A transactional key that has a sample's name already keeps its own value. */

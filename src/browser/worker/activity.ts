@@ -1,8 +1,9 @@
 // Tracks whether anything worth watching is happening: a message between peers or from a client, or a synced write. The
-// routine traffic between stores and PD does not count. Auto pace speeds up while nothing is happening.
+// traffic between stores and PD does not count, nor does that of resolved-ts. Auto pace speeds up while nothing is happening.
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { isForResolvedTs } from '../../projections/network/message-kind.ts';
 
 /** No message or write really takes this long. A stuck disk reports such a time. */
 const NEVER: Micros = 2 ** 50;
@@ -25,6 +26,7 @@ export class Activity {
     const { event } = record;
     switch (event.type) {
       case 'network/sent': {
+        if (isForResolvedTs(event.message)) return;
         if (event.message.type.startsWith('pd-') && !isClient(event.from) && !isClient(event.to))
           return;
         // A held message does not move, so there is nothing to watch until it is released.

@@ -15,12 +15,13 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { by, printRequest } from '../commands/clients.ts';
 import { printWish } from '../commands/print-wish.ts';
 import type { LineRead } from './console.ts';
+import { isStaleRead } from '../../projections/transactions/staleness.ts';
 
 export interface Meant {
   /** It is null if no single line does what was meant. */
   readonly line: string | null;
   readonly reason: string;
-  /** What the typed line does instead. A read has none, because its result says what it missed. */
+  /** What the typed line does instead. An ordinary read has none, because its result says what it missed. */
   readonly effect?: string;
 }
 
@@ -77,6 +78,7 @@ function meantRequest(world: World, client: NodeId, request: ClientRequest): Mea
   const isInside = isInTransaction(world, client);
   if (isInside && isRawOnly(request)) return null;
   const fitted = printWish({ type: 'request', client, request });
+  if (isStaleRead(request)) return meantStaleRead(world, request.keys, fitted);
   if (request.type === 'begin' && !isInside && world.samples.raw.length > 0)
     return { line: fitted, reason: t('First makes the sample keys transactional.') };
   const space = isRaw(request) && !isInside ? 'raw' : 'txn';
@@ -94,6 +96,16 @@ function meantRequest(world: World, client: NodeId, request: ClientRequest): Mea
   };
 }
 
+function meantStaleRead(world: World, keys: readonly Bytes[], line: string): Meant | null {
+  const raw = keys.filter((key) => isMissed(world, 'txn', key));
+  const own = raw.find((key) => !world.samples.raw.includes(key));
+  const effect = t('A stale read sees only transactional keys.');
+  if (own !== undefined) return { line: null, reason: kindWords(own, 'raw'), effect };
+  if (!world.settings['resolved-ts.enable'])
+    return { line, reason: t('First switches stale reads on.') };
+  return raw[0] === undefined ? null : { line, reason: kindWords(raw[0], 'raw'), effect };
+}
+
 function effectOf(request: ClientRequest, space: KeySpace, name: string): string | null {
   if (['delete', 'txn-delete', 'batch-delete'].includes(request.type))
     return t('This line does not delete it.');
@@ -107,12 +119,14 @@ function lineFor(world: World, client: NodeId, request: ClientRequest): string |
   const keys = keysNamed(request);
   const [key = ''] = keys;
   const plain = (other: ClientRequest): string => by(client) + printRequest(other);
+  const read = 'read' in request ? request.read : undefined;
+  const path = read && read.type !== 'stale' && { read };
   switch (request.type) {
     case 'get':
     case 'batch-get':
-      return plain({ type: 'read', keys, at: null });
+      return plain({ type: 'read', keys, at: null, ...path });
     case 'read':
-      return plain(keys.length > 1 ? { type: 'batch-get', keys } : { type: 'get', key });
+      return plain(keys.length > 1 ? { type: 'batch-get', keys } : { type: 'get', key, ...path });
     case 'put':
     case 'delete':
       return printWish({ type: 'request', client, request });

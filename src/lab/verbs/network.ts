@@ -199,7 +199,7 @@ function link(args: Args): Action {
   return does({ type: 'link', from, to, latency, ...set });
 }
 
-type MessageVerb = 'drop' | 'duplicate' | 'deliver';
+type MessageVerb = 'duplicate' | 'deliver';
 
 const messageVerb = (word: MessageVerb, what: () => string): Verb => ({
   usage: `${word} MESSAGE`,
@@ -209,7 +209,12 @@ const messageVerb = (word: MessageVerb, what: () => string): Verb => ({
 });
 
 export const MESSAGE_VERBS: readonly Verb[] = [
-  messageVerb('drop', () => t('Drops a message in flight.')),
+  {
+    usage: 'drop MESSAGE | drop all|KIND [from NODE] [to NODE]',
+    what: () => t('Drops a message in flight. With a kind, it does the same as discard.'),
+    example: 'drop s1#42',
+    read: oneOrKind('drop'),
+  },
   {
     usage: 'discard all|KIND [from NODE] [to NODE]',
     what: () =>
@@ -234,7 +239,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
     usage: 'hold MESSAGE | hold all|KIND [from NODE] [to NODE]',
     what: () => t('Holds one message in flight, or every message of a kind from now on.'),
     example: 'hold MsgAppend from s1',
-    read: hold,
+    read: oneOrKind('hold'),
   },
   {
     usage: 'release MESSAGE | release all | release all|KIND [from NODE] [to NODE]',
@@ -245,14 +250,18 @@ export const MESSAGE_VERBS: readonly Verb[] = [
   },
 ];
 
-function hold(args: Args): Action {
-  const what = args.take('message-or-kind', { type: 'message-kind' });
-  if (isMessage(what)) return does({ type: 'hold', message: args.messageOf(what) });
-  return does({ type: 'hold-kind', ...kindAndEnds(what, args) });
+function oneOrKind(type: 'hold' | 'drop'): Verb['read'] {
+  return (args) => {
+    const what = args.take('message-or-kind', {
+      type: type === 'drop' ? 'message' : 'message-kind',
+    });
+    if (isMessage(what)) return does({ type, message: args.messageOf(what) });
+    return does({ type: `${type}-kind`, ...kindAndEnds(what, args) });
+  };
 }
 
 /** A message by its number, or an expression that names one. */
-const isMessage = ({ type, text }: Token): boolean => type === 'braces' || text.includes('#');
+const isMessage = ({ type, text }: Token): boolean => type === 'braces' || /[#\d]/.test(text);
 
 function release(args: Args): Action {
   const what = args.take('message-or-kind', { type: 'message-kind' });
@@ -315,6 +324,7 @@ export const KINDS: readonly string[] = [
   'kv-pessimistic-rollback',
   'kv-unsafe-destroy-range',
   'kv-batch-get',
+  'kv-get-store-safe-ts',
   'txn-response',
   'check-leader',
   'check-leader-response',

@@ -1,6 +1,5 @@
 // The console line for the page's six actions. The recording gets the ordinary commands that it chooses.
 
-import { assert } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import type { Wish } from '../../projections/actions/offer.ts';
 import { FITTED } from '../../projections/actions/request-offer.ts';
@@ -9,6 +8,7 @@ import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { key, type Verb } from './verb.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
 
 type Fitted = (typeof FITTED)[number];
 
@@ -17,7 +17,9 @@ const isFitted = (word: string): word is Fitted => FITTED.some((each) => each ==
 function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
-  assert(action?.type === 'command' && action.command.type === 'request', 'the verb asks a client');
+  // Only `read at 12` asks no client.
+  if (action?.type !== 'command' || action.command.type !== 'request')
+    throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
   return { type: 'request', client, request: action.command.request };
 }
 
@@ -37,10 +39,10 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try put|get|delete|scan|cas|begin|lock …',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try put|get|read|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is.',
+      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

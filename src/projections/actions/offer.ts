@@ -33,6 +33,12 @@ export interface Setup {
 
 export const BALANCE = '100';
 
+export const switchStaleReads = (value: boolean): Command => ({
+  type: 'config-set',
+  name: 'resolved-ts.enable',
+  value,
+});
+
 export interface ActionPlan {
   readonly ok: true;
   readonly hint: string;

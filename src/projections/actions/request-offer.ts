@@ -11,9 +11,10 @@ import { SETUP_TXN } from '../state/samples.ts';
 import type { World } from '../state/world.ts';
 import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
 import { isInTransaction, withSetup } from './obstacles.ts';
-import { type ActionPlan, cannot, type Offer } from './offer.ts';
+import { cannot, switchStaleReads, type ActionPlan, type Offer } from './offer.ts';
+import { isStaleRead } from '../transactions/staleness.ts';
 
-export const FITTED = ['put', 'get', 'delete', 'scan', 'cas', 'begin', 'lock'] as const;
+export const FITTED = ['put', 'get', 'read', 'delete', 'scan', 'cas', 'begin', 'lock'] as const;
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
 
@@ -25,7 +26,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
     setup: null,
     commands: requests.map((each): Command => ({ type: 'request', client, request: each })),
   });
-  if (isInTransaction(world, client)) {
+  if (isInTransaction(world, client) && !isStaleRead(request)) {
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const raw = keys.find((key) => kindOfKey(world, key) === 'raw');
     if (raw === undefined) return planOf(request);
@@ -35,6 +36,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
       }),
     );
   }
+  if (request.type === 'read') return readOffer(world, request, planOf(request));
   if (request.type === 'begin') return withSetup(world, planOf(request));
   if (!isOnKeys(request)) return planOf(request);
   const known = 'key' in request ? kindOfKey(world, request.key) : null;
@@ -57,6 +59,21 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
       ),
     );
   return withSetup(world, planOf({ type: 'begin', name: nextTransaction(world) }, write, COMMIT));
+}
+
+/** `read` sees only transactional keys, and a stale one also needs resolved-ts. */
+function readOffer(
+  world: World,
+  request: ClientRequest & { type: 'read' },
+  plan: ActionPlan,
+): Offer {
+  const raw = request.keys.filter((key) => kindOfKey(world, key) === 'raw');
+  const own = raw.find((key) => !world.samples.raw.includes(key));
+  if (own !== undefined)
+    return cannot(t('{name} is a raw key, so it has no versions.', { name: shown(own) }));
+  const isOff = isStaleRead(request) && !world.settings['resolved-ts.enable'];
+  const commands = isOff ? [switchStaleReads(true), ...plan.commands] : plan.commands;
+  return withSetup(world, { ...plan, commands }, raw.length === 0 ? { convert: [] } : {});
 }
 
 type OnKeys = Extract<RawClientRequest, { type: (typeof FITTED)[number] }>;

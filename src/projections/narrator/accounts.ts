@@ -11,6 +11,7 @@ import { keysWord } from '../transactions/txn-words.ts';
 import type { Kind, Words } from './told.ts';
 import { txnStory } from './transactions.ts';
 import { stopped } from './troubles.ts';
+import { isStaleRead } from '../transactions/staleness.ts';
 
 /** A lesson gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
 export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words {
@@ -44,7 +45,7 @@ export function invitation(
   const last = world.deeds.list.at(-1)?.command;
   const isOpened =
     last?.type === 'request'
-      ? last.request.type === 'read'
+      ? last.request.type === 'read' && !isStaleRead(last.request)
       : last?.type === 'admin' || last?.type === 'pd';
   const isIdle = kind === 'calm' || (isOpened && (kind === 'answered' || kind === 'news'));
   if (keys.length === 0 || !isIdle) return null;

@@ -24,6 +24,8 @@ import { clientBlocked, despite, leaderAwaited } from './obstacles.ts';
 import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
 import { beginning, txnStory } from './transactions.ts';
 import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
+import { staleReadStory } from './stale-reads.ts';
+import { isForResolvedTs } from '../network/message-kind.ts';
 
 export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
   const asked = operation(world, deed.op ?? -1);
@@ -32,6 +34,7 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
   const story =
     conflictStory(world, asked, (each) => inTransaction(world, at, each)) ??
     inTransaction(world, at, asked) ??
+    staleReadStory(world, asked) ??
     plainStory(world, at, asked, deed);
   const claim: Claim = {
     type: 'op',
@@ -153,7 +156,9 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
   if (isVacant(world, region))
     return leaderAwaited(world, region, t('The write waits for a leader.'));
   const leader = leaderOf(world, region);
-  const silent = world.flights.some(({ from, to }) => from === client || to === client)
+  const silent = world.flights.some(
+    ({ from, to, message }) => (from === client || to === client) && !isForResolvedTs(message),
+  )
     ? null
     : asked.to;
   if (

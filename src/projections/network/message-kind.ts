@@ -6,6 +6,7 @@ import type { Message as RaftCoreMessage } from '../../tikv/raft/message.ts';
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import type { MessageKind } from '../state/messages.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
 
 /** The part of a flight that follows from its message alone. */
 export interface MessageTraits {
@@ -50,9 +51,9 @@ export function traitsOf(message: Message): MessageTraits {
       return { ...PLAIN, kind: 'client-answer', region: message.regionId || null, sign };
     }
     case 'check-leader':
-      return { ...PLAIN, kind: 'heartbeat' };
+      return { ...PLAIN, kind: 'check-leader' };
     case 'check-leader-response':
-      return { ...PLAIN, kind: 'heartbeat-answer' };
+      return { ...PLAIN, kind: 'check-leader-answer' };
     case 'pd-request':
       return { ...PLAIN, kind: 'pd' };
     case 'pd-raft':
@@ -142,6 +143,12 @@ export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null
   const { response } = result;
   return response.type === 'refused' ? (response.errors[0]?.kind ?? 'refused') : null;
 }
+
+/** Nodes send these in every round while resolved-ts is on, and no operation waits for them. */
+export const isForResolvedTs = (message: Message): boolean =>
+  message.type === 'pd-request' || message.type === 'pd-response'
+    ? isRoutineCall(message.id)
+    : message.type === 'check-leader' || message.type === 'check-leader-response';
 
 /** Heartbeats are only counted. They are hidden at high speed, and never get a line of their own. */
 export const isHeartbeat = (kind: MessageKind): boolean =>

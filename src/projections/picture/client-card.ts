@@ -10,23 +10,24 @@ import { moveOf } from '../bank/transfer.ts';
 import { backOffShort } from '../clients/failure-words.ts';
 import { operationStatus } from '../clients/operation-status.ts';
 import { answerWords } from '../clients/outcome-words.ts';
-import { loadName, requestWords } from '../clients/request-words.ts';
+import { loadName, requestWords, withAge } from '../clients/request-words.ts';
 import { cutWords } from '../cluster/reach-words.ts';
 import { isWrite } from '../fold/fold-clients.ts';
 import { answerWords as programAnswerWords } from '../programs/wire-words.ts';
 import { fateOf } from '../programs/wire.ts';
 import type { Exchange } from '../state/program.ts';
 import type { ClientState, Operation } from '../state/clients.ts';
-import { listed, nodeName } from '../state/format.ts';
+import { duration, listed, nodeName } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import { isSetupOp, SETUP_TXN } from '../state/samples.ts';
 import type { World } from '../state/world.ts';
 import { txnState } from '../transactions/transaction.ts';
-import { lockWaits, silentNode } from './client-waits.ts';
+import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
 import { brief } from './entry-label.ts';
 import type { ClientCard, Step } from './parts.ts';
 import { fewKeys, keysNamed } from './txn-stages.ts';
 import { failureNote, stepOf, txnWork, type Work } from './txn-work.ts';
+import { isStaleRead, notReadyStore, servedAloneBy } from '../transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 /** Under a load, a person's own request keeps the card for this long after it has ended. */
@@ -77,6 +78,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
     };
   if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
   if (isOutdated(world, operation)) return null;
+  if (isStaleRead(operation.request)) return staleWork(world, operation);
   if (txn !== undefined && belongsTo(world, operation, txn))
     return withoutSetup(txnWork(world, operation, txn), txn);
   const isStarting =
@@ -161,6 +163,33 @@ function requestWork(world: World, operation: Operation): Work {
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }
 
+/** A stale read is there to save time, so its answer says how long it took, and which store gave or refused it. */
+function staleWork(world: World, operation: Operation): Work {
+  const { outcome, startedAt, endedAt } = operation;
+  const work = requestWork(world, operation);
+  const store = notReadyStore(operation);
+  const refusals =
+    store === undefined
+      ? []
+      : [stepOf(t('{store} not ready', { store: nodeName(store) }), 'failed', t('not ready'))];
+  const step = refusals.length;
+  if (endedAt === null || outcome?.status !== 'ok' || outcome.result.type !== 'read') {
+    const waits = work.waits.map((wait) => ({ ...wait, step }));
+    return { ...work, steps: [...refusals, ...work.steps], waits };
+  }
+  const { pairs } = outcome.result;
+  const found = work.keys.length === 1 && pairs[0] ? brief(pairs[0][1]) : answerWords(outcome);
+  const answer = pairs.length === 0 ? t('not found') : clippedToLetters(found, 20);
+  const words = t('{answer}, after {time}', { answer, time: duration(endedAt - startedAt) });
+  return {
+    ...work,
+    steps: [...refusals, { words, shortWords: clippedToLetters(answer, 10), state: 'done' }],
+    waits: servedAloneBy(operation)
+      .filter((node) => !isOutOfReach(world, operation.client, node))
+      .map((node) => ({ kind: 'served', words: t('answered alone'), step, node })),
+  };
+}
+
 function requestDoing({ request, endedAt, outcome }: Operation): string {
   const isOpen = endedAt === null;
   if (isOpen || outcome?.status === 'ok') {
@@ -172,7 +201,7 @@ function requestDoing({ request, endedAt, outcome }: Operation): string {
         : t('wrote {key} = {value}', { key, value });
     }
     if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
-      const keys = fewKeys(keysNamed(request));
+      const keys = withAge(fewKeys(keysNamed(request)), request);
       return isOpen ? t('reads {keys}', { keys }) : t('has read {keys}', { keys });
     }
   }

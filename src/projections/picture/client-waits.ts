@@ -56,7 +56,7 @@ export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait
   return region === null || node === undefined ? null : { node, lock: { region, key } };
 }
 
-const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>
+export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>
   world.nodes[node]?.status !== 'up' || !canTalk(world, client, node);
 
 /** Finds the request or the answer of a call to a store, if it is held, lost, or waits at a paused node. */
@@ -86,12 +86,14 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
     return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
   // Calls to several Regions run side by side, and only the newest for each key is still awaited.
   const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
-  const stuck = awaited.find(({ call, store, region, isAnswered, failure }) => {
+  const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
     if (failure !== undefined) return false;
     if (stuckFlight(world, client, call) !== undefined) return true;
     if (isAnswered) return false;
-    if (isOutOfReach(world, client, store) || world.nodes[store]?.diskFault.type === 'stuck')
-      return true;
+    if (isOutOfReach(world, client, store)) return true;
+    // A store answers these without a write and without a majority.
+    if (isStaleRead || type === 'get-store-safe-ts') return false;
+    if (world.nodes[store]?.diskFault.type === 'stuck') return true;
     return (
       world.replicas[store]?.[region]?.role === 'leader' && !reachesMajority(world, region, store)
     );

@@ -6,7 +6,7 @@ import { isReplication, type Message as RaftCoreMessage } from '../../tikv/raft/
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
-import { REPORTS, refusalOf } from '../network/message-kind.ts';
+import { REPORTS, isForResolvedTs, refusalOf } from '../network/message-kind.ts';
 import { messageLabel } from '../network/message-label.ts';
 import { capital } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
@@ -16,8 +16,9 @@ import { requestAction, type ActionTone } from '../transactions/txn-request-word
 import { brief, briefKeys, entryLabel } from './entry-label.ts';
 import type { MessageLook, Tone } from './parts.ts';
 
-/** Heartbeats, appends without entries, regular reports to PD and the answers to all of these get no words. */
+/** Heartbeats, appends without entries, regular calls to PD, CheckLeader and their answers get no words. */
 export function isRoutine({ message }: Flight): boolean {
+  if (isForResolvedTs(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
   if (message.type === 'pd-response') return REPORTS.test(message.answer.type);
   if (message.type === 'pd-raft') return isReplication(message.message.msgType);
@@ -134,6 +135,7 @@ function txnLook(request: TxnRequest): MessageLook {
   if (request.type === 'prewrite' && request.tryOnePc)
     return look(t('commit {keys}', { keys: named }), 'replication');
   if (request.type === 'check-secondary-locks') return look(t('ask {keys}', { keys: named }));
+  if (request.type === 'get-store-safe-ts') return look(t('Your safe-ts?'));
   if (request.type === 'gc') return look(t('collect garbage'));
   const { label, tone } = requestAction(request);
   return look(label(named).trim(), TONES[tone]);
@@ -143,6 +145,7 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
   NotLeader: () => t('not leader'),
   EpochNotMatch: () => t('Region has changed'),
   RegionNotFound: () => t('Region isn’t here'),
+  DataIsNotReady: () => t('not ready'),
   DiskFull: () => t('disk full'),
   KeyIsLocked: () => t('it is locked'),
   WriteConflict: () => t('write conflict'),
@@ -160,6 +163,10 @@ function answerLook(message: KvResponse | TxnKvResponse): MessageLook | null {
       return look(
         response.value === null ? t('not found') : t('= {value}', { value: brief(response.value) }),
       );
+    case 'batch-get':
+      return response.pairs.some((pair) => pair.error?.kind === 'KeyIsLocked')
+        ? look(t('it is locked'), 'fault')
+        : null;
     case 'raw-put':
     case 'raw-batch-put':
       return look(t('written'), 'commit');

@@ -110,7 +110,8 @@ export interface Step {
 
 /** What a client waits for, or a lock of its own that another client waits for or that it left when it died. */
 export interface Wait {
-  readonly kind: 'no-answer' | 'waits' | 'holds' | 'left';
+  /** `served` leads to a store that has answered a stale read alone. */
+  readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
   readonly words: string;
   /** The index of the step that it belongs to. */
   readonly step: number;

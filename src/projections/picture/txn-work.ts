@@ -33,6 +33,7 @@ const FAILURES: Readonly<Record<string, () => string>> = {
   Deadlock: () => t('deadlock'),
   TxnLockNotFound: () => t('its lock is gone'),
   PessimisticLockNotFound: () => t('lock not found'),
+  'stale-reads-off': () => t('stale reads are off'),
   'gave-up': () => t('gave up'),
   'lock-not-free': () => t('it is locked'),
   'lock-wait-timeout': () => t('timed out'),

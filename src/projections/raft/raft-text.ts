@@ -14,6 +14,7 @@ import { contentWords, entryStateWords } from './entry-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { capital, clock, listed, nodeName, series, shown } from '../state/format.ts';
+import { ageWords, isStaleRead } from '../transactions/staleness.ts';
 
 const unknown = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
@@ -67,6 +68,8 @@ function replicaLine(world: World, replica: Replica): string {
     t('commit {index}', { index: commit }),
     t('applied {index}', { index: applied }),
   ];
+  if (world.settings['resolved-ts.enable'])
+    facts.push(t('safe-ts {age}', { age: ageWords(world, replica.safeTs) }));
   return t('{store}, peer {peer}: {facts}', { store: name, peer, facts: series(facts) });
 }
 
@@ -140,7 +143,12 @@ const OPERATIONS_LISTED = 20;
 export function operationHistoryText(world: World, key: Bytes | null): string {
   const all = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
-    .filter(({ request }) => key === null || ('key' in request && request.key === key))
+    .filter(
+      ({ request }) =>
+        key === null ||
+        ('key' in request && request.key === key) ||
+        (isStaleRead(request) && request.keys.includes(key)),
+    )
     .toSorted((a, b) => a.op - b.op);
   if (all.length === 0)
     return key === null

@@ -23,7 +23,7 @@ test('Mermaid: heartbeats are folded, losses are marked, and keys stay text', ()
   const read = text.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)));
   for (const key of AWKWARD_KEYS)
     expect(read).toContain(`c1->>s3: put ${key.replace('\n', '\\x0a')}\n`);
-  expect(text).toMatch(/later, after \d+ heartbeats/);
+  expect(text).toMatch(/later, after \d+ routine messages/);
   expect(text).toMatch(/s\d-xs3: pre-vote request, term 7 \(lost\)/);
   expect(text).toContain('Note over s3: killed');
   expect(text).not.toContain(': heartbeat');

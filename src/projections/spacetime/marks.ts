@@ -52,7 +52,10 @@ const SIGNS: Signs = {
   'raft/committed': ({ index, by }) =>
     by === 'quorum' ? ['commit', t('{index} committed', { index })] : null,
   'raftstore/persisted': ({ index }) => ['disk', t('{index} on disk', { index })],
-  'raftstore/read-served': ({ path }) => ['step', path === 'local' ? t('lease read') : t('reads')],
+  'raftstore/read-served': ({ path }) => [
+    'step',
+    path === 'local' ? t('lease read') : path === 'stale' ? t('stale read') : t('reads'),
+  ],
   'raftstore/region-split': () => ['step', t('splits')],
   'raftstore/merge-prepared': () => ['step', t('freezes')],
   'raftstore/region-merged': () => ['step', t('merges')],

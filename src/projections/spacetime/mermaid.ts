@@ -60,10 +60,13 @@ export function mermaidOf(diagram: Diagram, range: Span): string {
       note(
         beats === 0
           ? t('{time} later', { time })
-          : t('{time} later, after {beats, plural, one {# heartbeat} other {# heartbeats}}', {
-              time,
-              beats,
-            }),
+          : t(
+              '{time} later, after {beats, plural, one {# routine message} other {# routine messages}}',
+              {
+                time,
+                beats,
+              },
+            ),
       );
     }
   };

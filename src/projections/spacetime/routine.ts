@@ -1,9 +1,14 @@
-// Which messages an idle cluster sends too: Raft's heartbeats, the rounds that renew a lease, and calls to PD on a timer.
+// Which messages an idle cluster sends too: Raft's heartbeats, the rounds that renew a lease or a safe-ts, and calls to PD on a timer.
 
 import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
-import { REPORTS, isHeartbeat, type MessageTraits } from '../network/message-kind.ts';
+import {
+  REPORTS,
+  isForResolvedTs,
+  isHeartbeat,
+  type MessageTraits,
+} from '../network/message-kind.ts';
 
 /** The journal does not say whether a client waits for a read index round. One that begins this soon after a call is shown. */
 const SOON: Micros = 500_000;
@@ -20,6 +25,7 @@ export class Routine {
     { kind, region }: MessageTraits,
   ): boolean {
     const { from, to, message, arrivesAt } = sent;
+    if (isForResolvedTs(message)) return true;
     if (message.type === 'pd-response') return this.#reports.delete(`${to} ${message.id}`);
     if (message.type === 'pd-request') {
       const isReport = REPORTS.test(message.call.type);

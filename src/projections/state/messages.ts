@@ -11,6 +11,8 @@ export type MessageKind =
   | 'append-answer'
   | 'heartbeat'
   | 'heartbeat-answer'
+  | 'check-leader'
+  | 'check-leader-answer'
   | 'pre-vote'
   | 'pre-vote-answer'
   | 'vote'

@@ -26,6 +26,7 @@ import { openWhatIf } from './open-what-if.ts';
 import { canUndo, undoAction } from './undo.ts';
 import { hasJustActed } from './act-in-past.ts';
 import { isFollowing } from './playground.ts';
+import { switchStaleReads } from '../../projections/actions/offer.ts';
 
 /** Loom or a program gives these, and not the visitor. */
 const NOT_THE_VISITORS: readonly Command['type'][] = ['upgrade', 'power-cut', 'crash', 'outside'];
@@ -129,8 +130,13 @@ export function followCommands(live: Live): () => void {
     if (isFollowing(session.state()) && !hasJustActed()) return;
     const { command } = event;
     action = [...action, { at, command }];
-    const commands = askedIn(action);
-    const notice = noticeOf(live, commands, commands[0] ?? { at, command });
+    // The read's answer replaces the notice's text, so the switch before it goes into the head.
+    const hasSwitched = action.length > 1 && equalPlain(action[0]?.command, switchStaleReads(true));
+    const commands = askedIn(hasSwitched ? action.slice(1) : action);
+    const notice = {
+      ...noticeOf(live, commands, commands[0] ?? { at, command }),
+      ...(hasSwitched && { head: t('Stale reads are now on.') }),
+    };
     const isRequest = command.type === 'request' && commands.length === 1;
     request = isRequest ? { client: command.client, text: notice.text } : null;
     saidRecords = [...saidRecords, n].slice(-SAID_KEPT);

@@ -24,10 +24,13 @@ export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | '
 export const servedWord = ({ served }: Operation): string | null =>
   served === null
     ? null
-    : t('{store}, {path, select, local {lease read} replica {replica read} other {read index}}', {
-        store: nodeName(served.store),
-        path: served.path,
-      });
+    : t(
+        '{store}, {path, select, local {lease read} replica {replica read} stale {stale read} other {read index}}',
+        {
+          store: nodeName(served.store),
+          path: served.path,
+        },
+      );
 
 /** What must stay on one line: `a = 1`, `1 − d`, `term 9`, `1.5 s`. */
 const BOUND =

@@ -4,6 +4,7 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import type { World } from '../../state/world.ts';
+import { isForResolvedTs } from '../../network/message-kind.ts';
 
 export interface FigureRun {
   readonly world: World;
@@ -13,9 +14,8 @@ export interface FigureRun {
   readonly now: Micros;
 }
 
-/** These events are most of a journal, and the world already knows which messages are in flight. */
+/** Together with `network/sent`, these are most of a journal, and the world already knows which messages are in flight. */
 const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
-  'network/sent',
   'network/delivered',
   'disk/write-started',
   'disk/durable',
@@ -27,5 +27,12 @@ function isAboutLease(message: Message): boolean {
   return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
 }
 
-export const isDrawnFrom = ({ event }: JournalRecord): boolean =>
-  !TRAFFIC.has(event.type) || (event.type === 'network/sent' && isAboutLease(event.message));
+/** A loss does not name its message, so only the sending shows that no operation has missed it. */
+export const isRoutineLoss = ({ event }: JournalRecord): boolean =>
+  event.type === 'network/sent' && event.arrivesAt === null && isForResolvedTs(event.message);
+
+export function isDrawnFrom(record: JournalRecord): boolean {
+  const { event } = record;
+  if (event.type !== 'network/sent') return !TRAFFIC.has(event.type);
+  return isAboutLease(event.message) || isRoutineLoss(record);
+}

@@ -5,6 +5,7 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { ClientOutcome, ClientRequest } from '../../../tikv/client/request.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { isStaleRead } from '../../transactions/staleness.ts';
 
 export type Pair = readonly [key: Bytes, value: Bytes | null];
 
@@ -175,7 +176,8 @@ function follow(session: Session, at: Micros, event: LoomEvent): void {
     finish(session, at, 'died');
     Object.assign(session, { queue: [], hasDied: true });
   } else if (event.type === 'client/op-started') {
-    if (!isRaw(event.request) && session.queue.push(event) === 1) start(session, at);
+    if (isRaw(event.request) || isStaleRead(event.request)) return;
+    if (session.queue.push(event) === 1) start(session, at);
   } else if (event.type === 'client/op-ended') {
     const isFirst = session.queue[0]?.op === event.op;
     session.queue = session.queue.filter(({ op }) => op !== event.op);

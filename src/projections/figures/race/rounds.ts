@@ -8,8 +8,9 @@ import { ordinalOf, type Transaction, type TxnKey } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { locksIn, txnOf } from '../../transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
-import type { FigureRun } from '../kit/run.ts';
+import { isRoutineLoss, type FigureRun } from '../kit/run.ts';
 import { attemptsIn, recentRecords, type Attempt, type Stage } from './attempts.ts';
+import { idText } from '../../spacetime/happens-before.ts';
 
 export interface RaceAttempt extends Readonly<Attempt> {
   /** The key on which it failed. `hasChanged` is false if the other transaction had only locked that key. */
@@ -180,9 +181,11 @@ function clientLane(
   let diedAt: Micros | null = null;
   const losses: ClientLane['losses'][number][] = [];
   const cleanups: ClientLane['cleanups'][number][] = [];
+  const routine = new Set(records.filter(isRoutineLoss).map(({ id }) => idText(id)));
   for (const { at, id, event } of records) {
     if (event.type === 'node/killed' && event.node === client) diedAt = at;
     else if (event.type === 'network/lost' && event.reason !== 'receiver-down') {
+      if (routine.has(idText(event.sent))) continue;
       if (event.to === client) losses.push({ at, what: 'answer' });
       else if (event.sent.node === client) losses.push({ at, what: 'request' });
     } else if (event.type === 'client/txn-cleaning' && id.node === client) {

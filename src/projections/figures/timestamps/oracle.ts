@@ -79,8 +79,11 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
       const { timestamp, to } = event;
       const isBack: boolean = highest !== null && timestamp <= highest.timestamp;
       const stamp: Stamp = { at, ms: physicalOf(timestamp), by: id.node, to, isBack };
-      stamps.push(stamp);
-      earlier = highest?.stamp ?? null;
+      // Routine timestamps would crowd out those of the clients, so they show only if they go back.
+      if (!event.isRoutine || isBack) {
+        stamps.push(stamp);
+        earlier = highest?.stamp ?? null;
+      }
       if (!isBack) highest = { stamp, timestamp };
     } else if (event.type === 'pd/tso-bound-saved') {
       if (fresh.delete(id.node)) firstOfReign = bounds.length;

@@ -17,6 +17,7 @@ import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
 import { select } from '../../state/selection/viewer-store.ts';
+import { switchStaleReads } from '../../../projections/actions/offer.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
@@ -33,6 +34,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   });
   const loading = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = mendAll(world);
+  const hasStaleReads = world.settings['resolved-ts.enable'];
   const bank = change('bank', {
     label: t('Open the bank'),
     icon: 'twin',
@@ -51,6 +53,13 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
     ...(isInScene ? [] : [bank]),
     change('gc', { label: t('Collect old versions'), icon: 'trash', ...collect(world) }),
+    change('stale-reads', {
+      label: hasStaleReads ? t('Switch stale reads off') : t('Switch stale reads on'),
+      icon: 'clock',
+      place: hasStaleReads ? 'cluster' : 'own',
+      keywords: ['resolved-ts', 'safe-ts'],
+      commands: [switchStaleReads(!hasStaleReads)],
+    }),
     change('heal-all', {
       label: t('Heal everything'),
       icon: 'heal',

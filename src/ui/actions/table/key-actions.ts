@@ -79,6 +79,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
         run: () => lookAtRows(thing),
       },
     }),
+    ...staleReadActions(world, thing),
   ];
   if (space === 'raw') return actions;
   return [
@@ -141,6 +142,51 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
       commands: [{ type: 'request', client, request }],
     },
   };
+}
+
+export function staleReadActions(world: World, thing: KeyThing): Action[] {
+  const { key, space } = thing;
+  const client = clientToAsk(world);
+  if (client === undefined || (space === 'raw' && !world.samples.raw.includes(key))) return [];
+  const name = shown(key);
+  const entry = (isBound: boolean, label: string, title: string): Entry => {
+    const read = { type: 'stale', store: null, agoMs: 3000, isBound } as const;
+    const request = { type: 'read', keys: [key], at: null, read } as const;
+    const hint = paragraph([
+      t('{client} asks the nearest replica to answer alone.', { client }),
+      world.settings['resolved-ts.enable'] ? null : t('First switches stale reads on.'),
+    ]);
+    return {
+      ...tryEntry(world, { type: 'request', client, request }),
+      label,
+      title,
+      hint,
+      icon: 'clock',
+    };
+  };
+  return section(thing, inMore('stale', t('Stale read')), {
+    'read-stale': entry(
+      false,
+      t('Read as of 3\u00a0s ago'),
+      t('Stale read of {name}, as of 3\u00a0s ago', { name }),
+    ),
+    'read-max-stale': entry(
+      true,
+      t('Read as fresh as the nearest replica can'),
+      t('Stale read of {name}, as fresh as the nearest replica can', { name }),
+    ),
+    'read-stale-form': {
+      label: t('Choose the age, client and store…'),
+      title: t('Stale read of {name}…', { name }),
+      icon: 'filter',
+      run: () =>
+        openForm(client, 'read --stale', {
+          key,
+          value: valueIn(world, space ?? 'txn', key) ?? '',
+          isRaw: false,
+        }),
+    },
+  });
 }
 
 /** The form suggests the next account in key order. */

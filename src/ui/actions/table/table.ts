@@ -22,7 +22,7 @@ import { transactionActions } from './client-actions.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { handActions } from './hand-actions.ts';
 import { historyActions } from './history-actions.ts';
-import { keyActions } from './key-actions.ts';
+import { keyActions, staleReadActions } from './key-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
 import { courseAction, pageActions } from './page-actions.ts';
@@ -33,6 +33,7 @@ import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
 import { timeActions } from './time-actions.ts';
 import { figureActions, viewActions } from './view-actions.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
@@ -136,7 +137,18 @@ function thingsListed(live: Live, text: string): Target[] {
 /** Everything that the palette lists, beginning with the selection's actions. `text` is what has been typed there. */
 export function allActions(live: Live, text = ''): Action[] {
   const things = thingsListed(live, text);
-  return [...things.flatMap((thing) => actionsOn(live, thing)), ...benchActions(live)];
+  return [
+    ...things.flatMap((thing) => actionsOn(live, thing)),
+    ...benchActions(live),
+    ...(things.some(({ type }) => type === 'key') ? [] : anyStaleRead(live.source.world, text)),
+  ];
+}
+
+/** With no key selected or pinned, a stale read is offered for the key that the text names, or else for the first. */
+function anyStaleRead(world: World, text: string): Action[] {
+  const keys = [...world.samples.raw, ...versionsNow(world).map(({ key }) => key)];
+  const key = text.split(' ').find((word) => keys.includes(word)) ?? keys[0];
+  return key === undefined ? [] : staleReadActions(world, { type: 'key', key });
 }
 
 export const menuActions = (live: Live, menu: MenuName): Action[] =>

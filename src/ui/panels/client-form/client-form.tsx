@@ -12,11 +12,13 @@ import { Choice } from '../../components/choice.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useFormWanted } from '../../state/selection/things.ts';
 import { select, useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
-import { useLive, useSessionState } from '../../state/cluster/live.ts';
+import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
-import { PathSelect, USUAL } from './path-select.tsx';
-import { fieldText, fittedLine, requestLine, type Verb } from './request-line.ts';
+import { PathSelect, useStores, USUAL } from './path-select.tsx';
+import { fieldText, fittedLine, NEAREST, requestLine, type Verb } from './request-line.ts';
+import { openForm } from '../../actions/touch.ts';
+import type { World } from '../../../projections/state/world.ts';
 
 interface Filled {
   readonly verb: Verb;
@@ -31,7 +33,9 @@ const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Fi
   () => ({ cluster: undefined, draft: null, filled: null }),
 );
 
-const AT_FIRST = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob' };
+const AT_FIRST = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob', age: '3s' };
+
+const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 
 const blank = (draft: Draft): Filled => ({
   verb: draft === null ? 'put' : 'move',
@@ -69,7 +73,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     const timer = setTimeout(() => {
       // Untranslated: this is a selector.
       const first = form.current?.querySelector<HTMLElement>(
-        pair ? '[name="value"]' : '.client-field input, [type="submit"]',
+        pair ? '[name="value"], [name="age"]' : '.client-field input, [type="submit"]',
       );
       first?.focus();
       if (first instanceof HTMLInputElement) first.select();
@@ -96,6 +100,8 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       valueIn(source.world, 'raw', pair.key) !== null;
     return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)));
   };
+  const stores = useStores();
+  const clients = useModel(clientsOf);
   const all = operations();
   return (
     <form
@@ -130,6 +136,22 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
         ))}
       {(verb === 'get' || verb === 'scan') && (
         <PathSelect path={path} onChoose={(chosen) => fill({ path: chosen })} />
+      )}
+      {verb.startsWith('read') && (
+        <>
+          <Choice
+            label={t('Client')}
+            value={client}
+            options={clients.map((each) => [each, t('Client {name}', { name: each }), ''])}
+            onChoose={(chosen) => openForm(chosen, undefined, pair)}
+          />
+          <Choice
+            label={t('Store')}
+            value={words['store'] ?? NEAREST}
+            options={stores}
+            onChoose={(store) => fill({ words: { ...words, store } })}
+          />
+        </>
       )}
       <Button icon="send" type="submit" look="primary">
         {t('Send')}

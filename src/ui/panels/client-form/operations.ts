@@ -25,6 +25,7 @@ export const operations = perLanguage((): readonly Operation[] => {
   ];
   // Untranslated: the example has names of keys.
   const keys = { name: 'keys', label: t('keys'), example: 'ann bob' };
+  const aged = [key, { name: 'age', label: t('age'), example: '3s' }];
   const swap = [
     key,
     { name: 'previous', label: t('only if it is'), example: t('absent') },
@@ -37,6 +38,10 @@ export const operations = perLanguage((): readonly Operation[] => {
   return [
     { verb: 'put', means: t('write a value'), fields: pair },
     { verb: 'get', means: t('read a value'), fields: [key] },
+    // Untranslated: a verb is a word of the console.
+    { verb: 'read --stale', means: t('read an old value from one replica'), fields: aged },
+    // Untranslated: a verb is a word of the console.
+    { verb: 'read --max-stale', means: t('the same, as fresh as it can'), fields: aged },
     { verb: 'delete', means: t('remove a key'), fields: [key] },
     { verb: 'scan', means: t('read a range'), fields: range },
     { verb: 'cas', means: t('compare and swap'), fields: swap },

@@ -5,6 +5,7 @@ import { storesOf } from '../../../projections/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../components/choice.tsx';
 import { useModel } from '../../state/cluster/live.ts';
+import { NEAREST } from './request-line.ts';
 
 export const USUAL = ' ';
 
@@ -19,20 +20,24 @@ const ways = () =>
     [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
   ] as const;
 
+/** The stores that a read can ask first, as the options of a choice. */
+export const useStores = (): (readonly [string, string, string])[] => [
+  [NEAREST, t('at the nearest replica'), ''],
+  ...useModel(storesOf).map(
+    (store) => [store, t('at {store}', { store: nodeName(store) }), ''] as const,
+  ),
+];
+
 interface PathSelectProps {
   readonly path: string;
   readonly onChoose: (path: string) => void;
 }
 
 export function PathSelect({ path, onChoose }: PathSelectProps) {
-  const stores = useModel(storesOf).map((store) => {
+  const stores = useStores().map(([store, words]) => {
     // Untranslated: this is part of a console line.
     const option = pathOption(`replica --store ${store}`);
-    return [
-      option,
-      t('at {store}', { store: nodeName(store) }),
-      t('it asks the leader for the commit index'),
-    ] as const;
+    return [option, words, t('it asks the leader for the commit index')] as const;
   });
   return (
     <Choice

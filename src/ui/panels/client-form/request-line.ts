@@ -9,6 +9,8 @@ import { wordOf } from '../../../projections/wording/line-word.ts';
 export type Verb =
   | 'put'
   | 'get'
+  | 'read --stale'
+  | 'read --max-stale'
   | 'delete'
   | 'scan'
   | 'cas'
@@ -19,10 +21,14 @@ export type Verb =
   | 'commit'
   | 'rollback';
 
+export const NEAREST = 'nearest';
+
 /** The inputs that cannot stay empty. */
 const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   put: ['key'],
   get: ['key'],
+  'read --stale': ['key', 'age'],
+  'read --max-stale': ['key', 'age'],
   delete: ['key'],
   scan: [],
   cas: ['key'],
@@ -59,6 +65,9 @@ export function requestLine(
       return `${verb} ${word('key')} ${word('value')}`;
     case 'get':
       return `get ${word('key')}${path}`;
+    case 'read --stale':
+    case 'read --max-stale':
+      return `${verb} ${word('age')} ${word('key')} --store ${given('store') || NEAREST}`;
     case 'delete':
       return `delete ${word('key')}`;
     case 'scan':

@@ -50,6 +50,7 @@ import {
   type InspectedTable,
   type Way,
 } from './inspected.ts';
+import { ageWords } from '../../../projections/transactions/staleness.ts';
 
 export function inspectClient(world: World, node: NodeState): Inspected {
   const client = world.clients[node.id];
@@ -306,6 +307,13 @@ const membersTable = (world: World): Inspected['tables'][number] => ({
 export function inspectPd(world: World, node: NodeState): Inspected {
   const { pd, settings } = world;
   const heartbeat = 'raftstore.pd-store-heartbeat-tick-interval';
+  const resolved = field(
+    'min-resolved-ts',
+    ageWords(world, pd.resolvedTs.min),
+    t(
+      'The oldest timestamp that the stores with leaders have reported. Nothing more can commit up to it.',
+    ),
+  );
   return {
     ...NOTHING,
     node: node.id,
@@ -318,7 +326,12 @@ export function inspectPd(world: World, node: NodeState): Inspected {
         ? t('knows where every Region is, from the latest heartbeats')
         : t('waiting for the first store'),
     fields: [
-      field('tso', commas(pd.given), t('Timestamps that it has issued.')),
+      field(
+        'tso',
+        commas(pd.given),
+        t('Timestamps that it has issued, without the routine ones for stale reads.'),
+      ),
+      ...(settings['resolved-ts.enable'] ? [resolved] : []),
       field(
         'regions',
         commas(Object.keys(pd.regions).length),

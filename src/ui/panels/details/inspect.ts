@@ -57,6 +57,7 @@ import {
   type Way,
 } from './inspected.ts';
 import { culpritOf } from '../../../projections/rules/written-words.ts';
+import { ageWords } from '../../../projections/transactions/staleness.ts';
 
 /** Null where the selected thing no longer exists. */
 export function inspect(
@@ -107,7 +108,9 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
     ...base,
     title: t('{store}, Region {region}', { store: longName(id), region }),
     under: node.status === 'up' ? roleWords(world, replica) : statusWords(world, node, now),
-    fields: isAlive(world, id) ? timingFields(world, replica, now) : [],
+    fields: isAlive(world, id)
+      ? [...timingFields(world, replica, now), ...safeTsFields(world, replica, now)]
+      : [],
     ways: waysOf(world, replica),
     tables: isAlive(world, id) && replica.role === 'leader' ? [progressTable(world, replica)] : [],
     remark: storeRemark(world, node, replica),
@@ -173,6 +176,14 @@ function timingFields(world: World, replica: Replica, now: Micros): Field[] {
     { ticks: timer.ticks, time: duration(timer.endsAt - now) },
   );
   return [field(t('election timeout'), waits, means, t('10 to 20\u00a0s')), tickField];
+}
+
+function safeTsFields(world: World, { safeTs }: Replica, now: Micros): Field[] {
+  if (!world.settings['resolved-ts.enable']) return [];
+  const means = t(
+    'It has every commit up to this moment, so it answers stale reads up to there alone.',
+  );
+  return [field('safe-ts', ageWords(world, safeTs, now), means)];
 }
 
 function leaseField({ state, until }: Lease, now: Micros): Field {

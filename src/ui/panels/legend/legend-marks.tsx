@@ -122,7 +122,7 @@ const messages = (): Mark[] => [
     t('A partition: no message crosses it'),
     line('M19 1l-6 5 6 5-6 5 6 5', 'var(--fault)', 2),
   ),
-  mark('tick', t('A heartbeat or a routine report'), line('M16 6v10', 'var(--muted)', 2)),
+  mark('tick', t('A heartbeat or another routine message'), line('M16 6v10', 'var(--muted)', 2)),
   mark('message', t('A message, and where it is going'), pill('replication')),
   mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];
@@ -156,6 +156,7 @@ const regions = (): Mark[] => [
     t('A write that was just undone'),
     box('var(--fault-soft)', 'var(--fault)', '3 2.5'),
   ),
+  mark('served', t('The store that answered a stale read alone'), line(LINK, 'var(--commit)', 2.5)),
   mark('wait', t('What a client waits for'), line('M2 11H30', 'var(--lock)', 2.5, '4 4')),
 ];
 

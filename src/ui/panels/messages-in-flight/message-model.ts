@@ -2,7 +2,7 @@
 // made from a world.
 
 import { t } from '../../../language/translate.ts';
-import { isHeartbeat } from '../../../projections/network/message-kind.ts';
+import { isForResolvedTs, isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { rpcName } from '../../../projections/network/rpc-name.ts';
 import { lossWords } from '../../../projections/network/loss-words.ts';
@@ -32,7 +32,7 @@ const MOST_LOST = 6;
 export function messageList(world: World, now: Micros) {
   const flights = world.flights.filter((flight) => flight.sentAt <= now);
   const held = flights.filter((flight) => flight.heldAt !== null);
-  const rank = (flight: Flight) => (isHeartbeat(flight.kind) ? 1 : 0);
+  const rank = ({ kind, message }: Flight) => Number(isHeartbeat(kind) || isForResolvedTs(message));
   const flying = flights
     .filter((flight) => flight.heldAt === null)
     .toSorted((a, b) => rank(a) - rank(b) || endOf(a) - endOf(b));

@@ -219,10 +219,16 @@ export function pdCard(world: World, now: Micros) {
             time: duration(pausedUntil - now),
           });
     }),
-    timestamps: t(
-      'PD has issued {count, plural, =0 {no timestamps yet} one {# timestamp} other {# timestamps}}.',
-      { count: pd.given },
-    ),
+    timestamps:
+      world.settings['resolved-ts.enable'] || pd.resolvedTs.min > 0
+        ? t(
+            'Besides the routine ones for stale reads, PD has issued {count, plural, =0 {no timestamps} one {# timestamp} other {# timestamps}}.',
+            { count: pd.given },
+          )
+        : t(
+            'PD has issued {count, plural, =0 {no timestamps yet} one {# timestamp} other {# timestamps}}.',
+            { count: pd.given },
+          ),
     refused:
       pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN
         ? null

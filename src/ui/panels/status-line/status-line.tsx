@@ -15,6 +15,8 @@ import { FaultMenu } from './fault-menu.tsx';
 import { NoticeView } from './notice-view.tsx';
 import { OtherNotices, useOwnPlace } from './status-row.tsx';
 import { usePastOr } from './use-past.tsx';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import { runLine } from '../../actions/tools.ts';
 
 export function StatusLine() {
   useOwnPlace();
@@ -22,8 +24,9 @@ export function StatusLine() {
   const { notice, more } = usePastOr(newest);
   const op = notice?.op;
   const news = useLiveModel((world) => (op === undefined ? null : newsOf(world, op)), [op]);
+  const remedy = useRemedy(op);
   const hand = useToolNotice();
-  const shown = hand ?? (notice && { ...notice, ...news });
+  const shown = hand ?? (notice && { ...notice, ...news, ...remedy });
   return (
     <section className="status-line" aria-label={t('Status')}>
       <NoticeView notice={shown} isLive>
@@ -61,6 +64,23 @@ function newsOf(world: World, op: number): Pick<Notice, 'text' | 'icon' | 'tone'
     operation: asked,
   });
   return { text, ...ENDINGS.unknown };
+}
+
+/** A stale read that failed only because resolved-ts is off can be repeated with one click. */
+function useRemedy(op = -1): Pick<Notice, 'buttons'> | null {
+  const { session } = useLive();
+  const line = useLiveModel(
+    (world) => {
+      const found = operation(world, op);
+      return found?.outcome?.status === 'failed' && found.outcome.why.type === 'stale-reads-off'
+        ? printWish({ type: 'request', client: found.client, request: found.request })
+        : null;
+    },
+    [op],
+  );
+  if (line === null) return null;
+  const run = () => void runLine(session, line);
+  return { buttons: [{ label: t('Switch on and read'), isMain: true, run }] };
 }
 
 function useToolNotice(): Notice | null {

@@ -111,14 +111,14 @@ export const hasBar = ({ kind }: VersionRow): boolean => kind === 'value' || kin
 
 /** The newest read of a transactional key by any client, if its timestamp is known. */
 export function newestRead(world: World): (Reading & { readonly op: number }) | null {
-  for (const { op, client, request, endedAt } of endedOperations(world).toReversed()) {
+  for (const { op, client, request, endedAt, readTs } of endedOperations(world).toReversed()) {
     if (request.type !== 'read' && request.type !== 'txn-get') continue;
     const key = request.type === 'read' ? request.keys[0] : request.key;
     const at = endedAt ?? 0;
     const txn = world.transactions.list.find(
       (each) => each.client === client && each.begunAt <= at && at <= (each.endedAt ?? Infinity),
     );
-    const ts = (request.type === 'read' ? request.at : null) ?? txn?.startTs;
+    const ts = readTs ?? (request.type === 'read' ? request.at : null) ?? txn?.startTs;
     if (key !== undefined && ts !== undefined)
       return { op, key, at: Math.floor(positionOf(world, ts)) };
   }

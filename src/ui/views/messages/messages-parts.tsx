@@ -26,7 +26,7 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
         const { from, to, left, right, folded } = stretch;
         if (!folded) return null;
         const beats = diagram.heartbeatsIn(stretch);
-        const isShort = beats === 0 || height < 220;
+        const isShort = beats === 0 || height < 260;
         return (
           <g key={from} className="st-fold">
             <rect x={left} y={top} width={right - left} height={height - top} />
@@ -39,10 +39,13 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
               >
                 {isShort
                   ? t('{time} folded', { time: duration(to - from) })
-                  : t('{time} folded: {count, plural, one {# heartbeat} other {# heartbeats}}', {
-                      time: duration(to - from),
-                      count: beats,
-                    })}
+                  : t(
+                      '{time} folded: {count, plural, one {# routine message} other {# routine messages}}',
+                      {
+                        time: duration(to - from),
+                        count: beats,
+                      },
+                    )}
               </text>
             )}
           </g>

@@ -96,7 +96,7 @@ export function MessagesView({
         <ActionButton
           look="small"
           icon={undefined}
-          hint={t('Also draw Raft heartbeats and routine reports to PD')}
+          hint={t('Also draw Raft heartbeats, CheckLeader and routine calls to PD')}
           action={heartbeatsAction(heartbeats)}
         />
       </PictureHead>
@@ -146,7 +146,7 @@ function hiddenWords({ items, omitted, diagram, span }: Showing): string | undef
     });
   const count = diagram.heartbeatsIn(span);
   if (count === 0) return undefined;
-  return t('{count, plural, one {# heartbeat} other {# heartbeats}} hidden', { count });
+  return t('{count, plural, one {# routine message} other {# routine messages}} hidden', { count });
 }
 
 function instantOf({ session }: Live, n: number | null): number | null {
@@ -172,7 +172,7 @@ function emptyWords({ session }: Live, { diagram, span }: Showing, { type }: Foc
       : t('This transaction is older than the records that Loom keeps. Choose a newer one.');
   return diagram.heartbeatsIn(span) > 0
     ? t(
-        'Only heartbeats were sent in this range of time. Zoom out, write a key, or kill the leader.',
+        'Only routine messages were sent in this range of time. Zoom out, write a key, or kill the leader.',
       )
     : t('Nothing was sent in this range of time. Zoom out, write a key, or kill the leader.');
 }

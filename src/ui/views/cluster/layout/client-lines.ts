@@ -44,6 +44,7 @@ const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
   holds: 'lock',
   left: 'lock',
   waits: 'fault',
+  served: 'commit',
 };
 
 export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
@@ -59,10 +60,11 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
       if (link === null || door === undefined) return [];
       // In a narrow picture, this line would cross the rows' names.
       if (kind === 'left' && isNarrow(plan.width)) return [];
-      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
+      const mark = kind === 'served' ? kind : 'wait';
+      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark, words } as const;
       if (tile === undefined) {
         const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
-        return { ...look, lane, isDashed: true };
+        return { ...look, lane, isDashed: mark === 'wait' };
       }
       // The owner's line and the waiter's end side by side.
       const side = kind === 'waits' ? 1 : -1;

@@ -19,7 +19,7 @@ export interface Line {
   readonly lane: Lane;
   readonly tone: Tone;
   /** Its name in the legend. */
-  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'message' | 'why';
+  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'served' | 'message' | 'why';
   readonly isDashed: boolean;
   /** No Raft message travels on it, because neither end leads or one has no replica. */
   readonly isIdle?: boolean;

@@ -23,6 +23,7 @@ import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
+import { isForResolvedTs } from '../../../../projections/network/message-kind.ts';
 
 const MOST_DRAWN = 40;
 const MOST_WORDED = 6;
@@ -66,8 +67,12 @@ export function MessageLayer({
     const all = (tempo.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        // Reports to PD have no line to travel on, and in a lesson they would look like specks.
-        !(isInScene && flight.kind.startsWith('pd') && isTick(flight)) &&
+        // CheckLeader and reports to PD have no line to travel on, and in a lesson they would look like specks.
+        !(
+          isInScene &&
+          (flight.kind.startsWith('pd') || isForResolvedTs(flight.message)) &&
+          isTick(flight)
+        ) &&
         (tempo.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
