@@ -93,7 +93,8 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
   const path = ['script', index, 'try'];
   const picture = pictureOf(scene, script[index]);
   const figure = figureIn(picture);
-  const isPower = named(picture).hasPower && handles.every(({ on }) => on?.startsWith('power:'));
+  const isPower =
+    named(picture).hasPower && handles.every(({ on }) => /^(?:power|zones):/.test(on ?? ''));
   if (figure === null && !isPower) {
     const figures = series(FIGURE_NAMES);
     return {
@@ -117,7 +118,7 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
       const place = [...path, 'handles', i];
       const where = handle.on?.split(':')[0];
       const noPlace = t('This figure has no such place for a handle.');
-      const known = figure === null ? ['power'] : Object.keys(figure.handles);
+      const known = figure === null ? ['power', 'zones'] : Object.keys(figure.handles);
       return (
         (where === undefined ? null : notAmong(where, known, [...place, 'on'], noPlace)) ??
         handleWrong(handle, handles.slice(0, i), from !== undefined, place)

@@ -19,6 +19,14 @@ export const withPds = <Settings extends SettingChanges>(
   pds: number | undefined,
 ): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
 
+/** With a replica on every store, PD would have nothing to spread, and one of three zones could hold half of them. */
+export const ZONED_REPLICAS = 3;
+
+export const withZones = (settings: SettingChanges, zones: number): SettingChanges =>
+  zones === 1
+    ? settings
+    : { ...settings, 'network.zones': zones, 'replication.max-replicas': ZONED_REPLICAS };
+
 export interface ClusterConfig {
   /** 1 to `STORES_AT_START`. */
   readonly stores: number;

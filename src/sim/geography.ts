@@ -29,8 +29,11 @@ export const DISTANCES_MAX = 200;
 export const zoneIn = ({ labels }: Geography, node: NodeId): string | null =>
   labels[node]?.find(({ key }) => key === 'zone')?.value ?? null;
 
-const spans = (distance: Distance, a: string | null, b: string | null): boolean =>
-  (distance.a === a && distance.b === b) || (distance.a === b && distance.b === a);
+export const spans = (
+  distance: Pick<Distance, 'a' | 'b'>,
+  a: string | null,
+  b: string | null,
+): boolean => (distance.a === a && distance.b === b) || (distance.a === b && distance.b === a);
 
 export const zoneTiming = (
   { distances }: Geography,

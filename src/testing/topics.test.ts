@@ -113,11 +113,8 @@ test('zones stand apart by their delays, with or without labels', async () => {
   const after = await pictures(threeZones, cluster);
   for (const step of ['distances', 'labels', 'spread'])
     expect(after(step)).toMatchObject({
-      groups: [
-        { stores: ['s1', 's2'] },
-        { stores: ['s3', 's4'], delay: 20_000 },
-        { stores: ['s5'], delay: 80_000 },
-      ],
+      zoneLinks: [{ delay: 20_000 }, { delay: 80_000 }],
+      groups: [{ stores: ['s1', 's2'] }, { stores: ['s3', 's4'] }, { stores: ['s5'] }],
       faults: [
         { from: 's1', to: 's3' },
         { from: 's1', to: 's5' },

@@ -3,7 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import { PAGE_SETTINGS } from '../../tikv/config.ts';
-import { withPds } from '../../sim/cluster-config.ts';
+import { withPds, withZones } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
 import { startConductor, type ConductorThread } from '../worker/conductor-thread.ts';
@@ -125,7 +125,7 @@ export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: (
   return { on, takeLab };
 }
 
-/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `seed`. */
+/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed`. */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const whole = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
@@ -133,16 +133,17 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   };
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
+  const zones = Math.min(Math.max(whole('zones', 1), 1), 3);
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : null,
     first: {
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
-      clients: Math.min(Math.max(whole('clients', 1), 1), 4),
+      clients: Math.min(Math.max(whole('clients', zones), 1), 4),
       seed: whole('seed', rng()) % 2 ** 32,
       // A link with a seed gives the same run as a script with that seed.
       settings: withPds(
-        query.has('seed') ? {} : PAGE_SETTINGS,
+        withZones(query.has('seed') ? {} : PAGE_SETTINGS, zones),
         [3, 5].find((pds) => pds === whole('pds', 1)),
       ),
       ...(filled ? { filled } : {}),

@@ -70,7 +70,7 @@ class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Uses the cluster's settings without their jitter, so that the three can be compared. A sentence says why that failed. */
+/** Uses the cluster's settings without jitter or zones, so that the three can be compared. A sentence says why that failed. */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
@@ -78,6 +78,7 @@ export async function compareTransfer(
   const same: Settings = {
     ...settings,
     'network.jitter': 0,
+    'network.zones': 1,
     'disk.fsync-jitter': 0,
     'client.lease-reads': true,
   };

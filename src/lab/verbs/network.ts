@@ -20,7 +20,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
         t(
           'Cuts all links between the sides. With --oneway, only what the first side sends is lost.',
         ),
-        t('zone=east stands for all nodes in that zone.'),
+        t('zone=east means all nodes in that zone.'),
       ]),
     example: 'partition s1|s2,s3',
     read: partition,
@@ -162,7 +162,8 @@ function partition(args: Args): Action {
     const zone = zoneNamed(piece.text, args);
     if (piece.text === '|') groups.push([]);
     else if (zone !== null) {
-      const nodes = args.names.zones?.().get(zone);
+      // A lesson's lines are checked before there is a cluster, so any node may be in the zone by then.
+      const nodes = args.names.zones ? args.names.zones().get(zone) : args.names.nodes;
       if (nodes === undefined) throw new LineProblem(emptyZone(zone), piece);
       groups.at(-1)?.push(...nodes);
     } else if (piece.text !== ',') {

@@ -20,6 +20,7 @@ import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { splitOffer } from './split-offer.ts';
+import { zoneNames, zoneOf } from '../cluster/zone.ts';
 
 export function offerOf(world: World, wish: Wish): Offer {
   switch (wish.type) {
@@ -130,9 +131,13 @@ function storeOffer(world: World): Offer {
       t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
     );
   const node = nextStore(stores);
+  const sizeOf = (zone: string): number =>
+    storesOf(world).filter((store) => zoneOf(world, store) === zone).length;
+  const zones = world.geography.distances.length > 0 ? zoneNames(world) : [];
+  const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
   return plain(t('Starts {store} with an empty disk.', { store: nodeName(node) }), {
     type: 'join',
     node,
-    labels: [],
+    labels: smallest === undefined ? [] : [{ key: 'zone', value: smallest }],
   });
 }

@@ -5,12 +5,16 @@ import type { Timing } from '../../sim/geography.ts';
 import { duration, namesIn } from '../state/format.ts';
 import { defaultTiming, type World } from '../state/world.ts';
 import { nodesIn, zoneNames } from './zone.ts';
+import type { Micros } from '../../tikv/ids.ts';
 
 export const zonePair = (a: string, b: string): string =>
   a === b ? t('within zone {zone}', { zone: a }) : t('between zones {a} and {b}', { a, b });
 
 export const timingWords = ({ latency, jitter }: Timing): string =>
   jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
+
+export const eachWay = (latency: Micros): string =>
+  t('{time} each\u00a0way', { time: duration(latency) });
 
 export function zonesText(world: World): string {
   const zones = zoneNames(world);

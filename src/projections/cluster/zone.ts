@@ -1,8 +1,9 @@
 // The zones that nodes are in, and how long a message takes between them.
 
-import { zoneIn, zoneTiming, type Timing } from '../../sim/geography.ts';
+import { zoneIn, zoneTiming, spans, type Timing } from '../../sim/geography.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { defaultTiming, type StableWorld } from '../state/world.ts';
+import type { LinkState } from '../state/cluster.ts';
 
 export const zoneOf = (world: StableWorld, node: NodeId): string | null =>
   zoneIn(world.geography, node);
@@ -26,3 +27,12 @@ export function longestWay(world: StableWorld): Micros {
     ...[defaultTiming(world), ...timings].map(({ latency, jitter }) => latency + jitter),
   );
 }
+
+/** It has both directions of every link from one zone to the other. */
+export const linksBetween = (world: StableWorld, a: string, b: string): LinkState[] =>
+  Object.values(world.links).filter(({ from, to }) =>
+    spans({ a, b }, zoneOf(world, from), zoneOf(world, to)),
+  );
+
+export const areCutApart = (world: StableWorld, a: string | null, b: string | null): boolean =>
+  a !== null && b !== null && a !== b && linksBetween(world, a, b).every(({ cut }) => cut);

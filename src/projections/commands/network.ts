@@ -91,7 +91,7 @@ export const network: WordsTable<NetworkCommand['type']> = {
             });
       return mending('start', [], parts);
     },
-    mark: ({ a, b }) => asks(t('latency {zones}', { zones: zonePair(a, b) })),
+    mark: ({ a, b }) => asks(t('latency {a}–{b}', { a, b })),
   },
   lag: {
     line: ({ node, latency }, told) =>

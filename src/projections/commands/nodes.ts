@@ -98,12 +98,14 @@ export const nodes: WordsTable<NodesCommand['type']> = {
   },
   label: {
     line: ({ node, labels }, told) => {
-      const facts = { actor: told.actor, node: nameIn(told, node) };
+      const { actor } = told;
+      const name = nameIn(told, node);
       const parts =
         labels.length === 0
-          ? rich('<strong>{actor} removed the labels of {node}</strong>', facts)
+          ? rich('<strong>{actor} removed the labels of {node}</strong>', { actor, node: name })
           : rich('<strong>{actor} labeled {node}</strong> with {labels}', {
-              ...facts,
+              actor,
+              node: name,
               labels: labelsWords(labels),
             });
       return mending('start', [node], parts);

@@ -4,7 +4,6 @@ import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { leadersOf, leaseOf, storesOf } from '../cluster/questions.ts';
 import { groupsOf, holdsMajority, mapRegions } from '../cluster/region-map.ts';
-import { zoneOf } from '../cluster/zone.ts';
 import { mishapWords } from '../network/link-words.ts';
 import type { LinkState, NodeStatus } from '../state/cluster.ts';
 import { duration, nameIn, namesIn, series } from '../state/format.ts';
@@ -26,12 +25,19 @@ export interface StoreGroup {
   readonly captions: readonly string[];
   /** What this side can do with the one Region that is shown, in a long and a short wording. */
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
-  /** These clients and members of PD can reach this side. */
+  /** These clients and members of PD can reach this side, or live in this zone. */
   readonly actors?: readonly NodeId[];
   /** It names the clients and PD's members on this side, unless every side has them all. */
   readonly company?: string;
-  /** The latency to the previous zone, if all links between the two have the same. */
-  readonly delay: Micros | null;
+  readonly zone?: string | null;
+}
+
+/** The way between two zones, which are given by their places among the groups. */
+export interface ZoneLink {
+  readonly from: number;
+  readonly to: number;
+  readonly delay: Micros;
+  readonly isCut: boolean;
 }
 
 export interface LinkFault {
@@ -49,6 +55,9 @@ export interface Columns {
   readonly heads: readonly StoreHead[];
   readonly groupedBy: 'nothing' | 'side' | 'zone';
   readonly groups: readonly StoreGroup[];
+  /** In a partition, only the stores of one side hear each other. */
+  readonly sides?: readonly (readonly NodeId[])[];
+  readonly zoneLinks?: readonly ZoneLink[];
   /** What the groups show already is left out. */
   readonly faults: readonly LinkFault[];
   /** The gaps between zones then have no words of their own. */
@@ -64,10 +73,16 @@ export function columnsOf(world: World, now: Micros, only: RegionId | null): Col
     replicas: replicasOn(world, node).length,
   }));
   const sides = groupsOf(world);
-  const isTorn = sides.length > 1;
-  const groups = isTorn ? sides.map((side) => sideOf(world, now, side, only)) : zonesOf(world);
-  const groupedBy = isTorn ? 'side' : groups.length > 1 ? 'zone' : 'nothing';
-  return { heads, groupedBy, groups, faults: faultsOf(world, groups, isTorn) };
+  if (sides.length < 2) {
+    const groups = [{ stores: storesOf(world), captions: [] }];
+    return { heads, groupedBy: 'nothing', groups, faults: faultsOf(world, () => null) };
+  }
+  const groups = sides.map((side) => sideOf(world, now, side, only));
+  const members = groups.map(({ stores, actors = [] }) => [...stores, ...actors]);
+  const faults = faultsOf(world, (from, to) =>
+    members.some((side) => side.includes(from) && side.includes(to)) ? null : 'all',
+  );
+  return { heads, groupedBy: 'side', groups, sides, faults };
 }
 
 function sideOf(
@@ -88,7 +103,6 @@ function sideOf(
     ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
     actors: companyOf(world, stores),
     captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
-    delay: null,
   };
   const everyone = Object.keys(world.nodes).length - storesOf(world).length;
   if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
@@ -119,82 +133,22 @@ const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
     .map(({ id }) => id)
     .filter((node) => stores.some((store) => ways(world, node, store).some(({ cut }) => !cut)));
 
-/** Stores are in one place if a message between them takes no longer than this. */
-const SAME_PLACE: Micros = 2000;
-
-/** It is null unless all links between the two sets of stores have the same latency. */
-function delayBetween(
-  world: World,
-  some: readonly NodeId[],
-  others: readonly NodeId[],
-): Micros | null {
-  const links = some.flatMap((a) => others.flatMap((b) => ways(world, a, b)));
-  const [delay = null, ...rest] = new Set(links.map(({ latency }) => latency));
-  return rest.length === 0 ? delay : null;
-}
-
-/** Before any store has a label, the latencies can still tell which stores are in one place. */
-function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
-  const near = all.map((a) =>
-    all.filter((b) => ways(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
-  );
-  const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
-  const isClear = places.length < all.length && places.flat().length === all.length;
-  // One fast or slow link is a fault, and says nothing about places.
-  const isMapped = (a: NodeId): boolean =>
-    all.every((b) => ways(world, a, b).every(({ changed }) => changed));
-  return isClear && all.every(isMapped) ? places : [all];
-}
-
-export function zonesOf(world: World): StoreGroup[] {
-  const all = storesOf(world);
-  const zones = [...new Set(all.map((store) => zoneOf(world, store)))];
-  const groups =
-    zones.length === 1 && zones[0] === null
-      ? placesOf(world, all)
-      : zones.map((zone) => all.filter((store) => zoneOf(world, store) === zone));
-  return groups.map((stores, i) => {
-    const zone = zones[i] ?? null;
-    const captions =
-      zone === null ? [t('no zone label'), t('no label')] : [t('zone {zone}', { zone }), zone];
-    return { stores, captions, delay: delayBetween(world, groups[i - 1] ?? [], stores) };
-  });
-}
-
-/** The latency of a link that the zones show already. Between distant zones, the link of their first stores stands for all. */
-function delayShown(
-  world: World,
-  groups: readonly StoreGroup[],
-  ends: readonly NodeId[],
-): Micros | null {
-  const [a = -1, b = -1] = ends.map((end) =>
-    groups.findIndex(({ stores }) => stores.includes(end)),
-  );
-  const some = groups[a]?.stores ?? [];
-  const others = groups[b]?.stores ?? [];
-  const delay = groups.length > 1 ? delayBetween(world, some, others) : null;
-  if (a === b) return delay !== null && delay <= SAME_PLACE ? delay : null;
-  return Math.abs(a - b) > 1 && ends[0] === some[0] && ends[1] === others[0] ? null : delay;
-}
-
-const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
+export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
 
-/** The link is only long: it is open, loses nothing, and takes the same time both ways. */
-export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
-  delayBetween(world, [from], [to]) !== null &&
-  ways(world, from, to).every((link) => !link.cut && mishapWords(link).length === 0);
-
-function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
+/** `shown` says what the groups show of a link already: all of it, its latency, or nothing. */
+export function faultsOf(
+  world: World,
+  shown: (from: NodeId, to: NodeId) => 'all' | Micros | null,
+): LinkFault[] {
   const nodes = Object.keys(world.nodes);
-  const sides = groups.map(({ stores }) => [...stores, ...companyOf(world, stores)]);
   return nodes.flatMap((from, i) =>
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
       const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
       if (links.length === 0) return [];
-      if (isTorn && !sides.some((side) => side.includes(from) && side.includes(to))) return [];
+      const drawn = shown(from, to);
+      if (drawn === 'all') return [];
       const usual = newLink(world, from, to).latency;
-      const drawn = isTorn ? null : delayShown(world, groups, [from, to]);
       const words = faultWords(world, links, drawn ?? usual);
       const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
       const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'lock' : 'plain';

@@ -10,6 +10,8 @@ import { movesOf } from './remarks.ts';
 import { FRESH_FOR } from './store-keys.ts';
 import { rowAt, tableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
+import { zoneColumns } from './zone-columns.ts';
+import { pdMembers } from '../cluster/pd-group.ts';
 
 export type { Overview };
 
@@ -43,10 +45,15 @@ export function overviewOf(
   const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
   const pd = cast === 'stores' ? null : pdCard(world, now);
   const isPdNews = pd?.members.length !== 0 || pd.status !== 'up';
-  return {
-    ...stores,
+  const shown = {
     clients: cast === 'stores' ? [] : clients,
     pd: cast === 'all' || isPdNews ? pd : null,
+  };
+  const members = shown.pd === null ? [] : pdMembers(world);
+  return {
+    ...stores,
+    ...shown,
+    ...zoneColumns(world, stores, [...shown.clients.map(({ node }) => node), ...members]),
     moves: movesAt(world, now),
     inUse,
     eventful: [...new Set([...stores.eventful, ...used])],

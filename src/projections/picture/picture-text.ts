@@ -42,23 +42,28 @@ export const actorLines = ({ clients, pd }: Overview): string[] => [
 ];
 
 /** The sides of a partition, and the links that differ from the rest. */
-export function linkLines(world: World, { groups, groupedBy, faults }: Overview): string[] {
+export function linkLines(
+  world: World,
+  { groups, groupedBy, faults, zoneLinks = [] }: Overview,
+): string[] {
   const sides = series(
     groups.map((group, i) => {
       const stores = nodeNames(group.stores);
       return i === 0 ? t('{stores} on one side', { stores }) : t('{stores} on another', { stores });
     }),
   );
+  const members = (group: number): string => {
+    const { stores = [], actors = [] } = groups[group] ?? {};
+    return series([...stores, ...actors].map(nodeName));
+  };
   return [
     ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
-    ...groups.flatMap(({ stores, delay }, i) =>
-      delay === null
-        ? []
-        : t('Link between {a} and {b}: {words}', {
-            a: series((groups[i - 1]?.stores ?? []).map(nodeName)),
-            b: series(stores.map(nodeName)),
-            words: duration(delay),
-          }),
+    ...zoneLinks.map(({ from, to, delay, isCut }) =>
+      t('Link between {a} and {b}: {words}', {
+        a: members(from),
+        b: members(to),
+        words: isCut ? t('cut') : duration(delay),
+      }),
     ),
     ...faults.map(({ from, to, words }) =>
       t('Link between {a} and {b}: {words}', {

@@ -1,4 +1,4 @@
-// The overview without clients and PD, which is all that the first screen loads.
+// The overview without clients, PD and zones, which is all that the first screen loads.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';

@@ -9,10 +9,11 @@ import { duration, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
 import type { Card } from '../cards.ts';
-import { isMereDistance, joins, type LinkFault, zonesOf } from '../columns.ts';
+import { joins, type LinkFault } from '../columns.ts';
 import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
 import type { Topic } from './topic.ts';
+import { isMereDistance, zonesOf } from '../zone-columns.ts';
 
 const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
   links[linkKey(from, to)]?.latency ?? 0;
@@ -78,11 +79,13 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   const all = Object.keys(stripes);
   const minor = all.filter((store) => !stripes[store]?.some(Boolean));
   const from = all.find((store) => stripes[store]?.[0] === 'leader');
-  if (groupedBy !== 'zone' || from === undefined) return { ...usual, minor };
+  const needsLabels =
+    world.geography.distances.length > 0 || usual.zoneLinks?.some(({ isCut }) => isCut);
+  if (groupedBy !== 'zone' || needsLabels || from === undefined) return { ...usual, minor };
   const others = faults.filter((it) => !isMereDistance(world, it));
   const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
     const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
-    if (stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
+    if (to === from || stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
     const words = duration(latencyOf(world, from, to));
     return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
   });

@@ -1,7 +1,7 @@
 // What happens when the visitor moves a handle. A thread without a cluster plays the moves at once, and the figure follows
 // that run. When the handle rests, the scene's own thread plays them too, so that the timeline and the events agree.
 
-import type { Scene } from '../../../scenes/scene-format.ts';
+import type { Scene, Handle } from '../../../scenes/scene-format.ts';
 import { forkOf, playMoves, tryOf, withMove, type Move } from '../../../scenes/scene-try.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
@@ -40,6 +40,17 @@ export function moveHandle(move: Move): void {
   follow(move.name)
     .catch(reportFailure)
     .finally(() => (isFollowing = false));
+}
+
+/** Flips a handle whose first value is off, and whose second is on. */
+export function toggleHandle(
+  { name, values: [off = '', on = ''] }: Handle,
+  looksOn: boolean,
+): void {
+  // The picture follows a move only after a moment, so the last move knows better.
+  const last = useScene.getState().moves.findLast((move) => move.name === name);
+  const isOn = last === undefined ? looksOn : last.value === on;
+  moveHandle({ name, value: isOn ? off : on });
 }
 
 /** Plays the newest moves until no newer ones have come. Positions that the handle has only passed are skipped. */

@@ -28,6 +28,7 @@ import {
   type Entries,
   type Entry,
 } from './thing-action.ts';
+import { zoneEntries } from './zone-actions.ts';
 
 type NodeThing = Extract<Target, { type: 'node' }>;
 
@@ -63,6 +64,7 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
     cut: isUp ? null : cutEntry(subject),
     ...linkEntries(subject),
   });
+  const zones = section(thing, inMore('zone', t('Put it in')), zoneEntries(world, node));
   // A client stores nothing and gets its timestamps from PD, so faults of its disk or clock would show nothing.
   if (state.kind === 'client')
     return [
@@ -75,6 +77,7 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
         isUp ? { ...first, ...clientEntries(world, node) } : { 'what-if': whatIfEntry(subject) },
       ),
       ...links,
+      ...zones,
     ];
   return [
     ...section(thing, ON_BAR, { ...first, inside: insideEntry(subject) }),
@@ -93,6 +96,7 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
       ...(isUp && replicaEntries(world, region, node)),
       ...moveEntries(world, region, node),
     }),
+    ...zones,
     ...section(thing, inMore('rare', t('Rarer faults')), rareEntries(subject)),
   ];
 }

@@ -34,6 +34,7 @@ import { evictionAction } from './scheduler-actions.ts';
 import { timeActions } from './time-actions.ts';
 import { figureActions, viewActions } from './view-actions.ts';
 import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { zoneActions } from './zone-actions.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
@@ -52,6 +53,7 @@ function benchActions(live: Live): Action[] {
     ...figureActions(viewNow(live)),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),
+    ...zoneActions(live.source.world),
     ...timeActions(live),
     ...historyActions(live),
     ...pageActions(),

@@ -1,8 +1,8 @@
-// A new cluster: how many stores and members of PD, which seed.
+// A new cluster: how many stores, members of PD and zones, which seed.
 
 import { useState, type FormEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { withPds } from '../../../sim/cluster-config.ts';
+import { withPds, withZones, ZONED_REPLICAS } from '../../../sim/cluster-config.ts';
 import { SEED_MAX } from '../../../sim/recording.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
@@ -13,6 +13,7 @@ import { say } from '../../actions/say-done.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
+const ZONES = [1, 2, 3];
 
 export function NewCluster({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
@@ -37,6 +38,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);
   const [pds, setPds] = useState(1);
+  const [zones, setZones] = useState(1);
   const [seed, setSeed] = useState(() => String(freshSeed()));
   const [problem, setProblem] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
@@ -47,7 +49,12 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
     void session.clusters
-      .create({ stores, clients: 1, seed: number, settings: withPds(PAGE_SETTINGS, pds) })
+      .create({
+        stores,
+        clients: zones,
+        seed: number,
+        settings: withZones(withPds(PAGE_SETTINGS, pds), zones),
+      })
       .then((done) => {
         setBusy(false);
         if (!done.ok) return setProblem(done.reason);
@@ -66,38 +73,34 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   };
   return (
     <form onSubmit={create}>
-      <fieldset className="store-choice">
-        <legend>{t('Stores')}</legend>
-        {STORES.map((count) => (
-          <label key={count} className="store-option">
-            <input
-              type="radio"
-              name="stores"
-              value={count}
-              checked={count === stores}
-              onChange={() => setStores(count)}
-            />
-            <span>{count}</span>
-          </label>
-        ))}
-      </fieldset>
-      <p className="dialog-text">{storeWords(stores)}</p>
-      <fieldset className="store-choice">
-        <legend>{t('PD members')}</legend>
-        {PDS.map((count) => (
-          <label key={count} className="store-option">
-            <input
-              type="radio"
-              name="pds"
-              aria-label={t('{count, plural, one {# PD member} other {# PD members}}', { count })}
-              checked={count === pds}
-              onChange={() => setPds(count)}
-            />
-            <span>{count}</span>
-          </label>
-        ))}
-      </fieldset>
+      <Counts
+        name="stores"
+        legend={t('Stores')}
+        counts={STORES}
+        value={stores}
+        onChange={setStores}
+      />
+      <p className="dialog-text">
+        {storeWords(zones > 1 ? Math.min(stores, ZONED_REPLICAS) : stores)}
+      </p>
+      <Counts
+        name="pds"
+        legend={t('PD members')}
+        counts={PDS}
+        value={pds}
+        onChange={setPds}
+        label={(count) => t('{count, plural, one {# PD member} other {# PD members}}', { count })}
+      />
       <p className="dialog-text">{pdWords(pds)}</p>
+      <Counts
+        name="zones"
+        legend={t('Zones')}
+        counts={ZONES}
+        value={zones}
+        onChange={setZones}
+        label={(count) => t('{count, plural, one {# zone} other {# zones}}', { count })}
+      />
+      <p className="dialog-text">{zoneWords(zones, stores)}</p>
       <label className="field seed-field">
         {t('Seed: the same seed and the same commands give the same history')}
         <input
@@ -120,6 +123,44 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       </div>
     </form>
   );
+}
+
+interface CountsProps {
+  readonly name: string;
+  readonly legend: string;
+  readonly counts: readonly number[];
+  readonly value: number;
+  readonly onChange: (count: number) => void;
+  readonly label?: (count: number) => string;
+}
+
+const Counts = ({ name, legend, counts, value, onChange, label }: CountsProps) => (
+  <fieldset className="store-choice">
+    <legend>{legend}</legend>
+    {counts.map((count) => (
+      <label key={count} className="store-option">
+        <input
+          type="radio"
+          name={name}
+          value={count}
+          aria-label={label?.(count)}
+          checked={count === value}
+          onChange={() => onChange(count)}
+        />
+        <span>{count}</span>
+      </label>
+    ))}
+  </fieldset>
+);
+
+function zoneWords(zones: number, stores: number): string {
+  if (zones === 1) return t('All nodes are equally far apart.');
+  return stores < zones
+    ? t('Each zone gets a client, but there are too few stores for all zones.')
+    : t(
+        'Each zone gets stores and a client. PD spreads a Region’s {count} replicas over the zones.',
+        { count: Math.min(stores, ZONED_REPLICAS) },
+      );
 }
 
 function storeWords(stores: number): string {

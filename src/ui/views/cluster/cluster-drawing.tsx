@@ -75,7 +75,8 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       {...clicks}
     >
       <div className="cluster-ground" />
-      {extras && <extras.StoreGroups {...drawn} />}
+      {overview.groupedBy === 'side' && extras && <extras.Sides {...drawn} />}
+      {overview.groupedBy === 'zone' && extras && <extras.Zones {...drawn} />}
       <StoreFrames {...drawn} />
       {extras && <extras.RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />}
       {rows.length < overview.rows.length && extras && (

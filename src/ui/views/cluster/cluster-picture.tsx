@@ -79,8 +79,9 @@ export const ClusterPicture = memo(function ClusterPicture(
   // Stripes with room for their words say as much as cards would.
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
+  const spreadZones = extras?.spreadZones;
   const room = Math.min(
-    rowsThatFit(overview, { width, height }),
+    rowsThatFit(overview, { width, height, spreadZones }),
     isFocused || prefersStripes ? new Set(chosen).size : Infinity,
   );
   const open = useOpenRows({
@@ -91,13 +92,13 @@ export const ClusterPicture = memo(function ClusterPicture(
     isHeld: isPointedAt || keys.row !== null,
   });
   const plan = useMemo(() => {
-    const size = { width, height, detail };
+    const size = { width, height, detail, spreadZones };
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
     return ring ?? planColumns(overview, size, shown, open);
-  }, [overview, width, height, detail, open, from, to]);
+  }, [overview, width, height, detail, spreadZones, open, from, to]);
   const shared = sharedRoom(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);

@@ -137,11 +137,13 @@ function Heads({
       {groupedBy !== 'nothing' && (
         <tr>
           {hasNames && <td />}
-          {groups.map((group) => (
-            <th key={group.stores.join()} colSpan={group.stores.length}>
-              {series([group.captions[0] ?? [], group.company ?? []].flat())}
-            </th>
-          ))}
+          {groups
+            .filter((group) => group.stores.length > 0)
+            .map((group) => (
+              <th key={group.stores.join()} colSpan={group.stores.length}>
+                {series([group.captions[0] ?? [], group.company ?? []].flat())}
+              </th>
+            ))}
         </tr>
       )}
       <tr>

@@ -9,7 +9,7 @@ import { topicOf } from '../../../projections/picture/topics/all.ts';
 import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { moveHandle } from '../../actions/lesson/scene-moves.ts';
+import { toggleHandle } from '../../actions/lesson/scene-moves.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import {
@@ -71,11 +71,7 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
     const onNode = (node: NodeId): boolean => {
       const handle = tried.handles.find(({ on }) => on === `power:${node}`);
       if (handle === undefined) return false;
-      const [off = '', on = ''] = handle.values;
-      // The picture follows a move only after a moment, so the last move knows better.
-      const last = useScene.getState().moves.findLast(({ name }) => name === handle.name);
-      const isOn = last === undefined ? isAlive(source.world, node) : last.value === on;
-      moveHandle({ name: handle.name, value: isOn ? off : on });
+      toggleHandle(handle, isAlive(source.world, node));
       return true;
     };
     return { ...options, onNode };

@@ -5,7 +5,8 @@ import { textWidth } from '../../../../language/text-width.ts';
 import type { Step } from '../../../../projections/picture/parts.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { clamp, idOf, isNarrow } from './layout.ts';
+import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
+import type { Size } from '../../../components/use-size.ts';
 
 const GAP = 8;
 const NARROWEST_CLIENT = 136;
@@ -14,10 +15,8 @@ const WIDEST_ALONE = 348;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
 
-export interface ActorsPlan {
-  readonly boxes: readonly (readonly [string, Box])[];
-  readonly bottom: number;
-}
+export const actorHeight = ({ width, height }: Size): number =>
+  height < 560 || isNarrow(width) ? 60 : 76;
 
 /** The cards fill lines across `area`, whose height is that of the whole picture. */
 export function planActors(
@@ -25,7 +24,7 @@ export function planActors(
   area: Box,
 ): ActorsPlan {
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
-  const height = area.height < 560 || isNarrow(area.width) ? 60 : 76;
+  const height = actorHeight(area);
   const member = isNarrow(area.width) ? 62 : 72;
   // The steps of a transaction need all the width there is.
   const hasSteps = clients.some(({ startTs }) => startTs !== null);

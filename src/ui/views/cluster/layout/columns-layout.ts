@@ -15,14 +15,16 @@ import {
   isNarrow,
   LABEL_HEIGHT,
   marginOf,
+  NOWHERE,
   type Plan,
   type Room,
+  type ActorsPlan,
+  type Spread,
 } from './layout.ts';
 import { cardHeights } from './topic-tiles.ts';
 
 const NARROWEST_COLUMN = 66;
-/** Five stores and the gaps between three zones still fit a phone. */
-const NARROWEST_IN_ZONE = 60;
+export const WIDEST_COLUMN = 440;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
 const THREAD = 28;
@@ -34,19 +36,8 @@ const NARROWEST_MINOR = 92;
 /** More stripes than this need all the room that they can get. */
 const MANY = 12;
 
-/** The gaps between zones grow with their delays, and share a part of the width. */
-function distanceOf({ groups }: Overview, width: number, delay: number | null): number {
-  const all = Math.max(
-    100_000,
-    sum(groups, (group) => group.delay ?? 0),
-  );
-  return (
-    (isNarrow(width) ? 18 : 28) + (clamp(0, (width - 360) * 0.4, width * 0.18) * (delay ?? 0)) / all
-  );
-}
-
 /** What the minor stores give up goes to the others. */
-function widthsOf(overview: Overview, even: number): number[] {
+export function widthsOf(overview: Overview, even: number): number[] {
   const { groups, minor = [] } = overview;
   // A program's cards are low, so two keys have to fit side by side.
   const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
@@ -61,38 +52,57 @@ function widthsOf(overview: Overview, even: number): number[] {
 export const isAboutRequests = ({ clients }: Overview): boolean =>
   clients.some(({ name }) => name !== undefined);
 
-/** Everything that does not depend on which rows are open. */
-function frameOf(overview: Overview, size: Size) {
-  const { groups, groupedBy, heads, faults, rows } = overview;
+/** The clients and PD stand above all columns, which begin at `left`. */
+export function actorsAbove(overview: Overview, size: Size, left: number): ActorsPlan {
+  const margin = marginOf(size.width);
+  const x = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
+  const y = size.height > 660 && overview.rows.length <= 2 ? 16 : 4;
+  return planActors(overview, { ...size, x, y, width: size.width - x - margin });
+}
+
+function spreadStores(overview: Overview, size: Size): Spread {
+  const { groups, groupedBy, heads } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
   const gutter = narrow
     ? 0
-    : heads.length > 6 || size.width < 800 || groupedBy === 'zone'
+    : heads.length > 6 || size.width < 800
       ? 116
       : size.width < 1000
         ? 132
         : 146;
-  const near = narrow || heads.length > 6 || groupedBy === 'zone' ? 5 : 12;
-  const gaps = groups.flatMap(({ stores, delay }, g) => {
-    const apart = groupedBy === 'zone' ? distanceOf(overview, size.width, delay) : narrow ? 18 : 44;
-    return stores.map((_, i) => (i > 0 ? near : g > 0 ? apart : 0));
-  });
+  const near = narrow || heads.length > 6 ? 5 : 12;
+  const apart = narrow ? 18 : 44;
+  const gaps = groups.flatMap(({ stores }, g) =>
+    stores.map((_, i) => (i > 0 ? near : g > 0 ? apart : 0)),
+  );
   const left = margin + gutter;
   const taken = left + margin + sum(gaps);
   const column = clamp(
-    groupedBy === 'zone' ? NARROWEST_IN_ZONE : NARROWEST_COLUMN,
+    NARROWEST_COLUMN,
     (size.width - taken) / Math.max(1, heads.length),
-    440,
+    WIDEST_COLUMN,
   );
   const widths = widthsOf(overview, column);
-  const from = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
-  const actors = planActors(overview, {
-    ...size,
-    x: from,
-    y: size.height > 660 && rows.length <= 2 ? 16 : 4,
-    width: size.width - from - margin,
-  });
+  return {
+    gutter,
+    column,
+    columns: widths.map((width, i) => ({
+      x: left + sum(widths.slice(0, i)) + sum(gaps.slice(0, i + 1)),
+      width,
+    })),
+    width: Math.max(size.width, Math.floor(taken + column * heads.length)),
+    actors: actorsAbove(overview, size, left),
+    caption: CAPTION * (Number(groupedBy === 'side') + Number(groups[0]?.company !== undefined)),
+  };
+}
+
+/** Everything that does not depend on which rows are open. */
+function frameOf(overview: Overview, size: Room) {
+  const { groupedBy, faults, rows } = overview;
+  const narrow = isNarrow(size.width);
+  const spread = ((groupedBy === 'zone' && size.spreadZones) || spreadStores)(overview, size);
+  const { actors, caption, column, gutter } = spread;
   // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
   const isTight =
     narrow &&
@@ -100,8 +110,6 @@ function frameOf(overview: Overview, size: Size) {
   const isAlone = overview.topic === 'locks' && actors.boxes.length === 0;
   const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
-  const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
-  const caption = captions * CAPTION;
   const arcs = overview.hasDelaysOnArcs && !narrow ? 56 : 26;
   const top =
     actors.bottom +
@@ -111,17 +119,10 @@ function frameOf(overview: Overview, size: Size) {
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
-    actors,
-    caption,
-    gutter,
-    column,
-    widths,
+    ...spread,
     top,
     storeHead,
-    margin,
     laneY: actors.bottom + lane / 2,
-    width: Math.max(size.width, Math.floor(taken + column * heads.length)),
-    xs: gaps.map((_, i) => left + sum(widths.slice(0, i)) + sum(gaps.slice(0, i + 1))),
     lowest:
       cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
@@ -136,7 +137,7 @@ const stripesHeight = (count: number, room: number): number =>
   Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
 
 /** How many rows can be open at once. */
-export function rowsThatFit(overview: Overview, size: Size): number {
+export function rowsThatFit(overview: Overview, size: Room): number {
   const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
   // Two rows always stay open, because a split or a transfer needs both. An async commit's lists need three.
@@ -156,7 +157,9 @@ export function planColumns(
   open: readonly Bytes[],
 ): Plan {
   const frame = frameOf(overview, size);
-  const { column, widths, top, storeHead, room, name, margin, width } = frame;
+  const { column, columns, top, storeHead, room, name, width } = frame;
+  const margin = marginOf(size.width);
+  const widths = overview.minor ? columns.map((it) => it.width) : [];
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
   const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
@@ -166,7 +169,7 @@ export function planColumns(
   const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
-  const boxes = new Map<string, Box>(frame.actors.boxes);
+  const boxes = new Map<string, Box>([...frame.actors.boxes, ...(frame.captions?.(top) ?? [])]);
   let y = top + storeHead;
   rows.forEach(({ startKey, space }, i) => {
     if (space !== null && space !== rows[i - 1]?.space) y += CAPTION;
@@ -176,7 +179,7 @@ export function planColumns(
   });
   const stores = overview.groups.flatMap((group) => group.stores);
   stores.forEach((store, i) =>
-    boxes.set(store, { x: frame.xs[i] ?? 0, y: top, width: widths[i] ?? 0, height: y + 4 - top }),
+    boxes.set(store, { ...NOWHERE, ...columns[i], y: top, height: y + 4 - top }),
   );
   const inset = column < 150 ? 3 : 8;
   return {

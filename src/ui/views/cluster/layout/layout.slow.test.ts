@@ -18,6 +18,7 @@ import { linesOf } from './lines.ts';
 import { nextOpened } from './open-rows.ts';
 import { planRing } from './ring-layout.ts';
 import { routesOf } from './routes.ts';
+import { spreadZones } from './zones-layout.ts';
 
 const DESK = { width: 1040, height: 624 };
 const SIZES = [
@@ -27,7 +28,8 @@ const SIZES = [
   { width: 390, height: 480 },
 ];
 
-function draw(world: World, size: Room = DESK, region: number | null = null, favors = false) {
+function draw(world: World, room: Room = DESK, region: number | null = null, favors = false) {
+  const size = { ...room, spreadZones };
   const usual = overviewOf(world, world.at, region);
   const overview = favors ? favoringLeaders(usual) : usual;
   const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
@@ -51,8 +53,18 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
   const of = (ids: string[]) => ids.map((id) => boxIn(boxes, id));
   const whole = { x: 0, y: 0, width: plan.width, height: plan.height };
   const { clients, pd } = drawn.overview;
-  check('node', of([...plan.stores, ...clients.map(({ node }) => node), idOf.pd]), whole);
-  check('member', of(pd!.members.map(({ node }) => node)), boxIn(boxes, idOf.pd));
+  const members = pd!.members.map(({ node }) => node);
+  const planners = boxes.has(idOf.pd) ? [idOf.pd] : [...new Set([pd!.node, ...members])];
+  check('node', of([...plan.stores, ...clients.map(({ node }) => node), ...planners]), whole);
+  check('member', of(members), boxes.get(idOf.pd) ?? whole);
+  drawn.overview.groups.forEach(({ stores, actors = [] }, i) => {
+    const caption = boxes.get(idOf.zone(i));
+    if (caption)
+      check('resident', [caption, ...of([...stores, ...actors])], {
+        ...caption,
+        height: plan.height,
+      });
+  });
   for (const store of plan.stores)
     check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
   for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));
@@ -117,6 +129,36 @@ test.each([3, 5, 7])(
     }
   },
 );
+
+test.each([
+  [2, 1],
+  [3, 1],
+  [6, 3],
+])('zones frame their nodes, with %i stores and %i PD members', async (stores, pds) => {
+  const lab = await labOf(7, {
+    stores,
+    clients: 3,
+    settings: { 'network.zones': 3, 'pd.members': pds },
+  });
+  await runAll(lab, ['wait 6s']);
+  for (const line of [
+    'batch-put a 1 b 1 c 1 x 1',
+    'partition west|central,east',
+    'heal',
+    'join c4',
+    'join s7',
+  ]) {
+    await runAll(lab, [line, 'wait 2s']);
+    sweep(lab.world, line);
+    const { overview } = draw(lab.world);
+    expect(overview).toMatchObject({ groupedBy: 'zone', faults: [] });
+    expect(overview.zoneLinks?.slice(0, 3)).toMatchObject([
+      { delay: 20_000, isCut: line.startsWith('partition') },
+      { delay: 80_000, isCut: line.startsWith('partition') },
+      { delay: 60_000, isCut: false },
+    ]);
+  }
+});
 
 test('300 Regions have room', () => {
   const world = newWorld();

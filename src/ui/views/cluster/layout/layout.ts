@@ -6,6 +6,7 @@ import type { TopicName } from '../../../../projections/views/view-row.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
+import type { Overview } from '../../../../projections/picture/overview.ts';
 
 export type Boxes = ReadonlyMap<string, Box>;
 
@@ -16,11 +17,30 @@ export const idOf = {
   /** A card gets a new id when it splits or merges, because it is then a different shape. */
   card: ({ store, startKey, endKey }: Card): string => `card/${store}/${startKey}/${endKey}`,
   tile: (store: NodeId, bound: Bytes): string => `tile/${store}/${bound}`,
+  /** The box is that of the zone's caption, at the top of its frame. */
+  zone: (place: number): string => `zone/${place}`,
   leader: (region: RegionId): string => `leader/${region}`,
 } as const;
 
 export interface Room extends Size {
   readonly detail?: Detail;
+  /** The layout of zones loads after the first screen, as their model does. */
+  readonly spreadZones?: ((overview: Overview, size: Size) => Spread) | undefined;
+}
+
+export interface ActorsPlan {
+  readonly boxes: readonly (readonly [string, Box])[];
+  readonly bottom: number;
+}
+
+/** How the columns, and the cards above them, share the width. */
+export interface Spread extends Pick<Plan, 'width' | 'gutter' | 'caption'> {
+  /** The width of a usual column. */
+  readonly column: number;
+  readonly columns: readonly Pick<Box, 'x' | 'width'>[];
+  readonly actors: ActorsPlan;
+  /** `top` is where the stores begin. */
+  readonly captions?: (top: number) => ActorsPlan['boxes'];
 }
 
 /** The arrangement, before the cards are filled. */

@@ -78,8 +78,7 @@ export function linesOf(
 /** A thread is solid between running replicas on one side of the network, and dashed elsewhere. */
 function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Line[] {
   if (plan.shape === 'ring') return [];
-  const sides =
-    overview.groupedBy === 'side' ? overview.groups.map(({ stores }) => stores) : [plan.stores];
+  const { sides = [plan.stores] } = overview;
   return [...new Set(rows.map(({ region }) => region))].flatMap((region) => {
     const members = (stores: readonly NodeId[], mustRun: boolean): NodeId[] =>
       stores.filter((store) =>

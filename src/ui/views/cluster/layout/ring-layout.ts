@@ -5,7 +5,7 @@ import { max, range } from 'd3';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { planActors, type ActorsPlan } from './actors-layout.ts';
+import { planActors } from './actors-layout.ts';
 import {
   boxIn,
   CAPTION,
@@ -15,6 +15,7 @@ import {
   RING_FOOT,
   type Plan,
   type Room,
+  type ActorsPlan,
 } from './layout.ts';
 
 /** A store is only a rim around its one card, and its name is on that card. */

@@ -16,6 +16,9 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './stores.tsx';
 
+/** A narrower card, as in a zone on a phone, leaves out the words that never change. */
+const ROOMY = 116;
+
 export const Actors = ({
   overview: { clients, pd },
   layout: { boxes, plan },
@@ -45,7 +48,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   // A finger could not tell two buttons apart on one card.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
-  const invites = !useInScene() && steps.length === 0 && status === 'up';
+  const invites = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const isIntroduced =
@@ -97,8 +100,11 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   );
 }
 
+const memberLabel = ({ name, words }: PdCard['members'][number]): string =>
+  t('Placement driver {name}, {state}', { name, state: words });
+
 function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): ReactNode {
-  const { node, status, doing, tone, members } = pd;
+  const { doing, tone, members } = pd;
   const selected = useSelectedNode();
   const box = boxIn(boxes, idOf.pd);
   const name = <strong>{nodeName(PD_NODE)}</strong>;
@@ -109,23 +115,35 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
     title: doing,
     'data-tone': tone,
   };
-  if (members.length === 0)
-    return (
-      <StoreCard {...card} look={status} data-names={namesOf('pd', node)}>
-        <button
-          type="button"
-          className="actor-main"
-          aria-label={t('Placement driver: {does}', { does: doing })}
-          aria-pressed={selected === node}
-          data-node={node}
+  // In zones, each member has a card of its own.
+  if (members.length === 0 || !boxes.has(idOf.pd))
+    return (members.length === 0 ? [null] : members).map((member) => {
+      const { node, status } = member ?? pd;
+      const own = boxIn(boxes, node);
+      const does = member?.words ?? doing;
+      return (
+        <StoreCard
+          key={node}
+          {...card}
+          style={styleOf(own)}
+          look={status}
+          data-names={namesOf('pd', node)}
         >
-          <span className="actor-head ellipsis">
-            {name} {t('planner')}
-          </span>
-          <span className="actor-doing">{clippedToLines(doing, box)}</span>
-        </button>
-      </StoreCard>
-    );
+          <button
+            type="button"
+            className="actor-main"
+            aria-label={member ? memberLabel(member) : t('Placement driver: {does}', { does })}
+            aria-pressed={selected === node}
+            data-node={node}
+          >
+            <span className="actor-head ellipsis">
+              {member ? <strong>{member.name}</strong> : name} {own.width >= ROOMY && t('planner')}
+            </span>
+            <span className="actor-doing">{clippedToLines(does, own)}</span>
+          </button>
+        </StoreCard>
+      );
+    });
   return (
     <StoreCard {...card} look="up" role="group" aria-label={t('PD’s members')} data-names="pd">
       <p className="actor-group ellipsis">
@@ -137,10 +155,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           type="button"
           className="actor-member"
           style={styleOf(boxIn(boxes, member.node), box)}
-          aria-label={t('Placement driver {name}, {state}', {
-            name: member.name,
-            state: member.words,
-          })}
+          aria-label={memberLabel(member)}
           aria-pressed={selected === member.node}
           data-node={member.node}
           data-names={member.node}

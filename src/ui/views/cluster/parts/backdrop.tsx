@@ -1,14 +1,13 @@
-// What lies behind the stores and the rows: the sides of a partition, the zones, and the bands of whole rows.
+// What lies behind the stores and the rows: the sides of a partition, and the bands of whole rows.
 
 import { range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
-import { duration } from '../../../../projections/state/format.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
-import { type Box, grown, type Point } from '../../../drawing/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
 import { around } from '../layout/glide.ts';
 import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
@@ -20,13 +19,12 @@ import { styleOf } from './place.ts';
 export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
   scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
 
-export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
-  const { groups, groupedBy } = overview;
+export function Sides({ overview, layout: { plan, boxes } }: Drawn): ReactNode {
+  const { groups } = overview;
   const isSecret = useScene(hasQuestionAhead) && plan.tear !== undefined;
-  if (groupedBy === 'nothing') return null;
   const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
   return areas.map((area, i) => {
-    const { captions: all = [], delay = null, stores = [], company, ability } = groups[i] ?? {};
+    const { captions: all = [], stores = [], company, ability } = groups[i] ?? {};
     const captions = isSecret ? all.slice(-1) : all;
     const before = areas[i - 1];
     const x = before === undefined ? area.x : before.x + before.width;
@@ -34,9 +32,6 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
     const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
     return (
       <Fragment key={stores[0]}>
-        {groupedBy === 'zone' && (
-          <div className="zone-frame" style={styleOf(grown(around([area, caption]), 4))} />
-        )}
         <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
           <span>{fitting(captions, plan.tear ? 18 : 14, area.width - 8)}</span>
         </p>
@@ -57,30 +52,11 @@ export function StoreGroups({ overview, layout: { plan, boxes } }: Drawn): React
             {fitting(ability.wordings, 18, area.width - 8)}
           </p>
         )}
-        {groupedBy === 'side' && before && (
-          <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />
-        )}
-        {delay !== null && !overview.hasDelaysOnArcs && (
-          <p
-            className="zone-delay"
-            style={styleOf(delayBox(gap, plan.storeHead))}
-            data-upright={gap.width < WIDE_GAP || undefined}
-          >
-            {duration(delay)}
-          </p>
-        )}
+        {before && <Tear gap={gap} top={plan.tear?.partsActors ? 0 : gap.y - CAPTION} />}
       </Fragment>
     );
   });
 }
-
-const WIDE_GAP = 58;
-
-/** In a narrow gap, the delay stands upright beside the heads, where no row has its name. */
-const delayBox = (gap: Box, head: number): Box =>
-  gap.width < WIDE_GAP
-    ? { ...gap, y: gap.y - CAPTION, height: CAPTION + head - 4 }
-    : { ...grown(gap, -4), height: gap.height / 2 };
 
 function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
   // The messages of each side travel in the outer quarters of the gap.

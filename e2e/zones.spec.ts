@@ -1,0 +1,103 @@
+// Zones in the picture: a new cluster with three, the menus that change them, and a lesson's handle between two.
+
+import { fromClusterMenu, nodeOf } from './support/bench.ts';
+import { commands, linesSince } from './support/gestures.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { sweep } from './support/sweep.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { labOfRecording } from '../src/testing/harness/lab-of.ts';
+import { defineScene } from '../src/scenes/scene-format.ts';
+import { sceneFragment } from '../src/scenes/scene-link.ts';
+
+const ocean = (page: Page) =>
+  page.getByRole('button', { name: /^Links between zones west and east/ });
+const item = (page: Page, name: RegExp) => page.getByRole('menuitem', { name });
+
+test('a new cluster has three zones, which menus change and a reload keeps', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=workers');
+  await fromClusterMenu(page, 'New cluster');
+  await page.getByRole('radio', { name: '3 zones' }).check({ force: true });
+  await page.getByLabel(/^Seed/).fill('11');
+  await page.getByRole('button', { name: 'Create' }).click();
+  await expect(ocean(page)).toHaveText('80 ms each way');
+  await page.evaluate(() => window.lab.stop());
+  await run(page, 'wait 3s');
+  expect(await axeFindings(page)).toEqual([]);
+  const before = (await commands(page)).length;
+  await ocean(page).press('Enter');
+  await item(page, /^Cut all/).press('Enter');
+  await expect(ocean(page)).toHaveText('cut');
+  await expect(ocean(page)).toBeFocused();
+  for (const name of [/^Reconnect/, /^150/, /^Another/]) {
+    await ocean(page).click();
+    await item(page, name).click();
+  }
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+  await page.keyboard.type('90ms\n');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await nodeOf(page, 'c2').click({ button: 'right' });
+  await item(page, /zone east/i).click();
+  expect(await linesSince(page, before, 5)).toEqual([
+    'partition s1,pd1,c1|s3,c3',
+    'heal',
+    'latency zone=west zone=east 150ms',
+    'latency zone=west zone=east 90ms',
+    'store label c2 zone=east',
+  ]);
+  await run(page, 'c2: put ann 1');
+  await run(page, 'wait 2s');
+  const text = await page.evaluate(() => window.lab.export());
+  expect((await labOfRecording(text)).hash()).toBe(await page.evaluate(() => window.lab.hash()));
+  await page.reload();
+  await expect(ocean(page)).toHaveText('90 ms each way');
+  expect(await page.evaluate(() => window.lab.run('zones'))).toMatchObject({
+    text: expect.stringContaining('Zone east: S3, c2 and c3'),
+  });
+});
+
+test('in a lesson, the latency between two zones is a handle', async ({ page }) => {
+  const handle = {
+    name: '$ocean',
+    on: 'zones:west-east',
+    values: ['partition zone=west|zone=east', 'heal'],
+    label: ['Cut', 'Open'],
+    do: ['{{$ocean}}'],
+  };
+  const scene = defineScene({
+    format: 'loom/1',
+    id: 'ocean',
+    title: 'The ocean',
+    seed: 7,
+    cluster: { stores: 3, config: { 'network.zones': 3 } },
+    picture: 'zones',
+    script: [
+      {
+        id: 'far',
+        until: '4s',
+        title: 'East is far.',
+        say: 'S3 is in the east.',
+        try: { say: 'Cut the link.', handles: [handle], do: ['wait 100ms'] },
+      },
+    ],
+  });
+  await page.goto(`./?host=one&storage=memory&step=1${sceneFragment(scene)}`);
+  for (const words of ['cut', '80 ms each way']) {
+    await ocean(page).click();
+    await expect(ocean(page)).toHaveText(words);
+  }
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('three zones stay readable, and a finger cuts two apart', async ({ page }) => {
+    await openStopped(page, '?seed=7&host=one&storage=memory&zones=3');
+    await run(page, 'wait 4s');
+    const way = page.getByRole('button', { name: /^Links between zones central and east/ });
+    await way.tap();
+    await item(page, /^Cut all/).tap();
+    await expect(way).toHaveText('cut');
+    expect(await sweep(page, [{ name: 'zones', press: [], shows: '.zone-frame' }])).toEqual([]);
+  });
+});

@@ -1,0 +1,118 @@
+// The actions on the way between two zones, and those that put a node in a zone.
+
+import { t } from '../../../language/translate.ts';
+import { zonePair, eachWay } from '../../../projections/cluster/zone-words.ts';
+import {
+  areCutApart,
+  linksBetween,
+  nodesIn,
+  zoneNames,
+  zoneOf,
+} from '../../../projections/cluster/zone.ts';
+import { labeling } from '../../../projections/commands/labels.ts';
+import { nameIn } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Command } from '../../../sim/command.ts';
+import { zoneTiming } from '../../../sim/geography.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { openPalette } from '../../state/selection/palette-store.ts';
+import { give } from '../touch.ts';
+import type { Action } from './action.ts';
+import type { Entries, Entry } from './thing-action.ts';
+import { printLabels } from '../../../lab/commands/nodes.ts';
+
+const LATENCIES = [1000, 20_000, 80_000, 150_000];
+/** These are offered until the cluster has two zones of its own. */
+const SUGGESTED = ['west', 'east'];
+
+/** The palette asks for the rest of the line, once the menu that this was chosen from has closed. */
+const asking = (start: string): Pick<Action, 'line' | 'run'> => ({
+  line: start.trim(),
+  run: () => void setTimeout(() => openPalette(start)),
+});
+
+function cutEntry(world: World, a: string, b: string): Entry {
+  if (!areCutApart(world, a, b))
+    return {
+      label: t('Cut all links {zones}', { zones: zonePair(a, b) }),
+      icon: 'cut',
+      commands: [
+        { type: 'partition', groups: [nodesIn(world, a), nodesIn(world, b)], oneWay: false },
+      ],
+    };
+  const mends = linksBetween(world, a, b).map(({ from, to }): Command => ({
+    type: 'mend',
+    from,
+    to,
+  }));
+  const isAll = mends.length === Object.values(world.links).filter(({ cut }) => cut).length;
+  return {
+    label: t('Reconnect zones {a} and {b}', { a, b }),
+    icon: 'heal',
+    commands: isAll ? [{ type: 'heal', node: null }] : mends,
+  };
+}
+
+/** If `a` and `b` are the same, they are about the links within that zone. */
+export function distanceActions(world: World, a: string, b: string): Action[] {
+  const action = (section: string, entry: Entry, id = section): Action => ({
+    id: `${id}:zones:${a}:${b}`,
+    place: 'own',
+    section,
+    run: (live) => give(live, entry.commands ?? []),
+    ...entry,
+  });
+  const now = zoneTiming(world.geography, a, b)?.latency ?? null;
+  const presets = [...LATENCIES, null].map((latency) => {
+    const entry: Entry = {
+      label: latency === null ? t('Default latency') : eachWay(latency),
+      icon: 'clock',
+      isOn: latency === now,
+      commands: [
+        { type: 'distance', a, b, timing: latency === null ? null : { latency, jitter: 0 } },
+      ],
+    };
+    return action('preset', entry, `latency-${latency}`);
+  });
+  const other = action('latency', {
+    label: t('Another latency…'),
+    title: t('Set the latency {zones}…', { zones: zonePair(a, b) }),
+    icon: 'filter',
+    // Untranslated: it is a console line.
+    ...asking(`latency zone=${a} zone=${b} `),
+  });
+  return [...(a === b ? [] : [action('cut', cutEntry(world, a, b))]), ...presets, other];
+}
+
+/** The palette has every pair of zones, including those that the picture does not join. */
+export const zoneActions = (world: World): Action[] =>
+  zoneNames(world)
+    .flatMap((a, i, zones) => zones.slice(i).flatMap((b) => distanceActions(world, a, b)))
+    .filter(({ section }) => section !== 'preset');
+
+export function zoneEntries(world: World, node: NodeId): Entries {
+  const name = nameIn(world, node);
+  const known = zoneNames(world);
+  const kept = (world.geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
+  const moves = [...known, ...(known.length < 2 ? SUGGESTED : [])]
+    .filter((zone) => zone !== zoneOf(world, node))
+    .map((zone): [string, Entry] => [
+      `zone-is-${zone}`,
+      {
+        label: t('Zone {zone}', { zone }),
+        title: t('Put {name} in zone {zone}', { name, zone }),
+        icon: 'flag',
+        commands: [labeling(node, [{ key: 'zone', value: zone }, ...kept])],
+      },
+    ]);
+  return {
+    ...Object.fromEntries(moves),
+    zone: {
+      label: t('Another zone…'),
+      title: t('Put {name} in another zone…', { name }),
+      icon: 'add',
+      // Untranslated: it is a console line.
+      ...asking(`store label ${node}${printLabels(kept)} zone=`),
+    },
+  };
+}

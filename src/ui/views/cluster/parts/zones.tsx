@@ -1,0 +1,125 @@
+// The frames of the zones, and the ways between them. A zone's name and a way's delay each open a menu.
+
+import { Fragment, type HTMLAttributes, type ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import { zonePair, eachWay } from '../../../../projections/cluster/zone-words.ts';
+import type { ZoneLink } from '../../../../projections/picture/columns.ts';
+import { duration } from '../../../../projections/state/format.ts';
+import { toggleHandle } from '../../../actions/lesson/scene-moves.ts';
+import { distanceActions } from '../../../actions/table/zone-actions.ts';
+import { Menu, MenuItem } from '../../../components/menu.tsx';
+import { grown } from '../../../drawing/geometry.ts';
+import { useRoute } from '../../../navigation/navigate.ts';
+import { isOnBench } from '../../../navigation/route.ts';
+import { useLive } from '../../../state/cluster/live.ts';
+import { tryShown, useScene } from '../../../state/lesson/scene-store.ts';
+import { useDetached } from '../../../state/selection/detached.ts';
+import { around } from '../layout/glide.ts';
+import { boxIn, idOf, LABEL_HEIGHT } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { BRIDGE, GAP } from '../layout/zones-layout.ts';
+import { styleOf } from './place.ts';
+
+/** A frame reaches this far beyond what is in it. */
+const RIM = 4;
+
+export function Zones(drawn: Drawn): ReactNode {
+  const { groups, zoneLinks = [], hasDelaysOnArcs } = drawn.overview;
+  const { plan, boxes } = drawn.layout;
+  const stores = around(plan.stores.map((store) => boxIn(boxes, store)));
+  return groups.map(({ zone, captions, stores: [first] }, i) => {
+    const caption = boxIn(boxes, idOf.zone(i));
+    const frame = { ...caption, height: stores.y + stores.height - caption.y };
+    const links = hasDelaysOnArcs ? [] : zoneLinks.filter(({ from }) => from === i);
+    return (
+      <Fragment key={`${zone} ${first}`}>
+        <div className="zone-frame" style={styleOf(grown(frame, RIM))} />
+        <Label
+          a={zone}
+          b={zone}
+          className="zone-name ellipsis"
+          style={styleOf(caption)}
+          title={captions[0]}
+        >
+          <span>{fitting(captions, 14, caption.width - 16)}</span>
+        </Label>
+        {links.map((link) => (
+          <Way key={link.to} {...drawn} {...link} top={stores.y} />
+        ))}
+      </Fragment>
+    );
+  });
+}
+
+/** Between neighbors, the delay stands beside the stores' heads, where no row has its name. */
+function Way(props: Drawn & ZoneLink & { readonly top: number }): ReactNode {
+  const { overview, layout, from, to, delay, isCut, top } = props;
+  const left = boxIn(layout.boxes, idOf.zone(from));
+  const right = boxIn(layout.boxes, idOf.zone(to));
+  const x = left.x + left.width;
+  const gap = Math.round(right.x - x);
+  const shape = to > from + 1 ? 'bridge' : gap < GAP.wide ? 'upright' : 'level';
+  const box =
+    shape === 'bridge'
+      ? { x: x - BRIDGE, y: left.y - BRIDGE, width: gap + 2 * BRIDGE, height: BRIDGE - RIM }
+      : {
+          x: x + RIM,
+          y: top - LABEL_HEIGHT,
+          width: gap - 2 * RIM,
+          height: LABEL_HEIGHT + layout.plan.storeHead - RIM,
+        };
+  const a = overview.groups[from]?.zone;
+  const b = overview.groups[to]?.zone;
+  const words = isCut ? t('cut') : shape === 'upright' ? duration(delay) : eachWay(delay);
+  const title = a && b ? t('Links {zones}: {words}', { zones: zonePair(a, b), words }) : undefined;
+  return (
+    <Label
+      a={a}
+      b={b}
+      isCut={isCut}
+      className="zone-delay"
+      style={styleOf(box)}
+      title={title}
+      data-way-shape={shape}
+      data-cut={isCut || undefined}
+    >
+      <span>{words}</span>
+    </Label>
+  );
+}
+
+interface LabelProps extends HTMLAttributes<HTMLElement> {
+  readonly a: string | null | undefined;
+  readonly b: string | null | undefined;
+  readonly isCut?: boolean;
+}
+
+/** In a lesson, it is a button only if the step has a handle for it, or the challenge allows cutting. */
+function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
+  const isDetached = useDetached() !== null;
+  const hasTools = useRoute(isOnBench);
+  const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
+  const places = [`zones:${a}-${b}`, `zones:${b}-${a}`];
+  const handle = useScene(tryShown)?.handles.find(({ on }) => places.includes(on ?? ''));
+  if (!a || !b || isDetached || !(hasTools || mayCut || handle)) return <p {...look} />;
+  const button = { ...look, 'aria-label': look.title };
+  if (handle !== undefined && !hasTools)
+    return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
+  return (
+    <Menu opener={<button type="button" {...button} />}>
+      <Items a={a} b={b} onlyCuts={!hasTools} />
+    </Menu>
+  );
+}
+
+function Items({ a, b, onlyCuts }: { a: string; b: string; onlyCuts: boolean }): ReactNode {
+  const live = useLive();
+  return distanceActions(live.source.world, a, b)
+    .filter(({ section }) => !onlyCuts || section === 'cut')
+    .map(({ id, icon, label, isOn, run }) => (
+      <MenuItem key={id} icon={isOn ? 'check' : icon} onSelect={() => run(live)}>
+        {label}
+      </MenuItem>
+    ));
+}
