@@ -89,6 +89,24 @@ test('a figure follows the mouse, and Next goes on in the lesson’s own history
   expect(await hashOf(page)).toBe((await playScene(scene, { steps: step + 1 })).hash);
 });
 
+test('a stale read is dragged toward now, and tried again behind a cut', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openAt(page, 'read-nearby', 4);
+  const alone = /^S3 answered alone in 2\sms\. The leader read took 162\sms\.$/;
+  await expect(verdictOf(page)).toHaveText(alone);
+  const read = page.locator('[data-handle="$ago"]');
+  await read.hover();
+  await page.mouse.down();
+  await page.mouse.move(1430, 500, { steps: 6 });
+  await page.mouse.up();
+  await expect(verdictOf(page)).toHaveText(/S1 answered after 324\sms, including a trip to PD/);
+  await page.getByRole('slider', { name: 'Link works' }).click();
+  await expect(verdictOf(page)).toHaveText(/^S3 was not ready\. After 1\.5\ss, c2 .*still/);
+  await read.press('Home');
+  await expect(verdictOf(page)).toHaveText(alone);
+  await expect(page.locator('.cluster-picture')).toContainText('ann = 100');
+});
+
 test('an open question hides the verdict and the handles', async ({ page }) => {
   await openLoom(page, `${fast}&scene=split-vote&question=2`);
   await expect(page.getByRole('button', { name: 'Show me the answer' })).toBeVisible();

@@ -52,6 +52,7 @@ const DRAWN: Partial<Record<Picture, string>> = {
   sides: '.cluster-picture',
   splits: '.row-size',
   locks: '.cluster-picture:not(:has(.row-size))',
+  freshness: '[data-figure=freshness] [data-lane]',
   zones: '.cluster-picture',
   stores: '.cluster-picture [data-amount]',
   load: '.cluster-picture [data-amount=load]',

@@ -21,6 +21,7 @@ export const PICTURED = [
   'lose-pd-leader',
   'txn-lock-first',
   'merge-fails',
+  'read-nearby',
 ];
 
 /**

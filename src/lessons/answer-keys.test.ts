@@ -17,6 +17,7 @@ import { LIBRARY } from './library.ts';
 const RELEASED = [
   [50, '4e6e181c'],
   [56, 'b74e9fc8'],
+  [57, 'a3d3f787'],
 ] as const;
 
 test('every released revision of a lesson is still there to grade by', () => {

@@ -73,6 +73,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['merge-fails', { owner: 'neither target new', majority: 'no yes' }],
   ['power-cut', { dark: 'ann both none' }],
   ['txn-lock-first', { checks: 'committing reading never', locks: 'new old error' }],
+  ['read-nearby', { follower: 'same instant half', 'held-back': 'leader nearby nobody' }],
 ];
 
 /** Oldest first; empty if no built-in lesson with this id asks anything. */

@@ -26,6 +26,7 @@ import { partition } from './scenes/partition.ts';
 import { powerCut } from './scenes/power-cut.ts';
 import { preVote } from './scenes/pre-vote.ts';
 import { splitVote } from './scenes/split-vote.ts';
+import { readNearby } from './scenes/read-nearby.ts';
 import { staleRead } from './scenes/stale-read.ts';
 import { storeJoins } from './scenes/store-joins.ts';
 import { mergeFails } from './scenes/merge-fails.ts';
@@ -93,6 +94,7 @@ const SOURCES: readonly SceneSource[] = [
   removed,
   splitUnderAWrite,
   splitVote,
+  readNearby,
   staleRead,
   stopWrites,
   storeDies,

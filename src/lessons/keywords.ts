@@ -30,7 +30,7 @@ const SCENES: ById = {
     ),
   partition: () => t('network partition, split brain, CAP theorem, quorum, minority'),
   lease: () => t('leader lease, lease read, linearizability, stale read'),
-  'stale-read': () => t('stale read, linearizability, consistency'),
+  'stale-read': () => t('old leader, stale read, linearizability, consistency'),
   'new-leader-read': () => t('ReadIndex, no-op, linearizability'),
   'follower-read': () => t('follower read, replica read, ReadIndex'),
   'two-of-three-lost': () => t('quorum loss, lost majority, unavailable'),
@@ -56,6 +56,8 @@ const SCENES: ById = {
   'keep-the-promise': () => t('availability, SLA, rolling failure'),
   'story-voter': () => t('tombstone, membership change, conf change'),
   'story-survivors': () => t('membership, divergence, unsafe recovery'),
+  'read-nearby': () =>
+    t('stale read, safe-ts, resolved-ts, safe timestamp, DataIsNotReady, local read'),
   'txn-two-keys': () => t('two-phase commit, 2PC, Percolator, prewrite, atomicity, ACID'),
   'versions-seek': () =>
     t('MVCC, multi-version concurrency control, snapshot read, garbage collection, GC'),

@@ -104,6 +104,7 @@ export const CHAPTERS: readonly Chapter[] = [
         'txn-split',
         'txn-async',
         'txn-async-recovery',
+        'read-nearby',
       ],
       experiment: ['commit-paths', 'bank'],
       rule: ['conflict', 'lock', 'commit-key'],

@@ -79,7 +79,10 @@ export class Check {
       };
       // Only playing the scene can tell which timestamps PD will have issued.
       const timestamp = (position: number): number => position;
-      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp });
+      // The same goes for the nodes of a zone.
+      const zones = () =>
+        new Map([...text.matchAll(/zone=([^\s|,]+)/g)].map(([, zone = '']) => [zone, this.nodes]));
+      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp, zones });
     };
     const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
     const read = first.ok ? first : (others.find((other) => other.ok) ?? first);

@@ -22,7 +22,7 @@ export const followerRead = defineScene({
       expect: ["leader('r1') == 's1'"],
       highlight: ['store:s1'],
       title: 'Three copies, but one store does the reading.',
-      say: 'All three stores have ann = 1. By default only the leader, [S1](store:s1), serves reads. A client can ask a follower instead, to take load off the leader. (TiKV’s Stale Read is another feature: it reads at an older timestamp.)',
+      say: 'All three stores have ann = 1. By default only the leader, [S1](store:s1), serves reads. A client can ask a follower instead, to take load off the leader.',
     },
     {
       id: 'behind',
@@ -101,7 +101,7 @@ export const followerRead = defineScene({
       expect: ["op(3).value == '2'", "last('raftstore/read-served').node == 's3'"],
       highlight: ['entry:s3/{{$write}}'],
       title: 'S3 answers ann = 2.',
-      say: '[Entry {{$write}}](entry:s3/{{$write}}) has arrived, and S3 has applied it. A follower read is never stale. It costs a round trip to the leader, plus however far the follower lags.',
+      say: '[Entry {{$write}}](entry:s3/{{$write}}) is applied. A follower read is never stale, but costs a round trip to the leader, plus the follower’s lag. To save that trip, see “Can a read stay close to home?”',
     },
   ],
 });

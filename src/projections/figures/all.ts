@@ -7,6 +7,7 @@ import { LOGS } from './logs/logs-figure.ts';
 import { MAJORITY } from './majority/majority-figure.ts';
 import { MERGE } from './merge/merge-figure.ts';
 import { RACE } from './race/race-figure.ts';
+import { FRESHNESS } from './freshness/freshness-figure.ts';
 import { TIMESTAMPS } from './timestamps/timestamps-figure.ts';
 
 export const FIGURES: Readonly<Record<FigureName, Figure>> = {
@@ -16,4 +17,5 @@ export const FIGURES: Readonly<Record<FigureName, Figure>> = {
   timestamps: TIMESTAMPS,
   race: RACE,
   merge: MERGE,
+  freshness: FRESHNESS,
 };

@@ -54,6 +54,10 @@ export const VIEWS = {
     label: t('Merge'),
     title: t('Figure: who serves each key in a merge or a split'),
   })),
+  freshness: figure('freshness', () => ({
+    label: t('Freshness'),
+    title: t('Figure: which moments each replica can read alone'),
+  })),
   ring: {
     family: 'cluster',
     namedIn: 'demos',

@@ -345,6 +345,27 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     is: t('A timestamp. Versions that were replaced before it may be deleted.'),
     why: t('It stays behind the oldest reader, so nobody misses a version.'),
   }),
+  'stale read': () => ({
+    forms: t('stale read|stale reads'),
+    is: t('A read that asks for a moment in the past, so that a nearby replica can answer alone.'),
+    why: t(
+      'It trades freshness for speed. Old data is a bug only if the reader asked for the newest.',
+    ),
+  }),
+  'safe timestamp': () => ({
+    forms: t('safe timestamp|safe timestamps|safe-ts'),
+    is: t(
+      'The timestamp up to which a replica has every commit of its Region. TiKV calls it safe-ts.',
+    ),
+    why: t('Nothing can change up to there, so the replica answers without asking the leader.'),
+  }),
+  'resolved-ts': () => ({
+    forms: t('resolved-ts|resolved timestamp'),
+    is: t('A leader’s promise that nothing more will commit at or before this timestamp.'),
+    why: t(
+      'It becomes a replica’s safe timestamp once that replica has applied enough of the log.',
+    ),
+  }),
   min_commit_ts: () => ({
     forms: t('min_commit_ts'),
     is: t('The earliest commit timestamp that a lock allows.'),

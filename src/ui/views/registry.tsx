@@ -59,6 +59,10 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
   ),
   race: figure(later(() => import('./figures/race/race-drawing.tsx'), 'RaceDrawing')),
   merge: figure(later(() => import('./figures/merge/merge-drawing.tsx'), 'MergeDrawing')),
+  freshness: plain(
+    later(() => import('./figures/freshness/freshness-view.tsx'), 'FreshnessView'),
+    { Text: FigureText },
+  ),
   // The workbench opens with one of these two, so they load with it.
   ring: plain(ClusterView),
   weave: plain(ClusterView),

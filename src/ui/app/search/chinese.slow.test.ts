@@ -37,6 +37,10 @@ const leadFor = (text: string, isSearch: boolean): string | null => listing(text
 
 test.each([
   ['死锁时哪个事务会被拒绝', 'txn-deadlock'],
+  ['Stale Read', 'read-nearby'],
+  ['过期读', 'read-nearby'],
+  ['陈旧读', 'read-nearby'],
+  ['安全时间戳', 'read-nearby'],
   ['旧任期', 'figure-8'],
   ['Follower 离得越远，写入越慢吗', 'distance'],
 ])('the question %s finds %s first', (query, id) => {

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { Figure, FigureAsk } from '../../../projections/figures/kit/figure.ts';
-import { isDrawnFrom } from '../../../projections/figures/kit/run.ts';
+import { isDrawnFrom, type FigureRun } from '../../../projections/figures/kit/run.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
@@ -30,6 +30,12 @@ function recordsOf({ session, source }: Live): (world: World) => readonly Journa
   };
 }
 
+/** The run that a handle has led to, while that is the one to draw. */
+export function useTriedRun(): FigureRun | undefined {
+  const isPast = useIsPast();
+  return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
+}
+
 export function useFacts(figure: Figure, ask: FigureAsk): unknown {
   const live = useLive();
   const records = useMemo(() => recordsOf(live), [live]);
@@ -37,8 +43,7 @@ export function useFacts(figure: Figure, ask: FigureAsk): unknown {
     (world, now) => figure.facts({ world, records: records(world), now }, ask),
     [figure, records, ask],
   );
-  const isPast = useIsPast();
-  const run = useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
+  const run = useTriedRun();
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
   // While the scene is played again from its start, the figure stays as it was.
   const isComing = useScene(({ scene, phase }) => scene !== null && phase === 'coming');

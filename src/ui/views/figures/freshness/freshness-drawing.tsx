@@ -1,0 +1,185 @@
+// Draws the lower half of the figure Freshness: keys and replicas over the last seconds, or the times of the reads.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import type { FreshnessFacts } from '../../../../projections/figures/freshness/freshness-facts.ts';
+import { readName } from '../../../../projections/figures/freshness/freshness-figure.ts';
+import { duration, nodeName, shown } from '../../../../projections/state/format.ts';
+import type { DrawingProps } from '../kit/drawing.ts';
+import { Handle, Track, TRACK } from '../kit/handle.tsx';
+import {
+  axisEnd,
+  labelLanes,
+  layOutLanes,
+  type Bar,
+  type Lane,
+  type LanesLayout,
+  type PlacedBar,
+} from '../kit/lanes-layout.ts';
+import { AXIS, Lanes, TimeAxis } from '../kit/lanes.tsx';
+import { Notes } from '../kit/notes.tsx';
+import { Badge, Line, Sheet, Thing } from '../kit/sheet.tsx';
+
+type Props = DrawingProps<FreshnessFacts>;
+type Row = Pick<Lane, 'key' | 'named' | 'bars'>;
+
+const SECOND = 1_000_000;
+/** The read's handle takes this height above the lanes. */
+const HEAD = 44;
+const GAP = 6;
+/** Words keep this distance from the read's line, because of the badge on it. */
+const BADGE = 10;
+
+export const FreshnessDrawing = (props: Props): ReactNode =>
+  props.facts.showsTimes ? <Times {...props} /> : <Past {...props} />;
+
+function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
+  const lanes = times.map(({ kind, store, took }): Lane => {
+    const ref = `mark:${kind}-read`;
+    const time = duration(took);
+    const labels = [t('{time}, from {store}', { time, store: nodeName(store) }), time];
+    const hue = kind === 'stale' ? 'commit' : 'replication';
+    const bar = { key: kind, from: 0, to: took, labels, refs: [ref], isMarked: isMarked(ref) };
+    return {
+      key: kind,
+      named: { name: readName(kind), status: null, look: 'client', refs: [] },
+      isMarked: false,
+      height: Math.min(56, Math.max(32, (room.height - AXIS) / 3 - 2 * GAP - 2)),
+      gap: 2 * GAP,
+      sides: ['right'],
+      bars: [{ ...bar, hue, look: 'soft' }],
+    };
+  });
+  const to = axisEnd(0, Math.max(...times.map(({ took }) => took)));
+  const nameWidth = narrow ? 116 : 170;
+  const { width } = room;
+  const layout = layOutLanes({ left: 0, top: 4, width, narrow, from: 0, to, nameWidth, lanes });
+  return (
+    <Sheet width={width} height={layout.bottom + AXIS}>
+      <Lanes layout={layout} />
+      <Notes notes={labelLanes(layout, {})} />
+      {times.length > 0 && <TimeAxis layout={layout} y={layout.bottom} />}
+    </Sheet>
+  );
+}
+
+const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row[] =>
+  keys.map(({ name, versions, lockedFrom }, row) => {
+    // A pessimistic transaction may have begun before the newest version.
+    const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
+    const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
+    const bars = versions.map(({ from, value }, i): Bar => {
+      const labels = [value === null ? t('deleted') : shown(value)];
+      const to = versions[i + 1]?.from ?? end;
+      const hue = from <= moment && moment < to ? 'ink' : 'cloth';
+      return { key: `${i}`, from, to, hue, look: 'soft', labels };
+    });
+    const ref = `lock:${name}`;
+    const lock = { key: ref, from: end, to: now, refs: [ref], isMarked: isMarked(ref) };
+    const labels = [t('locked: old value or new?'), t('locked')];
+    if (lockedFrom !== null) bars.push({ ...lock, hue: 'lock', look: 'soft', labels });
+    const key = `key:${name}`;
+    return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
+  });
+
+const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
+  facts.replicas.map(({ store, isUp, leads, safeUntil }) => {
+    const key = `store:${store}`;
+    const isAsked = store === facts.read?.asked || isMarked(key);
+    const hasWords = !isSecret && facts.isOn && isUp && (isAsked || facts.read === null);
+    const safe: Bar = {
+      key: 'safe',
+      from: -Infinity,
+      to: safeUntil ?? -Infinity,
+      hue: 'commit',
+      look: 'soft',
+      labels: hasWords
+        ? [t('answers alone, up to its safe timestamp'), t('answers alone'), t('safe')]
+        : [],
+      refs: ['mark:safe'],
+      isMarked: isAsked && isMarked('mark:safe'),
+    };
+    const labels = hasWords && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
+    const rest = { key: 'rest', from: safe.to, to: facts.now, labels };
+    const status = !isUp ? t('down') : leads ? t('leader') : null;
+    const look = !isUp ? 'down' : leads ? 'leader' : 'plain';
+    return {
+      key,
+      named: { name: nodeName(store), status, look, refs: [key] },
+      bars: [{ ...rest, hue: 'cloth', look: 'dashed' }, safe],
+    };
+  });
+
+/** A bar that the read's line crosses has its words on the wider side. */
+function besideLine(layout: LanesLayout, x: number): LanesLayout {
+  const narrowed = ({ box, ...bar }: PlacedBar): PlacedBar => {
+    const before = x - BADGE - box.x;
+    const after = box.x + box.width - x - BADGE;
+    const width = Math.min(box.width, Math.max(before, after));
+    return {
+      ...bar,
+      box: { ...box, x: before > after ? box.x : box.x + box.width - width, width },
+    };
+  };
+  return { ...layout, lanes: layout.lanes.map((it) => ({ ...it, bars: it.bars.map(narrowed) })) };
+}
+
+function Past(props: Props): ReactNode {
+  const { facts, room, narrow, isMarked, isSecret, handles } = props;
+  const { now, read } = facts;
+  const { width } = room;
+  const held = handles.find(({ place }) => place === 'read');
+  const switches = handles.filter((each) => each !== held);
+  const agos = held?.values.map((value) => Number(value) || 0);
+  const reach = Math.max(6, ...(agos ?? [(now - (read?.moment ?? now)) / SECOND]));
+  const step = 2 * Math.ceil(reach / 8);
+  const steps = Math.ceil(reach / step);
+  const rows = [...keyRows(props), ...replicaRows(props)];
+  const top = held ? HEAD : 3 * GAP;
+  const free = room.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
+  const height = Math.max(24, Math.min(48, Math.floor(free / rows.length) - GAP));
+  const layout = layOutLanes({
+    left: 4,
+    top,
+    width: width - 8,
+    narrow,
+    // A client's estimate of the time lags a little, so its oldest read needs a margin.
+    from: now - (steps + 0.15) * step * SECOND,
+    to: now,
+    nameWidth: narrow ? 48 : 112,
+    lanes: rows.map((row) => ({ ...row, height, gap: GAP, isMarked: isMarked(row.key) })),
+  });
+  const named = Array.from({ length: steps + 1 }, (_, i) => ({
+    at: now - i * step * SECOND,
+    text: i === 0 ? t('now') : t('{seconds} s ago', { seconds: i * step }),
+  }));
+  const x = layout.x(read?.moment ?? now);
+  const line = { from: { x, y: top - 2 * GAP }, to: { x, y: layout.bottom } };
+  const hasLine = read !== null && read.moment !== null;
+  const isAnswered = !isSecret && read !== null && (read.isAlone || read.refusedAt !== null);
+  const asked = isAnswered && layout.lanes.find(({ key }) => key === `store:${read.asked}`);
+  const spot = (ago: unknown) => ({
+    x: layout.x((read?.startedAt ?? now) - (Number(ago) || 0) * SECOND),
+    y: HEAD / 2 - 2,
+  });
+  const controls = held && <Handle held={held} spot={spot} narrow={narrow} within={width} />;
+  return (
+    <>
+      <Sheet width={width} height={layout.bottom + AXIS} controls={controls}>
+        <Lanes layout={layout} />
+        <TimeAxis layout={layout} y={layout.bottom} zero={null} named={named} />
+        <Notes notes={labelLanes(hasLine ? besideLine(layout, x) : layout, {})} />
+        <Thing refs={['mark:read']}>
+          {hasLine && <Line {...line} kind="strong" />}
+          {asked && read.isAlone && <Badge x={x} y={asked.y} icon="check" hue="commit" />}
+          {asked && !read.isAlone && <Badge x={x} y={asked.y} icon="close" hue="fault" />}
+        </Thing>
+      </Sheet>
+      <div className="figure-switches">
+        {switches.map((each) => (
+          <Track key={each.name} held={each} width={Math.min(300, width / 2)} narrow={narrow} />
+        ))}
+      </div>
+    </>
+  );
+}
