@@ -213,3 +213,21 @@ test('a lesson’s kill is the lesson’s, in its one panel, and chance has no W
   await expect(why(page)).toContainText('By chance');
   await expect(why(page).getByRole('button', { name: /^What if/ })).toBeHidden();
 });
+
+test('a store whose safe-ts is late says what holds it back', async ({ page }) => {
+  await openStopped(page, `?bench${REST}`);
+  const on = 'config set resolved-ts.enable true';
+  for (const line of [
+    on,
+    'wait 6s',
+    'kill c1 at before-primary-commit',
+    'begin as T',
+    'put ann 1',
+    'commit',
+    'wait 4s',
+  ])
+    await run(page, line);
+  await nodeOf(page, 's3').click();
+  await page.keyboard.press('y');
+  await expect(why(page).locator('#why-sentence')).toContainText('T had a prewrite lock on ann');
+});

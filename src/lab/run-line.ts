@@ -26,6 +26,7 @@ import { askedOf } from './why-asked.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
 import type { LabCore } from './lab-core.ts';
 import { linkToNow, linkToPast } from './links.ts';
+import { newestSubject } from '../projections/trace/newest-subject.ts';
 
 /** See client/page-api.ts for what it answers. */
 export async function runLine(lab: LabCore, line: string): Promise<RunAnswer> {
@@ -59,7 +60,9 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
     }
     case 'why': {
-      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), action.subject);
+      const subject = action.subject ??
+        newestSubject(lab.world, []) ?? { type: 'client', client: 'c1' };
+      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
       return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
     }
     case 'trace':

@@ -7,7 +7,7 @@ import { reasonSentence } from '../projections/why/brief.ts';
 import { why } from '../projections/why/why.ts';
 import { flawsOf, flawsOfClaim, isForecast, PD_DUE_WITHIN } from '../testing/harness/why-oracle.ts';
 import { Truth } from '../testing/harness/why-oracle-truth.ts';
-import { subjectsOf, whyRun } from '../testing/harness/why-runs.ts';
+import { FIRST_STALE_SEED, subjectsOf, whyRun } from '../testing/harness/why-runs.ts';
 import { askedOf } from './why-asked.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
@@ -16,8 +16,28 @@ const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
   : [
-      133, 1036, 1256, 2098, 2251, 2303, 2321, 7059, 7069, 22_025, 30_015, 30_183, 30_199, 20_077,
-      20_093, 20_123, 20_154, 21_205, 21_213, 21_270, 21_283,
+      133,
+      1036,
+      1256,
+      2098,
+      2251,
+      2303,
+      2321,
+      7059,
+      7069,
+      22_025,
+      30_015,
+      30_183,
+      30_199,
+      20_077,
+      20_093,
+      20_123,
+      20_154,
+      21_205,
+      21_213,
+      21_270,
+      21_283,
+      ...Array.from({ length: 8 }, (_, i) => FIRST_STALE_SEED + i),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 

@@ -88,7 +88,7 @@ export type Action =
   | { readonly type: 'help'; readonly word: string | null }
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
-  | { readonly type: 'why'; readonly subject: WhySubject }
+  | { readonly type: 'why'; readonly subject: WhySubject | null }
   | { readonly type: 'trace'; readonly subject: TraceSubject }
   | FigureLook
   | InsideLook

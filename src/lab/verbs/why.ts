@@ -13,13 +13,13 @@ const MOST = 999_999_999;
 export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
-      'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
+      'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
     what: () =>
       t(
-        'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance.',
+        'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance. By itself, it explains your newest operation.',
       ),
     example: 'why s1 r1',
-    read: (args) => ({ type: 'why', subject: subjectOf(args) }),
+    read: (args) => ({ type: 'why', subject: args.done ? null : subjectOf(args) }),
   },
   {
     usage: 'trace op N | txn NAME',
@@ -56,7 +56,11 @@ function subjectOf(args: Args): WhySubject {
   if (args.has('pd')) return { type: 'route', region: regionOr1(args) };
   if (args.has('txn')) return { type: 'transaction', name: args.transaction() };
   if (args.has('key')) return { type: 'key', key: args.key().bytes };
-  // Without anything after them, these three words are keys.
+  // Without anything after them, these four words are keys.
+  if (args.has('safe-ts'))
+    return args.done
+      ? { type: 'key', key: 'safe-ts' }
+      : { type: 'safe-ts', store: args.node(['store'], 'store'), region: regionOr1(args) };
   if (args.has('link'))
     return args.done
       ? { type: 'key', key: 'link' }

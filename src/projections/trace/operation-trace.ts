@@ -6,7 +6,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { commandMark } from '../commands/all.ts';
 import { givenAlone } from '../commands/given.ts';
-import { atNow, during, type Asked, type Span } from '../journal/search.ts';
+import { atNow, during, having, last, type Asked, type Span } from '../journal/search.ts';
 import { nodeName, series } from '../state/format.ts';
 import { callSpan, pauseAt } from './call-span.ts';
 import { fateOf, refusalIn, type Call } from './calls.ts';
@@ -121,7 +121,7 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const own = callSpan(asked, leg.call, { to: end, isOpen: isOpen && end === to, error });
   const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
-  const span = withSiblings(asked, course, { ...leg, span: named(own, leg) }, others);
+  const span = withSiblings(asked, course, { ...leg, span: named(asked, op, own, leg) }, others);
   const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
   const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
   return [{ span, met: lock, isAsking, coming }, ...tails];
@@ -141,10 +141,15 @@ function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
 }
 
 /** What the client did with a timestamp tells which one it was. */
-function named(span: TraceSpan, { end }: Leg): TraceSpan {
+function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSpan {
   if (span.kind !== 'timestamp') return span;
   if (recordsIn(end, 'client/txn-begun').length > 0)
     return { ...span, label: t('Get a start timestamp') };
+  // A stale read has its timestamp by now, and needs another for nothing but this check, or to judge a lock.
+  const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
+    last(asked, type, span.from, having({ op })) !== null;
+  if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
+    return { ...span, label: t('Check with PD before falling back') };
   const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
   return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
 }

@@ -5,6 +5,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
 import {
   deathsIn,
   during,
@@ -92,6 +93,7 @@ export function pathOf(asked: Asked, course: Course): Path {
 
 /** No operation ever waits for these calls. */
 export const isRoutine = ({ event }: Call['sent']): boolean =>
+  (event.message.type === 'pd-request' && isRoutineCall(event.message.id)) ||
   ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
 
 const isTagged = ({ event }: JournalRecord, op: number): boolean =>

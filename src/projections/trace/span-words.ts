@@ -23,6 +23,8 @@ const ACTIONS: Readonly<Partial<Record<string, Action>>> = {
   'advance-txn-safe-point': ['lookup', () => t('Ask for a safe point')],
   'advance-gc-safe-point': ['lookup', () => t('Save the safe point')],
   'get-gc-state': ['lookup', () => t('Check the safe point')],
+  'get-all-stores': ['lookup', () => t('Look up the stores')],
+  'get-store-safe-ts': ['lookup', () => t('Ask for the safe-ts (GetStoreSafeTS)')],
   get: READ,
   'batch-get': READ,
   'raw-get': READ,
@@ -58,6 +60,8 @@ function actionOf(message: Message): Action {
   const isOnePhase =
     message.type === 'txn-request' && 'tryOnePc' in message.request && message.request.tryOnePc;
   if (isOnePhase) return ['commit', (keys) => t('Commit {keys} in one phase', { keys })];
+  if ('context' in message && message.context.read === 'stale')
+    return ['read', (keys) => t('Stale read of {keys}', { keys })];
   const type = requestType(message);
   // A rare request goes by TiKV's name.
   return ACTIONS[type] ?? ['read', () => type];
@@ -87,6 +91,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   EpochNotMatch: () => t('refused, the Region has changed'),
   KeyNotInRegion: () => t('refused, the key is in another Region'),
   RegionNotFound: () => t('refused, no such Region here'),
+  DataIsNotReady: () => t('refused, newer than the safe-ts'),
   DiskFull: () => t('refused, a disk is full'),
   ProposalInMergingMode: () => t('refused, the Region is being merged'),
   RecoveryInProgress: () => t('refused, a recovery is under way'),

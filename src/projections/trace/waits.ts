@@ -90,7 +90,9 @@ const LEADERLESS: readonly string[] = [
   'UndeterminedResult',
 ];
 
-const isRetry = ({ span, backoff }: Row): boolean => span.kind === 'failed' || backoff === 'error';
+/** A replica that refuses a stale read was the right one to ask, so that call is no part of a later wait. */
+const isRetry = ({ span, backoff }: Row): boolean =>
+  (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
 
 /** The call is lost, or refused as the one before it was, but its client does not know that yet. */
 const isDoomed = ({ span, coming = null }: Row, before: Row): boolean =>

@@ -44,6 +44,23 @@ export function lastIndexAt(asked: Asked, member: Member, at: Micros): number {
   return (event?.type === 'raft/appended' ? event.entries.at(-1)?.index : event?.index) ?? 0;
 }
 
+/** The last entry that a replica had applied by then. An idle one may have no record of that left. */
+export function appliedAt(asked: Asked, member: Member, at: Micros): number {
+  const types = ['raftstore/applied', 'raftstore/snapshot-installed'] as const;
+  const records = types.map((type) => last(asked, type, at, isOf(member)));
+  const { event } = latest([lastStart(asked, member, at), ...records]) ?? {};
+  if (event === undefined) return asked.world.replicas[member.store]?.[member.region]?.applied ?? 0;
+  return 'index' in event ? event.index : event.applied;
+}
+
+export const lastStart = (asked: Asked, { store, region }: Member, at: Micros) =>
+  last(
+    asked,
+    'raftstore/peer-started',
+    at,
+    ({ id, event }) => id.node === store && event.region.id === region,
+  );
+
 /** Says so if, as its leader saw it, a follower was catching up during this time. One that is cut off or down is not. */
 export function catchingUp(
   asked: Asked,

@@ -4,8 +4,24 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Wait } from '../trace/trace.ts';
+import type { Stall } from '../../tikv/resolved-ts/event.ts';
+
+/** What holds a safe-ts back, at the leader, on the way, or at the replica. */
+export type HoldKind = Stall['type'] | AtLeader | 'link' | 'unapplied' | 'snapshot' | 'fresh';
+type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
 export type Claim =
+  /** At `at`, the replica had this safe-ts, and record `n` shows what held it. If it `isLate`, it lagged more than a healthy one. */
+  | {
+      readonly type: 'safe-ts';
+      readonly store: NodeId;
+      readonly region: RegionId;
+      readonly at: Micros;
+      readonly safeTs: number;
+      readonly isLate: boolean;
+      readonly hold: HoldKind | 'ordinary' | 'unknown';
+      readonly n: number | null;
+    }
   /**
    * This entry was the last to change the key, and left it with `value`. `op` is the operation behind the entry, and
    * `startTs` its transaction, if the answer names them. A write of the same value counts, but a deleted range only

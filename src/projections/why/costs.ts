@@ -1,14 +1,17 @@
 // Finds the wait that cost an operation the most, and the disturbance behind it.
 
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { lengthOf, timeOf, within } from '../trace/spans.ts';
+import type { Asked } from '../journal/search.ts';
+import { blameAmong, blameOn, type Blame } from './blame.ts';
+import type { Cause } from './cause.ts';
 import type { Delay } from './delays.ts';
 import { awaitedKey, isHop, longestFirst } from './stretches.ts';
-import { besides, commandOf, disturbances, isFault, nodesNamed } from './suspects.ts';
+import { besides, commandOf, disturbances, isFault, isWork, nodesNamed } from './suspects.ts';
 import type { Suspect } from './suspects.ts';
 import { treeOf } from './chain.ts';
 
-export interface Dearest {
+interface Dearest {
   /** The longest wait of the kind that took the most time, and the time of that kind. */
   readonly delay: Delay;
   readonly time: Micros;
@@ -47,8 +50,29 @@ function suspectsOf(delay: Delay): Suspect[] {
   return first === undefined ? [] : [first, ...besides(first, all)];
 }
 
-/** Null if the operation never waited. A wait counts for each of its disturbances, from the moment of that one. */
-export function dearestDelay(delays: readonly Delay[]): Dearest | null {
+/** The dearest wait, with its blame and the fault that is charged for it. Null if the operation never waited. */
+export function dearestDelay(asked: Asked, delays: readonly Delay[], called: RegionId | null) {
+  const dearest = charged(delays);
+  if (dearest === null) return null;
+  const { delay, suspects } = dearest;
+  const [suspect, ...others] = suspects;
+  const region = delay.gap?.region ?? called;
+  if (suspect)
+    return { ...dearest, blame: blameOn(asked, suspect, others, region), fault: suspect };
+  const blame = ordinaryBlame(asked, delay.cause, region);
+  const fault = blame && isFault(commandOf(blame.suspect.cause)) ? blame.suspect : null;
+  // A fault that was found behind this one wait does not explain the others of its kind.
+  return { ...dearest, blame, fault, time: fault ? lengthOf(delay) : dearest.time };
+}
+
+/** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */
+function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
+  const direct = wait.because().filter((each) => isWork(commandOf(each)));
+  return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
+}
+
+/** A wait counts for each of its disturbances, from the moment of that one. */
+function charged(delays: readonly Delay[]): Dearest | null {
   const longest = longestOf(delays, []);
   const charges = delays.flatMap((delay) =>
     suspectsOf(delay).map((suspect) => {

@@ -58,10 +58,12 @@ import {
   requestsOf,
 } from './requests.ts';
 import { routeGaps } from './routes.ts';
+import { withZonesAt } from './past-zones.ts';
 import { settingAt } from './settings.ts';
 import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
 import { commandOf, isFault } from './suspects.ts';
 import { longestWay } from '../cluster/zone.ts';
+import { newLink } from '../state/world.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -139,7 +141,7 @@ function explained(asked: Asked, course: Course): Journey {
 
 /** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
 function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
-  if (!isDisk) return longestWay(asked.world);
+  if (!isDisk) return longestWay(withZonesAt(asked, at));
   return microsOf(settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at));
 }
 
@@ -154,7 +156,11 @@ function delayOf(
   calls: readonly TraceSpan[],
 ): Delay | null {
   const { cost, from, to, facts } = stretch;
-  if (isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from)) return null;
+  const [sender = '', receiver = ''] = stretch.nodes;
+  const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
+  const isUsual = isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from);
+  // A time that is usual between far zones may still be a fault on a short link.
+  if (cost === 'network' ? to - from <= latency + jitter : isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
   let found: readonly Cause[] | undefined;
@@ -163,7 +169,7 @@ function delayOf(
   const roundTrip = 2 * (longestUsual(asked, false, from) + longestUsual(asked, true, from));
   const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
   // A healthy disk is late too, when a write has to wait for the one before it.
-  if ((isShort || cost === 'disk') && because().length === 0) return null;
+  if ((isShort || isUsual || cost === 'disk') && because().length === 0) return null;
   const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
   if (record === null) return null;
   const { region = null, op: behind = null, lock } = facts;
@@ -284,7 +290,7 @@ function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Ca
 }
 
 /** The same causes without any command that came after the wait, or any old fault that PD only balances out. */
-function upTo(causes: readonly Cause[], to: Micros): Cause[] {
+export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   return causes.flatMap((each) => {
     const { kind, record, act } = each;
     if (kind === 'action' && record.at >= to) return [];

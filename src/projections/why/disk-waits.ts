@@ -21,14 +21,14 @@ const CHANGES: Readonly<Record<string, () => string>> = {
   'rollback-merge': () => 'RollbackMerge',
 };
 
-const CHANGE_ENDS = [
+export const EPOCH_CHANGES = [
   'raftstore/region-split',
   'raftstore/region-changed',
   'raftstore/merge-prepared',
   'raftstore/region-merged',
   'raftstore/merge-rolled-back',
-  'raftstore/snapshot-installed',
 ] as const;
+const CHANGE_ENDS = [...EPOCH_CHANGES, 'raftstore/snapshot-installed'] as const;
 
 /** What kept a replica from carrying out its Region's changes, or from installing a snapshot, during this time. */
 export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {

@@ -3,6 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { sameId, WORLD, type RecordId } from '../../sim/record-id.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
 import { storeOfPeer } from '../cluster/region.ts';
 import {
   during,
@@ -48,7 +49,8 @@ import { whyOperation } from './operation.ts';
 import { pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
 import { whyRecovering } from './recovery.ts';
 import { refusal } from './refusals.ts';
-import { operationOfMessage, requestOf } from './requests.ts';
+import { operationOfCall, operationOfMessage, requestOf } from './requests.ts';
+import { roundHold } from './rounds.ts';
 import { writtenAnswer } from './rule-causes.ts';
 import {
   operator,
@@ -85,6 +87,10 @@ function whyRecord(asked: Asked, record: JournalRecord): Explanation {
   const { event, id, n } = record;
   const op = event.type.startsWith('client/') && 'op' in event ? event.op : null;
   if (op !== null && event.type !== 'client/op-started') return whyOperation(asked, op);
+  if (event.type === 'raftstore/request-refused' && event.error.type === 'DataIsNotReady') {
+    const read = operationOfCall(asked, event.client, event.request, record);
+    if (read !== null) return whyOperation(asked, read);
+  }
   const own = causesOf(asked, record);
   const causes = own.length > 0 ? own : triggered(asked, record);
   return explain(asked, {
@@ -235,6 +241,16 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
   'raft/append-rejected': diverged,
   'raftstore/request-refused': (asked, record) => [refusal(asked, [record])],
 
+  'resolved-ts/resolved': (asked, record) => [roundHold(asked, record) ?? resolving(record)],
+  'resolved-ts/stalled': (asked, record) => [roundHold(asked, record) ?? []].flat(),
+  'raftstore/safe-ts-changed': (asked, record) => {
+    const sentence = t(
+      '{why, select, merge {A replica that gains keys keeps only the safe-ts that holds for all of them.} snapshot {A replica has no safe-ts while it installs a snapshot.} other {The replica had its leader’s resolved timestamp, and had applied the entry that goes with it.}}',
+      { why: record.event.why },
+    );
+    return [cause('routine', record, sentence, () => triggered(asked, record))];
+  },
+
   'raft/snapshot-sent': snapshotFor,
   'raftstore/snapshot-generating': snapshotFor,
   'raftstore/snapshot-generated': snapshotFor,
@@ -321,11 +337,25 @@ function sending(asked: Asked, sent: Sent): Cause {
   return cause('sent', sent, sentence, () => whySent(asked, sent));
 }
 
+function resolving(record: JournalRecord): Cause {
+  const { node } = record.id;
+  const sentence = t(
+    '{isClient, select, true {{node} asks PD on a timer, so that its stale reads need no trip to PD.} other {In each round, {node} gets a timestamp from PD and has a majority confirm that it leads, so that safe-ts can advance.}}',
+    { isClient: node.startsWith('c'), node: nodeName(node) },
+  );
+  return cause('routine', record, sentence);
+}
+
 function whySent(asked: Asked, sent: Sent): Cause[] {
   const { from, to, message: content } = sent.event;
   if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
   if (content.type === 'snapshot-chunk')
     return whyBehind(asked, { store: to, region: content.regionId }, from, sent.at);
+  if (
+    content.type === 'check-leader' ||
+    (content.type === 'pd-request' && isRoutineCall(content.id))
+  )
+    return [resolving(sent)];
   const op = content.type === 'raft' ? null : operationOfMessage(asked, sent);
   const trigger = triggered(asked, sent);
   if (op !== null) return [...(from.startsWith('c') ? [] : trigger), ...requestOf(asked, op)];

@@ -13,6 +13,7 @@ import { deathOf, journeyOf, whyLocked, type Journey } from './delays.ts';
 import { whyLost } from './recovery.ts';
 import { operationOfMessage, requestOf } from './requests.ts';
 import { longestFirst } from './stretches.ts';
+import { whySet } from './scheduling.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
@@ -37,6 +38,8 @@ export function whyFailed(asked: Asked, { op, ended, causes, delays }: Journey):
   switch (why.type) {
     case 'no-transaction':
       return whyNoTransaction(asked, ended);
+    case 'stale-reads-off':
+      return whySet(asked, ended, 'resolved-ts.enable');
     case 'aborted-by-gc':
       return whyCollected(asked, why.safePoint, ended);
     case 'lock-not-free':

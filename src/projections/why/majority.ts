@@ -14,7 +14,7 @@ import {
   type Span,
 } from '../journal/search.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
-import { catchingUp, lastIndexAt } from './catching-up.ts';
+import { catchingUp, lastIndexAt, lastStart } from './catching-up.ts';
 import { cause, type Cause } from './cause.ts';
 import {
   diskTroubles,
@@ -33,24 +33,20 @@ export function regionAt(asked: Asked, { store, region }: Member, at: Micros): R
       last(asked, type, at, isOf({ store, region })),
     ),
   );
-  const started = last(
-    asked,
-    'raftstore/peer-started',
-    at,
-    ({ id, event }) => id.node === store && event.region.id === region,
-  );
+  const started = lastStart(asked, { store, region }, at);
   if (started !== null && started.n > (known?.n ?? -1)) return started.event.region;
   return known?.event.to ?? asked.world.regions[region]?.region;
 }
 
-/** What a store needs from a majority: that it has the log up to an index, that it answers at all, or its votes. */
-type Need = Logged | 'answers' | 'votes';
+/** What a store needs from a majority: that it has the log up to an index, that it answers Raft or CheckLeader, or its votes. */
+type Need = Logged | 'answers' | 'confirmations' | 'votes';
 type Logged = Readonly<Record<'index', number>>;
 
-/** The Raft messages of a Region that serve this need, in either direction. */
+/** The messages of a Region that serve this need, in either direction. */
 export const messagesFor =
   (region: RegionId, need: Need): Awaited =>
   ({ event: { message } }) => {
+    if (need === 'confirmations') return message.type.startsWith('check-leader');
     if (message.type !== 'raft' || message.regionId !== region || message.extra !== undefined)
       return false;
     const { msgType } = message.message;
@@ -85,21 +81,22 @@ export const lastRole = (asked: Asked, member: Member, limit: Limit) =>
 type Needing = Waiting & { readonly need: Need };
 
 /** What kept one voter from giving a store what it needed. Nothing that began after it had given it counts. */
-function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Cause[] {
+function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubled {
   const { store, region } = member;
   const { need } = span;
   const other = storeNode(peer.storeId);
   const isEntry = typeof need === 'object';
   const given = isEntry ? acknowledgment(asked, member, peer, { ...span, ...need }) : undefined;
   const to = given?.at ?? span.to;
-  if (to <= span.from && span.from < span.to) return [];
+  const voter = { peer, isAwaited: to === span.to };
+  if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
   const wait = { ...span, to, awaited: messagesFor(region, need) };
-  const disk = diskTroubles(asked, other, wait, SLOW_DISK);
+  const disk = need === 'confirmations' ? [] : diskTroubles(asked, other, wait, SLOW_DISK);
   // A leader counts itself as having answered, whatever its disk does.
-  if (other === store) return need === 'answers' ? [] : disk;
+  if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
   const silent = silence(asked, store, other, wait);
   const behind = isEntry ? catchingUp(asked, member, { store: other, peer: peer.id }, wait) : [];
-  return [...behind, ...silent, ...disk];
+  return { ...voter, causes: [...behind, ...silent, ...disk] };
 }
 
 /** The record with which a leader learned in this time that a replica had an entry on disk. The replica may be its own. */
@@ -127,16 +124,10 @@ export function noMajority(
   const order = forceOrder(asked, member, span.to);
   if (order !== null) return noSurvivors(asked, member, order, span);
   const troublesFrom = (from: Micros): Troubled[] =>
-    peers.map((peer) => ({
-      peer,
-      causes: keptBy(asked, member, peer, { whole: span, ...span, from, need }),
-    }));
+    peers.map((peer) => keptBy(asked, member, peer, { whole: span, ...span, from, need }));
   const troubled = troublesFrom(span.from);
   // A voter that was slow but done before the end did not decide, if the others explain the wait.
-  const isAwaited = ({ peer }: Troubled): boolean =>
-    typeof need !== 'object' ||
-    !acknowledgment(asked, member, peer, { ...need, from: span.from, to: span.to - 1 });
-  const awaited = blocking(troubled, (_, voter) => isAwaited(voter));
+  const awaited = blocking(troubled, (_, voter) => voter.isAwaited);
   const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
   // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
   const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
@@ -158,10 +149,11 @@ export function noMajority(
 
 interface Troubled {
   readonly peer: Peer;
+  readonly isAwaited: boolean;
   readonly causes: readonly Cause[];
 }
 
-const othersIn = (kept: readonly Troubled[], store: NodeId): NodeId[] =>
+const othersIn = (kept: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
   kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
 /** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */

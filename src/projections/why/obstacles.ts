@@ -25,6 +25,7 @@ import {
 } from '../journal/search.ts';
 import { culpritOf } from '../rules/written-words.ts';
 import { newLink } from '../state/world.ts';
+import { withZonesAt } from './past-zones.ts';
 
 /** A command in the words of the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
@@ -253,7 +254,7 @@ export function standingFaults(asked: Asked, way: Way): Cause[] {
 const SLOW = 2;
 
 function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
-  const usual = newLink(asked.world, way.from, way.to).latency;
+  const usual = newLink(withZonesAt(asked, span.from), way.from, way.to).latency;
   const changes = during(asked, 'network/link-set', span, isOn(way)).map(({ at }) => at);
   return [
     ...new Set([span.from, ...changes].flatMap((at) => settingOf(asked, way, at, 'latency') ?? [])),

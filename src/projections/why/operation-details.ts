@@ -98,14 +98,14 @@ function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] 
   const { path, readIndex: index, region } = read.event;
   const store = nodeName(read.id.node);
   const statement = t(
-    '{store} answered it at {time} with everything up to entry {index}, {path, select, local {from its lease, which ends before its followers’ election timeouts do} replica {as a follower, after its leader had told it how far to apply} other {after a majority had confirmed that it is still the leader}}',
+    '{store} answered it at {time} with everything up to entry {index}, {path, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} replica {as a follower, after its leader had told it how far to apply} other {after a majority had confirmed that it is still the leader}}',
     { store, time: clock(read.at), index, path },
   );
   if (path === 'local')
     return [decided(read, statement, { rule: 'raftstore/lease-valid', holds: true, facts: {} })];
   const served = answer(read, asSentence(statement));
   // A leader may answer a follower from its lease, without any round of heartbeats.
-  if (path === 'replica') return [served];
+  if (path !== 'read-index') return [served];
   const confirmed = last(asked, 'raft/read-index-confirmed', read, having({ region, index }));
   if (confirmed === null) return [served];
   const finding = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });

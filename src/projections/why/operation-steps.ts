@@ -67,7 +67,7 @@ export function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
   const read = handled(asked, calls, 'raftstore/read-served').at(-1);
   if (read === undefined) return null;
   const sentence = t(
-    '{path, select, local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
+    '{path, select, stale {{store} answered alone.} local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
     { path: read.event.path, store: nodeName(read.id.node) },
   );
   return stepAt(read, sentence);

@@ -7,15 +7,16 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { whyWords } from '../clients/failure-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { operation as operationIn } from '../cluster/questions.ts';
-import { last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { last, type Asked, type RecordOf } from '../journal/search.ts';
 import { nodeName, seconds } from '../state/format.ts';
 import { hasFailedCall } from '../trace/calls.ts';
 import { partsOf } from '../trace/parts.ts';
 import { lengthOf, timeOf } from '../trace/spans.ts';
-import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
+import { asSentence } from '../wording/line.ts';
+import { blameAmong, withEffect, withLongTimeout, type Blame } from './blame.ts';
 import { chosenSteps, stepAt, stepOf, type Candidates } from './brief-steps.ts';
 import { reasonOf, type BriefStep, type Reason } from './brief.ts';
-import { answer, isWhole, ofKind, type Cause } from './cause.ts';
+import { answer, isWhole, ofKind, type Root } from './cause.ts';
 import type { Claim } from './claims.ts';
 import { errorClaims } from './conflicts.ts';
 import { dearestDelay } from './costs.ts';
@@ -31,9 +32,16 @@ import { harmTo } from './operation-harms.ts';
 import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
+import { missedSafeTs } from './safe-ts.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
-import { commandOf, isFault, isWork, repairOf, type Suspect } from './suspects.ts';
-import { calmWords, hasReplicated, roundTripWords, shareWords } from './time-words.ts';
+import { causedBy, repairOf } from './suspects.ts';
+import {
+  calmWords,
+  distanceWords,
+  hasReplicated,
+  roundTripWords,
+  shareWords,
+} from './time-words.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -57,6 +65,7 @@ interface Finding extends Partial<Candidates> {
   readonly reason: Reason;
   readonly question?: string;
   readonly remarks?: readonly string[];
+  readonly roots?: readonly Root[];
   readonly claims?: readonly Claim[];
 }
 
@@ -69,6 +78,7 @@ export function whyJourney(asked: Asked, journey: Journey): Explanation {
   const finding =
     harmed(asked, journey) ??
     refused(asked, journey) ??
+    missed(asked, journey) ??
     delayed(asked, journey) ??
     calm(asked, journey);
   return explanationOf(asked, journey, finding);
@@ -86,12 +96,13 @@ export function whyTook(asked: Asked, journey: Journey): Explanation {
 function explanationOf(asked: Asked, journey: Journey, finding: Finding): Explanation {
   const { op, started, ended, to, delays } = journey;
   const trace = { ...journey.trace, delayedUntil: Math.max(0, ...delays.map((each) => each.to)) };
-  const { question = questionOf(journey), reason, remarks = [], claims = [] } = finding;
+  const { question = questionOf(journey), reason, roots = [], claims = [] } = finding;
+  const remarks = [...distanceWords(asked, trace), ...(finding.remarks ?? [])];
   const { root = null, symptom = null, turns = [], end = endOf(asked, journey) } = finding;
   const steps = chosenSteps({ root, symptom, turns, end });
   return {
     brief: { question, reason, trace: lengthOf(trace) > 0 ? trace : null, remarks, ...steps },
-    roots: operationDetails(asked, journey),
+    roots: [...operationDetails(asked, journey), ...roots],
     claims: [
       { type: 'took', op, from: started.at, to },
       ...delays.flatMap((delay) => delay.claims),
@@ -153,14 +164,6 @@ function requestStep(asked: Asked, { op, started, client }: Journey): BriefStep 
     ? stepAt(started, t('{client} began it.', { client: nodeName(client) }))
     : stepOf(request);
 }
-
-/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
-const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
-  type: 'caused',
-  command: cause.record.n,
-  from: Math.min(from, ...path.map(({ record }) => record.at)),
-  to,
-});
 
 /** Something happened to it that the rules forbid. */
 function harmed(asked: Asked, journey: Journey): Finding | null {
@@ -237,23 +240,24 @@ function ownFailure(asked: Asked, { id, at, event }: RecordOf<'client/op-ended'>
   return plain(endedWords(nodeName(id.node), { request, outcome, unseen: [] }));
 }
 
+/** A stale read was newer than its replica's safe-ts. Without that, it would not have needed the leader. */
+function missed(asked: Asked, journey: Journey): Finding | null {
+  const miss = missedSafeTs(asked, journey);
+  const wait = miss && dearestDelay(asked, journey.delays, null);
+  if (miss === null || wait === null) return miss;
+  const remark = asSentence(delayEffect(asked, wait.delay, seconds(wait.time)));
+  return { ...miss, remarks: [remark, ...miss.remarks] };
+}
+
 /** It had to wait for something. Null if all its waits together were under a tenth of its time. */
 function delayed(asked: Asked, journey: Journey): Finding | null {
   const { trace, delays, ended } = journey;
-  const dearest = dearestDelay(delays);
+  const dearest = dearestDelay(asked, delays, regionOf(journey));
   const isOk = ended?.event.outcome.status === 'ok';
   if (dearest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
-  const { delay, suspects } = dearest;
-  const [suspect, ...others] = suspects;
+  const { delay, suspects, blame, fault, time } = dearest;
   const { gap } = delay;
-  const region = gap?.region ?? regionOf(journey);
   const span = { from: gap?.from ?? trace.from, to: trace.to };
-  const blame = suspect
-    ? blameOn(asked, suspect, others, region)
-    : ordinaryBlame(asked, delay.cause, region);
-  // A fault that was found behind this one wait does not explain the others of its kind.
-  const fault = suspect ?? (blame && isFault(commandOf(blame.suspect.cause)) && blame.suspect);
-  const time = fault && !suspect ? lengthOf(delay) : dearest.time;
   const effect = gap === null ? delayEffect(asked, delay, seconds(time)) : gapEffect(asked, gap);
   const stray = strayIn(asked, span, ({ event }) => !event.said);
   const reason =
@@ -268,7 +272,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
     ...(stray === null ? [] : [...stray.steps, own]),
-    ...[...others.slice(0, 1).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
+    ...[...suspects.slice(1, 2).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
     ...turnsOf(asked, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
   const claims = fault ? [causedBy(fault, span)] : [];
@@ -285,12 +289,6 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     turns,
     end: endOf(asked, journey, true),
   };
-}
-
-/** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */
-function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
-  const direct = wait.because().filter((each) => isWork(commandOf(each)));
-  return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
 /** These waits are part of how TiKV works, so they need no further reason. */
@@ -354,7 +352,9 @@ function timeShares(asked: Asked, journey: Journey): Finding {
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
   const setting = most?.cost === 'disk' ? 'disk.fsync' : 'network.latency';
   const isSet =
-    (most?.cost === 'disk' || most?.cost === 'network') && isRaised(asked, setting, trace.from);
+    (most?.cost === 'disk' || most?.cost === 'network') &&
+    isRaised(asked, setting, trace.from) &&
+    (most.cost === 'disk' || distanceWords(asked, trace).length === 0);
   const effect = t(
     '{client} spent {time} {cost, select, disk {waiting for disks} other {on round trips}}',
     { client: nodeName(client), time: seconds(most?.time ?? 0), cost: most?.cost ?? '' },

@@ -3,6 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { callErrorWords } from '../clients/failure-words.ts';
+import { regionErrorWords } from '../clients/region-error-words.ts';
 import { isOf, last, type Asked, type Member, type RecordOf } from '../journal/search.ts';
 import { counted, nodeName } from '../state/format.ts';
 import type { TraceSpan } from '../trace/trace.ts';
@@ -35,7 +36,9 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   const reason =
     error.type === 'NotLeader'
       ? t('it was not the leader')
-      : callErrorWords({ type: 'refused', error: error.type });
+      : error.type === 'DataIsNotReady'
+        ? regionErrorWords(error)
+        : callErrorWords({ type: 'refused', error: error.type });
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
     { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },

@@ -3,6 +3,7 @@
 import type { JournalRecord } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { isPdNode, type NodeId } from '../../tikv/ids.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
 import { during, last, lastCommand, newest, type Asked, type RecordOf } from '../journal/search.ts';
 import { callId, routeOf, type Sent } from '../trace/calls.ts';
 import { originOf } from '../trace/path.ts';
@@ -57,7 +58,7 @@ export function operationOfCall(
   before: JournalRecord,
 ): number | null {
   const sent = callSent(asked, client, call, before);
-  if (sent === null) return null;
+  if (sent === null || isRoutineCall(call)) return null;
   const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
   // An operation that begins as another one ends has no record of its own in that input.
   return named && 'op' in named.event && named.event.type !== 'client/op-ended'

@@ -57,10 +57,10 @@ export function whyConfigured(
   return commandCause(given);
 }
 
-export const changeOf = (asked: Asked, name: SettingName, at: Micros) =>
+export const changeOf = (asked: Asked, name: SettingName, at: Limit) =>
   lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
 
-export const whySet = (asked: Asked, at: Micros, name: SettingName): Cause[] =>
+export const whySet = (asked: Asked, at: Limit, name: SettingName): Cause[] =>
   commandCause(changeOf(asked, name, at));
 
 const joinOf = (asked: Asked, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>

@@ -7,6 +7,7 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 export type WhySubject =
   | { readonly type: 'store'; readonly store: NodeId; readonly region: RegionId }
   | { readonly type: 'vote'; readonly store: NodeId; readonly region: RegionId }
+  | { readonly type: 'safe-ts'; readonly store: NodeId; readonly region: RegionId }
   | { readonly type: 'entry'; readonly index: number; readonly region: RegionId }
   /** Why it has this leader, or none. */
   | { readonly type: 'region'; readonly region: RegionId }

@@ -3,12 +3,14 @@
 import type { Command } from '../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { commandMark } from '../commands/all.ts';
-import { during, instantAt, last, withId, type Asked, type RecordOf } from '../journal/search.ts';
+import { during, instantAt, last, withId } from '../journal/search.ts';
+import type { Asked, RecordOf, Span } from '../journal/search.ts';
 import type { Standing } from '../state/acts.ts';
 import type { BriefRoot } from './brief.ts';
 import type { Cause } from './cause.ts';
 import type { Placed } from './chain.ts';
 import { lastElection, leaderLost } from './elections.ts';
+import type { Claim } from './claims.ts';
 
 export type Suspect = Placed;
 
@@ -114,3 +116,11 @@ function ends(fault: Command, later: Command): boolean {
   const named = nodesNamed(later);
   return named.length === 0 || nodesNamed(fault).every((node) => named.includes(node));
 }
+
+/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
+export const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
+  type: 'caused',
+  command: cause.record.n,
+  from: Math.min(from, ...path.map(({ record }) => record.at)),
+  to,
+});

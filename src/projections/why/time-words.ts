@@ -1,13 +1,16 @@
 // What a trace shows by itself, without any search for reasons.
 
 import { t } from '../../language/translate.ts';
+import { zoneIn, zoneTiming } from '../../sim/geography.ts';
+import { zonePair } from '../cluster/zone-words.ts';
 import type { Asked } from '../journal/search.ts';
-import { counted, nodeName, seconds } from '../state/format.ts';
+import { counted, duration, nodeName, seconds, series } from '../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../trace/parts.ts';
-import { lengthOf } from '../trace/spans.ts';
+import { lengthOf, timeOf } from '../trace/spans.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Journey } from './delays.ts';
 import { handled } from './requests.ts';
+import { withZonesAt } from './past-zones.ts';
 
 /** `It took 0.73 s, nearly all on the network` */
 export function shareWords(trace: Trace): string {
@@ -24,6 +27,20 @@ export function shareWords(trace: Trace): string {
     '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
     { took, share, cost: most.cost, part: most.label },
   );
+}
+
+/** The time of the messages that went from one zone to another, and took no longer than that distance does. */
+export function distanceWords(asked: Asked, trace: Trace): string[] {
+  const crossings = leavesOf(trace).flatMap(({ cost, from, to, nodes, n }) => {
+    const { geography } = withZonesAt(asked, from, n);
+    const [a, b] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
+    if (cost !== 'network' || a === undefined || b === undefined || a === b) return [];
+    const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
+    return to - from <= latency + jitter ? { from, to, pair: zonePair(a, b) } : [];
+  });
+  const zones = series([...new Set(crossings.map(({ pair }) => pair))]);
+  const time = duration(timeOf(crossings));
+  return zones === '' ? [] : [t('Distance alone cost {time}, {zones}.', { time, zones })];
 }
 
 /** A refusal that only sends the client elsewhere is followed by at most one lookup. */
@@ -59,7 +76,9 @@ export function calmWords(asked: Asked, journey: Journey): string | null {
   if (calls.some(({ kind }) => kind === 'failed')) return null;
   if (ended === null)
     return t('Nothing has gone wrong so far: {client} is waiting for an answer', { client });
-  const [only, ...more] = calls.filter(({ facts }) => facts.region !== undefined);
+  const [only, ...more] = calls.filter(
+    ({ facts, kind }) => facts.region !== undefined && kind !== 'lookup',
+  );
   if (only === undefined)
     return calls.length === 0
       ? t('Nothing went wrong: {client} needed no other node for this', { client })
@@ -71,7 +90,7 @@ export function calmWords(asked: Asked, journey: Journey): string | null {
   const path = handled(asked, [only], 'raftstore/read-served').at(-1)?.event.path;
   if (path === undefined) return null;
   return t(
-    'Nothing went wrong: {store} {path, select, local {answered at once, under its lease} replica {had to ask its leader how far to apply} other {had to confirm that it is still the leader}}',
+    'Nothing went wrong: {store} {path, select, stale {answered alone, from its own data} local {answered at once, under its lease} replica {had to ask its leader how far to apply} other {had to confirm that it is still the leader}}',
     { store, path },
   );
 }

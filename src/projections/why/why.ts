@@ -18,6 +18,7 @@ import { whyKey } from './key.ts';
 import { whyClient, whyOperation } from './operation.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
 import { writtenAnswers } from './rule-causes.ts';
+import { whySafeTs } from './safe-ts.ts';
 import { whyRegion, whyStore, whyVote } from './store.ts';
 import type { WhySubject } from './subject.ts';
 import { whyTransaction } from './transaction.ts';
@@ -39,6 +40,7 @@ export interface WhyAnswer {
 const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   store: (subject, asked) => whyStore(asked, subject),
   vote: (subject, asked) => whyVote(asked, subject),
+  'safe-ts': (subject, asked) => whySafeTs(asked, subject) ?? whyStore(asked, subject),
   entry: (subject, asked) => whyEntry(asked, subject),
   region: ({ region }, asked) => whyRegion(asked, region),
   link: (subject, asked) => whyLink(asked, subject),
@@ -102,6 +104,6 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   );
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
   const first = reasonSentence(brief.reason);
-  const lead = first === answer[0] ? [] : [first];
-  return [...lead, ...brief.remarks, ...answer, ...heading, ...steps].join('\n');
+  const details = first === answer[0] ? answer.slice(1) : answer;
+  return [first, ...brief.remarks, ...details, ...heading, ...steps].join('\n');
 }

@@ -3,6 +3,7 @@
 import type { Trace, TraceSpan, Wait } from '../../projections/trace/trace.ts';
 import { overlap, within } from './why-oracle-truth.ts';
 import type { Call, Operation, Stretch, Truth } from './why-oracle-truth.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
 
 /** Each statement, and whether it holds. A statement is worded as what is wrong if it does not. */
 export type Checks = Readonly<Record<string, boolean>>;
@@ -146,6 +147,7 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
       ({ from, sent }) =>
         sent.from === waited.op.client &&
         sent.message.type === 'pd-request' &&
+        !isRoutineCall(sent.message.id) &&
         waited.op.from <= from &&
         from <= waited.to,
     ),
@@ -210,6 +212,11 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
     return {
       'no such message was sent':
         hop?.sent.from === span.nodes[0] && hop?.sent.to === span.nodes[1],
+      'its message is a routine call': !(
+        hop &&
+        'id' in hop.sent.message &&
+        isRoutineCall(hop.sent.message.id)
+      ),
       'its message took another time':
         hop === undefined || (startsAt(hop.from) && (endsAt(hop.to) || !hop.isDelivered)),
     };

@@ -8,6 +8,7 @@ import type { WhyAnswer } from '../../projections/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { overlap, within, type Operation, type Stretch, type Truth } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
+import { safeTsChecks } from './why-oracle-safe-ts.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
@@ -91,6 +92,7 @@ function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string
 export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
 
 const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
+  'safe-ts': safeTsChecks,
   wrote: (claim, truth) => {
     const writes = truth.writesOf(claim.space, claim.key);
     // A range that is deleted again changes nothing, so it is not the writer.
@@ -303,6 +305,12 @@ function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
   );
 }
 
+const isOwnFailure = ({ op }: Operation, truth: Truth): boolean => {
+  const outcome = truth.all('client/op-ended').find(({ event }) => event.op === op)?.event.outcome;
+  if (outcome === undefined) return truth.operations.get(op)?.to !== Infinity;
+  return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
+};
+
 /** An answer may not be silent about what its question is for, or claim only a part of a wait. */
 function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth): Checks {
   const has = (...types: Claim['type'][]) =>
@@ -335,6 +343,10 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
     .flatMap(({ blocks, to }) => blocks.filter(({ from }) => from < to))
     .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
   return {
+    'it passes over a refusal for the safe-ts':
+      has('safe-ts') ||
+      op.calls.every(({ error }) => error !== 'DataIsNotReady') ||
+      isOwnFailure(op, truth),
     'it claims no duration': has('took'),
     'it claims no holder of the lock': waits.every(({ key }) =>
       claims.some((claim) => claim.type === 'holds' && claim.key === key),

@@ -11,6 +11,8 @@ import { labOf } from './lab-of.ts';
 const RAW_KEYS = ['ann', 'bob', 'eve', 'kim', 'zed'];
 const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
 const ROUNDS = 12;
+/** From this seed on, runs have stale reads, and two in three have zones. */
+export const FIRST_STALE_SEED = 100_000;
 
 /** Each function draws anew. */
 interface Draw {
@@ -193,6 +195,21 @@ const FAULTS: readonly Lines[] = [
   ({ region }, { other }) => [`campaign ${other} ${region()}`, `snapshot ${other} ${region()}`],
 ];
 
+const staleRead: Lines = ({ of, store }, { a, x, y }) => [
+  `${a}: read ${of(x, `${x} ${y}`)} ${of('--stale', '--stale', '--max-stale')} ${of('0s', '1500ms', '3s', '3s')} ${of('', `--store ${store()}`)}`,
+];
+
+const staleFault: Lines = ({ of }, { leader, other }) =>
+  of(
+    [
+      `hold ${of(`check-leader to ${other}`, 'check-leader-response', `MsgAppend to ${other}`)}`,
+      'release all',
+    ],
+    [`cut pd1 ${leader}`, 'heal'],
+    ['latency zone=west zone=east 110ms', 'latency zone=west zone=east 50ms'],
+    ['config set resolved-ts.enable false', 'config set resolved-ts.enable true'],
+  );
+
 function shuffled(rng: Rng, list: readonly string[]): string[] {
   const rest = [...list];
   return list.flatMap(() => rest.splice(below(rng, rest.length), 1));
@@ -216,9 +233,17 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const count = pick(rng, [3, 3, 4, 5]);
   const pds = pick(rng, [1, 1, 3]);
   const records: JournalRecord[] = [];
-  const cluster = { stores: count, clients: 3, pds };
+  const isStale = seed >= FIRST_STALE_SEED;
+  const hasZones = isStale && seed % 3 > 0;
+  const cluster = {
+    stores: count,
+    clients: 3,
+    pds,
+    ...(hasZones && { settings: { 'network.zones': 3 } }),
+  };
   const lab = await labOf(seed, cluster, (more) => void records.push(...more));
   const script = [`seed ${seed}`, `stores ${count}`, 'clients 3', `pds ${pds}`];
+  if (hasZones) script.push('set network.zones 3');
   const stores = Array.from({ length: count }, (_, i) => `s${i + 1}`);
   const draw: Draw = {
     of: (...choices) => pick(rng, choices),
@@ -242,6 +267,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
   };
 
+  if (isStale) await give(['config set resolved-ts.enable true']);
   await give([draw.of('wait 1s', 'wait 4s', 'wait 4s')]);
   await give([`config set client.lease-reads ${draw.of(true, false, false)}`]);
   await give(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
@@ -251,10 +277,12 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     await give(repairs.get(round) ?? []);
     if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, cast()), draw.wait(0, 300)]);
     const isStruck = seed % 2 === 1 && round % 4 === 1;
-    const fault = isStruck ? pick(rng, FAULTS)(draw, cast()) : [];
+    const faults = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
+    const fault = isStruck ? pick(rng, faults)(draw, cast()) : [];
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
     const requests = [...pick(rng, REQUESTS)(draw, cast()), draw.wait(0, 300)];
+    if (isStale) await give([...staleRead(draw, cast()), ...staleRead(draw, cast())]);
     await give(draw.of([...fault, ...requests], [...requests, ...fault]));
     if (round % 4 === 2) yield { lab, records, script, isOver: false };
     await give([draw.wait(200, 1500)]);
@@ -299,6 +327,12 @@ export function subjectsOf({ journal, world }: Lab, since: number): [string, Why
       `why ${member}`,
       { type: 'member', member },
     ]),
+    ...(world.settings['resolved-ts.enable'] ? regions : []).flatMap((region) =>
+      each(nodes('s'), (store) => [
+        `why safe-ts ${store} r${region}`,
+        { type: 'safe-ts', store, region },
+      ]),
+    ),
     ...regions.flatMap((region) =>
       each(nodes('s'), (store) => [`why ${store} r${region}`, { type: 'store', store, region }]),
     ),

@@ -58,13 +58,19 @@ export function answerAbout(live: Live, selection: Selection): WhyAnswer {
   const world = isWhole ? source.live : source.world;
   const now = isWhole ? source.liveAt() : source.shownAt();
   const asked = askedAt(live, world, now);
-  const answer = why(asked, subjectOf(selection, world, regionNow(live)));
-  if (selection.type !== 'region' || selection.via !== undefined) return answer;
-  const route = why(asked, { type: 'route', region: selection.region });
-  const more = route.chain.filter((step) => !answer.chain.some(({ n }) => n === step.n));
-  return {
-    ...answer,
-    reasons: [...answer.reasons, ...route.reasons],
-    chain: [...answer.chain, ...more],
-  };
+  const subject = subjectOf(selection, world, regionNow(live));
+  const answer = why(asked, subject);
+  if (subject.type === 'region') return joined(answer, why(asked, { ...subject, type: 'route' }));
+  if (subject.type !== 'store' || !world.settings['resolved-ts.enable']) return answer;
+  const safeTs = why(asked, { ...subject, type: 'safe-ts' });
+  const lag = safeTs.claims.find((claim) => claim.type === 'safe-ts');
+  if (lag === undefined) return answer;
+  // A safe-ts that has fallen behind is more pressing than the replica's role.
+  return lag.isLate ? joined(safeTs, answer) : joined(answer, safeTs);
+}
+
+/** The first answer, with the details of both. */
+function joined(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
+  const more = chain.filter((step) => !first.chain.some(({ n }) => n === step.n));
+  return { ...first, reasons: [...first.reasons, ...reasons], chain: [...first.chain, ...more] };
 }

@@ -1,7 +1,7 @@
 // The whole answer to “why”: the reasons, then the chain behind them. Each step of the chain leads to its moment.
 
 import type { CSSProperties } from 'react';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/why/deed-words.ts';
 import { reasonSentence } from '../../../projections/why/brief.ts';
@@ -23,6 +23,7 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
     <>
       {sentence !== answer.reasons[0]?.sentence && <p className="why-lead">{sentence}</p>}
       <WhyDetails answer={answer} />
+      {answer.brief.remarks.length > 0 && <p>{paragraph(answer.brief.remarks)}</p>}
     </>
   );
 }
