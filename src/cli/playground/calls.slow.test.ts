@@ -121,3 +121,10 @@ test('PD splits Regions at plain and at encoded keys, and knows the parts when i
   expect(await endsFrom('a')).toEqual(['c', 'd', 'm', 't', '']);
   expect(await endsFrom(encodeBytes(''))).toEqual([encodeBytes('f'), '']);
 });
+
+test('a client that looks for PD’s microservices finds none, and is not refused', async () => {
+  const { client, playground, said } = running;
+  const get = ['/meta_storagepb.MetaStorage/Get', 'meta_storagepb.Get'] as const;
+  const { kvs } = await client.call(playground.status().pd, get, { key: '/ms/', rangeEnd: '/ms0' });
+  expect([kvs, said]).toEqual([[], []]);
+});

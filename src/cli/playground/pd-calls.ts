@@ -92,16 +92,23 @@ const etcdHeader = (call: Call) => ({
 });
 
 /** The safe point is the only key that this etcd has. */
-export const ETCD_RANGE = method(['RangeRequest', 'RangeResponse'], async (asked, call) => {
+async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, call: Call) {
   await reached(call);
-  const { key, rangeEnd } = asked;
   const txnSafePoint = safePointOf(call, 'txnSafePoint');
   const isBelowEnd = rangeEnd === '\0' || SAFE_POINT_KEY < rangeEnd;
   const isAsked = rangeEnd === '' ? key === SAFE_POINT_KEY : key <= SAFE_POINT_KEY && isBelowEnd;
   const value = `${txnSafePoint}`;
   const kvs = isAsked && txnSafePoint > 0n ? [{ key: SAFE_POINT_KEY, value }] : [];
   return { header: etcdHeader(call), kvs, count: kvs.length };
-});
+}
+
+export const ETCD_RANGE = method(['RangeRequest', 'RangeResponse'], readEtcd);
+
+/** client-go looks for PD's microservices here when it starts, and retries a refusal for five seconds. */
+export const META_STORAGE_GET = method(
+  ['meta_storagepb.GetRequest', 'meta_storagepb.GetResponse'],
+  readEtcd,
+);
 
 export const ETCD_MEMBERS = method(['MemberListRequest', 'MemberListResponse'], async (_, call) => {
   const members = pdMembers(await reached(call)).map((member) => memberOnWire(call, member));

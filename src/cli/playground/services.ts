@@ -3,7 +3,7 @@
 import { parseNodeId } from '../../tikv/ids.ts';
 import { SLOW_SCORE } from '../../tikv/pd/slow-store.ts';
 import { method, type Call, type Method } from './call.ts';
-import { ETCD_MEMBERS, ETCD_RANGE, PD_CALLS } from './pd-calls.ts';
+import { ETCD_MEMBERS, ETCD_RANGE, META_STORAGE_GET, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
 import { RAW_CALLS } from './raw-calls.ts';
 import { SAFE_POINT_CALLS } from './safe-point-calls.ts';
@@ -83,6 +83,7 @@ export const STORE_SERVICES: ServiceTable = {
 
 export const PD_SERVICES: ServiceTable = {
   'pdpb.PD': { ...PD_CALLS, ...REGION_CALLS, ...SAFE_POINT_CALLS, ...PD_SPLIT_CALLS },
+  'meta_storagepb.MetaStorage': { Get: META_STORAGE_GET },
   'etcdserverpb.KV': { Range: ETCD_RANGE },
   'etcdserverpb.Cluster': { MemberList: ETCD_MEMBERS },
   'grpc.health.v1.Health': HEALTH,

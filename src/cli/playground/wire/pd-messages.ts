@@ -1,5 +1,5 @@
-// The messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb and metapb, two calls of etcd, and
-// gRPC's health check. codec.ts explains the notation.
+// The messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb, metapb and meta_storagepb, two calls
+// of etcd, and gRPC's health check. codec.ts explains the notation.
 
 const asked = { header: '1 RequestHeader' } as const;
 const answered = { header: '1 pdpb.ResponseHeader' } as const;
@@ -78,6 +78,9 @@ export const PD_MESSAGES = {
   },
   RangeResponse: { header: '1 etcdserverpb.ResponseHeader', kvs: '2 mvccpb.KeyValue[]', count: '4 int' },
   'mvccpb.KeyValue': { key: '1 bytes', value: '5 bytes' },
+  'meta_storagepb.GetRequest': { ...asked, key: '2 bytes', rangeEnd: '3 bytes', limit: '4 hint', revision: '5 lacked' },
+  'meta_storagepb.GetResponse': { header: '1 meta_storagepb.ResponseHeader', kvs: '2 mvccpb.KeyValue[]', count: '4 int' },
+  'meta_storagepb.ResponseHeader': { clusterId: '1 uint', revision: '3 int' },
   MemberListRequest: { linearizable: '1 hint' },
   MemberListResponse: { header: '1 etcdserverpb.ResponseHeader', members: '2 etcdserverpb.Member[]' },
   'etcdserverpb.Member': { id: '1 uint', name: '2 string', peerUrls: '3 string[]', clientUrls: '4 string[]' },
