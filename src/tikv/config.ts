@@ -113,6 +113,7 @@ export const SETTINGS = {
   'pd.max-store-down-time': ms([15000, 1800000], [1000, 3_600_000]),
   'client.rpc-timeout': ms([2000, 60000], [100, 3_600_000]),
   'client.max-backoff': ms([20000, 40000], [100, 3_600_000]),
+  'client.gc-state-cache-interval': ms([10_000, 100_000], [1000, 100_000]),
   'network.latency': ms([30, 1], [1, 10_000]),
   'network.jitter': ms([10, 0], [0, 10_000]),
   'network.zones': count([1, 1], [1, 3]),

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { crc64 } from '../../base/crc64.ts';
+import type { Route } from '../../testing/playground/door-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -127,4 +128,73 @@ test('a client that looks for PD’s microservices finds none, and is not refuse
   const get = ['/meta_storagepb.MetaStorage/Get', 'meta_storagepb.Get'] as const;
   const { kvs } = await client.call(playground.status().pd, get, { key: '/ms/', rangeEnd: '/ms0' });
   expect([kvs, said]).toEqual([[], []]);
+});
+
+/** The route of a stale read to a follower of the key's Region. */
+async function staleRoute(key: string): Promise<Route> {
+  const { client } = running;
+  const { region, leader } = await client.pd('GetRegion', { regionKey: encodeBytes(key) });
+  const peer = region.peers.find(({ id }) => id !== leader.id)!;
+  const { address } = (await client.pd('GetStore', { storeId: peer.storeId })).store;
+  return {
+    address,
+    context: { regionId: region.id, regionEpoch: region.regionEpoch, peer, staleRead: true },
+  };
+}
+
+/** Returns a timestamp from after the prewrite. */
+async function prewriteKey(key: string, { tryOnePc }: { tryOnePc: boolean }): Promise<number> {
+  const { client } = running;
+  const startVersion = await client.timestamp();
+  const prewrite = { mutations: [{ key, value: 'v' }], primaryLock: key, startVersion, tryOnePc };
+  await client.store(await client.route('txn', key), 'Prewrite', prewrite);
+  return client.timestamp();
+}
+
+test('a follower that is cut off serves stale reads up to its safe-ts, and names that beyond it', async () => {
+  const { client, playground } = running;
+  const version = await prewriteKey('k', { tryOnePc: true });
+  await playground.run('wait 3s');
+  const route = await staleRoute('k');
+  const { id: peerId, storeId } = route.context.peer!;
+  const others = ['s1', 's2', 's3'].filter((store) => store !== `s${storeId}`);
+  expect(await playground.run(`partition s${storeId}|${others.join()}`)).toMatchObject({
+    ok: true,
+  });
+  await playground.run('wait 100ms');
+  const found = { pairs: [{ key: 'k', value: 'v' }] };
+  expect(await client.store(route, 'BatchGet', { keys: ['k'], version })).toMatchObject(found);
+  expect(await client.store(route, 'Scan', { limit: 9, version })).toMatchObject(found);
+
+  const { safeTs } = await client.store(route, 'StoreSafeTS', {}, 'GetStoreSafeTS');
+  // Older clients set both flags.
+  const get = { key: 'k', context: { ...route.context, replicaRead: true } };
+  expect((await client.store(route, 'Get', { ...get, version: safeTs })).value).toBe('v');
+  const { regionError } = await client.store(route, 'Get', { ...get, version: safeTs + 1 });
+  expect(regionError.dataIsNotReady).toEqual({ regionId: 1, peerId, safeTs });
+});
+
+test('a store’s safe-ts is the lowest in the given range', async () => {
+  const { client, playground } = running;
+  for (const line of ['split m --txn', 'wait 3s']) await playground.run(line);
+  const afterLock = await prewriteKey('a', { tryOnePc: false });
+  await playground.run('wait 3s');
+  const route = await staleRoute('a');
+  const safeTsFrom = async (startKey: string): Promise<number> =>
+    (await client.store(route, 'StoreSafeTS', { keyRange: { startKey } }, 'GetStoreSafeTS')).safeTs;
+  expect(await safeTsFrom('')).toBeLessThan(afterLock);
+  expect(await safeTsFrom(encodeBytes('m'))).toBeGreaterThan(afterLock);
+});
+
+test('a stale read is refused without a timestamp, behind the safe point, and while it is switched off', async () => {
+  const { client, playground } = running;
+  const version = await client.timestamp();
+  const route = await staleRoute('k');
+  const refusalAt = async (ts: number): Promise<string> =>
+    (await client.store(route, 'Get', { key: 'k', version: ts })).error.abort;
+  expect((await client.store(route, 'RawGet', { key: 'k' })).error).toContain('stale_read');
+  await client.pd('AdvanceTxnSafePoint', { target: client.codec.outward(version) });
+  expect(await refusalAt(version - 1)).toContain('GC life time');
+  await playground.run('config set resolved-ts.enable false');
+  expect(await refusalAt(version)).toContain('config set resolved-ts.enable true');
 });

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, StoreId } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import { STORED_BYTES_MAX } from './limits.ts';
 import { ServiceSafePoints } from './service-safe-points.ts';
@@ -16,6 +16,9 @@ export class Housekeeping {
   /** PD's safe points, which outlast a segment. */
   txnSafePoint = 0;
   gcSafePoint = 0;
+  /** The cluster's resolved timestamp, and each store's last one. PD forgets them when it restarts, as in a rollover. */
+  minResolvedTs = 0;
+  readonly resolvedTsByStore = new Map<StoreId, number>();
   readonly services = new ServiceSafePoints();
   readonly #lifeTime: Micros;
   #measured = 0;
@@ -53,6 +56,9 @@ export class Housekeeping {
     else if (event.type === 'pd/safe-point-moved') {
       this.txnSafePoint = event.txnSafePoint;
       this.gcSafePoint = event.gcSafePoint;
+    } else if (event.type === 'pd/resolved-ts-reported') {
+      this.minResolvedTs = Math.max(this.minResolvedTs, event.min);
+      if (event.ts > 0) this.resolvedTsByStore.set(event.store, event.ts);
     } else if (event.type === 'client/op-ended' && event.outcome.status === 'ok') {
       const { result } = event.outcome;
       if (result.type === 'gc') this.#collectedTo = (result.safePoint / composeTs(1, 0)) * 1000;

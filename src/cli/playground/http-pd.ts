@@ -27,37 +27,33 @@ import { Unavailable } from './live-cluster.ts';
 import { TIKV_VERSION } from './pd-calls.ts';
 import { lacks } from './wire/codec.ts';
 import { HttpRefusal, NotFound, type HttpApi, type HttpCall, type Route } from './http-server.ts';
-import { RESOLVE_EVERY, ResolvedTs } from './resolved-ts.ts';
-import { pdRegionSize, pdSize } from './http-units.ts';
+import { pdRegionSize, pdSize, tikvDuration } from './http-units.ts';
 
 const PREFIX = '/pd/api/v1/';
 
-type Answer = (world: World, call: HttpCall) => string | Promise<string>;
+type Answer = (world: World, call: HttpCall) => string;
 
-/** One of these serves all of PD's members. */
-export function pdApi(): HttpApi {
-  const resolved = new ResolvedTs();
-  const answers: Readonly<Record<string, Answer>> = {
-    stores,
-    'store/ID': storeById,
-    regions,
-    'region/id/ID': regionById,
-    'region/key/KEY': regionByKey,
-    members: (world, call) => membersJson(world, notationOf(call)),
-    leader: (world, call) => leaderJson(world, notationOf(call)),
-    health: (world, call) => healthJson(world, notationOf(call)),
-    version: () => print({ version: `v${TIKV_VERSION}` }),
-    config: (world, call) => configJson(world, null, notationOf(call)),
-    operators,
-    'min-resolved-ts': (world, call) => minResolvedTs(world, call, resolved),
-  };
-  const routes = Object.entries(answers).map(([path, answer]): [string, Route] => [
-    PREFIX + path,
-    atLeader(answer),
-  ]);
-  const help = `Path not found. Under ${PREFIX}, Loom has ${Object.keys(answers).join(', ')}.`;
-  return { routes: Object.fromEntries(routes), help: () => help };
-}
+const ANSWERS: Readonly<Record<string, Answer>> = {
+  stores,
+  'store/ID': storeById,
+  regions,
+  'region/id/ID': regionById,
+  'region/key/KEY': regionByKey,
+  members: (world, call) => membersJson(world, notationOf(call)),
+  leader: (world, call) => leaderJson(world, notationOf(call)),
+  health: (world, call) => healthJson(world, notationOf(call)),
+  version: () => print({ version: `v${TIKV_VERSION}` }),
+  config: (world, call) => configJson(world, null, notationOf(call)),
+  operators,
+  'min-resolved-ts': minResolvedTs,
+};
+
+export const PD_API: HttpApi = {
+  routes: Object.fromEntries(
+    Object.entries(ANSWERS).map(([path, answer]) => [PREFIX + path, atLeader(answer)]),
+  ),
+  help: () => `Path not found. Under ${PREFIX}, Loom has ${Object.keys(ANSWERS).join(', ')}.`,
+};
 
 /** Unlike a gRPC call, an HTTP request to a follower is forwarded to the leader. */
 function atLeader(answer: Answer): Route {
@@ -191,18 +187,19 @@ function operators(world: World, call: HttpCall): string {
   return operatorsJson(world, kinds.length === 0 ? [null] : kinds);
 }
 
-async function minResolvedTs({ pd }: World, call: HttpCall, resolved: ResolvedTs): Promise<string> {
+function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
   const scope = call.query.get('scope') ?? '';
   const named = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);
   const ids = named ?? Object.values(pd.stores).map(({ id }) => id);
-  const ts = await resolved.read(call);
+  const { minResolvedTs: ts, resolvedTsByStore } = call.housekeeping;
   // As in PD, a store that leads no Region holds nothing back.
-  const tsOf = (id: StoreId): number => (storeCounts(pd, id).leaders > 0 ? ts : Infinity);
+  const tsOf = (id: StoreId): number =>
+    storeCounts(pd, id).leaders > 0 ? Math.max(ts, resolvedTsByStore.get(id) ?? 0) : Infinity;
   const digits = (each: number): string => `${call.codec.outward(each)}`;
   const json = print({
     is_real_time: true,
     min_resolved_ts: digits(named === null ? ts : Math.min(...named.map(tsOf))),
-    persist_interval: `${RESOLVE_EVERY / 1_000_000}s`,
+    persist_interval: tikvDuration(settings['raftstore.pd-store-heartbeat-tick-interval']),
     stores_min_resolved_ts:
       scope === '' ? null : Object.fromEntries(ids.map((id) => [id, digits(tsOf(id))])),
   });

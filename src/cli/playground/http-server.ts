@@ -13,7 +13,7 @@ export interface HttpCall extends Call {
 }
 
 /** Returns the body of the answer, which is JSON or empty. */
-export type Route = (call: HttpCall) => string | Promise<string>;
+export type Route = (call: HttpCall) => string;
 
 export interface HttpApi {
   /** A path may end in `ID` or `KEY`. */
@@ -87,7 +87,7 @@ async function answer(
   const found = routeOf(api, pathOf(request));
   if (found === null) throw new HttpRefusal(404, api.help(call));
   await call.live.reach(node, caller);
-  const body = await found.route({ ...call, argument: found.argument, query: url.searchParams });
+  const body = found.route({ ...call, argument: found.argument, query: url.searchParams });
   return { status: 200, body, isJson: body !== '' };
 }
 

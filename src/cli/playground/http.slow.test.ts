@@ -12,6 +12,7 @@ import {
   testPlayground,
   type TestPlayground,
 } from '../../testing/playground/test-playground.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 
 let running: TestPlayground;
@@ -42,6 +43,8 @@ async function get(
 
 const api = (path: string): string => `http://${running.playground.status().pd}/pd/api/v1/${path}`;
 const json = async (url: string): Promise<unknown> => JSON.parse((await get(url)).body);
+const resolved = async (query = ''): Promise<bigint> =>
+  BigInt(/"min_resolved_ts": (\d+)/.exec((await get(api(`min-resolved-ts${query}`))).body)![1]!);
 
 test('each store has a status address, which closes and reopens with it', async () => {
   const { client } = await start();
@@ -119,8 +122,6 @@ test('every member of PD answers for the leader, or says that there is none', as
 
 test('no transaction commits at or before the resolved timestamp', async () => {
   const { client } = await start();
-  const resolved = async (query = ''): Promise<bigint> =>
-    BigInt(/"min_resolved_ts": (\d+)/.exec((await get(api(`min-resolved-ts${query}`))).body)![1]!);
   const outward = (ts: number): bigint => client.codec.outward(ts);
   const route = await client.route('txn', 'k');
   const late = await client.timestamp();
@@ -128,7 +129,9 @@ test('no transaction commits at or before the resolved timestamp', async () => {
   const prewrite = { mutations: [{ key: 'k', value: 'v' }], primaryLock: 'k', lockTtl: 60_000 };
   await client.store(route, 'Prewrite', { ...prewrite, startVersion });
   const commitVersion = await client.timestamp();
-  await soon(async () => expect(await resolved()).toBe(outward(startVersion - 1)));
+  await run('wait 3s');
+  expect(await resolved()).toBeGreaterThanOrEqual(outward(startVersion));
+  expect(await resolved()).toBeLessThan(outward(commitVersion));
   await client.store(route, 'Commit', { keys: ['k'], startVersion, commitVersion });
   await soon(async () => expect(await resolved()).toBeGreaterThan(outward(commitVersion)));
 
@@ -153,6 +156,54 @@ test('no transaction commits at or before the resolved timestamp', async () => {
   await soon(() => expect(live.now).toBeGreaterThan(nextRound));
   expect(await resolved()).toBeLessThan(cutAt);
   expect(await resolved()).toBeGreaterThanOrEqual(promised);
+});
+
+test.each([1, 2, 3, NEWEST_EDITION])(
+  'in edition %i, the resolved timestamp outlasts a rollover and a restart of PD',
+  async (edition) => {
+    const { client, segments } = await start({ edition, segmentSize: 2000 });
+    const route = await client.route('raw', 'k');
+    const rollOver = async (): Promise<void> => {
+      await client.store(route, 'RawPut', { key: 'k', value: 'v'.repeat(3000) });
+      await soon(() => expect(segments).toHaveLength(1));
+      await run('wait 1ms');
+    };
+    const restartPd = async (): Promise<void> => {
+      for (const line of ['kill pd1', 'restart pd1', 'wait 100ms']) await run(line);
+    };
+    for (const interrupt of [rollOver, restartPd]) {
+      const before = await resolved();
+      expect(before).toBeGreaterThan(0n);
+      await interrupt();
+      for (const query of ['', '?scope=1,2,3'])
+        expect(await resolved(query)).toBeGreaterThanOrEqual(before);
+      const now = client.codec.outward(await client.timestamp());
+      await run('wait 5s');
+      expect(await resolved()).toBeGreaterThan(now);
+    }
+  },
+);
+
+test('a lock holds back the resolved timestamp only of the stores with its Region', async () => {
+  const { client } = await start({
+    settings: { 'replication.max-replicas': 1, 'schedule.region-schedule-limit': 0 },
+  });
+  for (const line of ['wait 10s', 'split m --txn', 'join s4', 'wait 3s']) await run(line);
+  const { regionId, peer } = (await client.route('txn', 'z')).context;
+  await run(`operator add transfer-peer ${regionId} ${peer!.storeId} 4`);
+  await run('wait 10s');
+  const route = await client.route('txn', 'k');
+  const startVersion = await client.timestamp();
+  await client.store(route, 'Prewrite', {
+    mutations: [{ key: 'k' }],
+    primaryLock: 'k',
+    startVersion,
+  });
+  const later = client.codec.outward(await client.timestamp());
+  await run('wait 3s');
+  expect(await resolved('?scope=1,2,3,4')).toBeLessThan(later);
+  expect(await resolved('?scope=4')).toBeGreaterThan(later);
+  expect(await resolved('?scope=4')).toBeLessThan(client.codec.outward(await client.timestamp()));
 });
 
 test('a wrong request gets a clear answer, and a refusal is printed once', async () => {

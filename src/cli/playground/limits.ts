@@ -49,6 +49,9 @@ export const PLAYGROUND_SETTINGS: SettingChanges = {
   'disk.fsync': 1,
   'disk.fsync-jitter': 0,
   'client.lease-reads': true,
+  'resolved-ts.enable': true,
+  // Garbage collection waits for this cache, and under load a rollover would abandon a longer wait every time.
+  'client.gc-state-cache-interval': 1500,
   'replication.max-replicas': 3,
   'schedule.leader-tolerance': 10,
   'raftstore.capacity': 64 * 1024 * MIB,

@@ -25,7 +25,7 @@ afterEach(async () => {
 
 async function start(options: Partial<LiveOptions> = {}): Promise<void> {
   vi.useFakeTimers({ toFake: ['Date', 'performance'] });
-  origin = Date.now() - 3000;
+  origin = Date.now() - 4000;
   const program = { client: PROGRAM, origin };
   const cluster = { stores: 3, clients: 2, settings: PLAYGROUND_SETTINGS, program };
   live = await LiveCluster.start(
@@ -173,6 +173,23 @@ test('timestamps are given during a rollover, in order, and the next segment kno
   expect(live.lab.world.cluster.program?.firstReserved).toBe(given[1]);
   await live.close();
   expect(await replayProblem(live.lab.export())).toBeNull();
+});
+
+test('a rollover gives no timestamp below one that a store has resolved', async () => {
+  let resolved = 0;
+  const onSegmentEnd = (): void => void (resolved = leaderOf(live.lab.world, 1)!.safeTs);
+  await start({ segmentSize: 2000, onSegmentEnd });
+  await during(timestamp());
+  // Rounds now pass while the reserved timestamps are on their way.
+  for (const line of ['config set resolved-ts.advance-ts-interval 100', 'latency c2 pd1 49ms'])
+    expect(await live.inTurn((lab) => lab.run(line))).toMatchObject({ ok: true });
+  for (let ms = 1000; ms < 1100; ms += 20) {
+    await live.inTurn((lab) => lab.pass(ms * 1000));
+    vi.advanceTimersByTime(Math.max(0, -lagMs()));
+    await during(ask(batchPut('a', 1, 'v'.repeat(3000))));
+    await during(ask(batchPut('b', 1)));
+    expect(live.lab.world.cluster.program?.firstReserved ?? Infinity).toBeGreaterThan(resolved);
+  }
 });
 
 test.each(['v', '\0'])(

@@ -317,6 +317,8 @@ export class LiveCluster {
   async #rollOver(notBefore: Micros): Promise<void> {
     await this.#drain();
     this.#reserve = await this.#reserveTimestamps();
+    // A round of resolved-ts may have taken a later timestamp just then.
+    this.#reserve ??= await this.#reserveTimestamps();
     for (const asked of this.#queue.takeForPd()) this.#enqueue(asked);
     const left = [...this.#open.values()];
     this.#open.clear();
@@ -357,8 +359,7 @@ export class LiveCluster {
     const [outcome] = outcomes;
     if (typeof outcome !== 'object' || outcome.type !== 'pd-response') return null;
     const { answer } = outcome;
-    const isLast =
-      answer.type === 'tso' && answer.timestamp === world.transactions.given.at(-1)?.timestamp;
+    const isLast = answer.type === 'tso' && answer.timestamp === world.pd.timestamp;
     return isLast ? new TimestampReserve(pd, answer.timestamp) : null;
   }
 }

@@ -8,7 +8,7 @@ import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import type { PortKind, Services } from './call.ts';
 import { GrpcServer } from './grpc-server.ts';
 import { httpServer, type HttpApi } from './http-server.ts';
-import { pdApi } from './http-pd.ts';
+import { PD_API } from './http-pd.ts';
 import { GRPC_ONLY, STATUS_API } from './http-store.ts';
 import type { Connection } from './key-spaces.ts';
 import { CONNECTIONS_MAX } from './limits.ts';
@@ -46,7 +46,6 @@ export class Ports {
   readonly #options: PortsOptions;
   readonly #services: Services;
   readonly #ports: Port[] = [];
-  readonly #pdApi = pdApi();
   readonly #inFlight = { requests: 0, bytes: 0 };
   #seen: NodeStatuses | null = null;
 
@@ -128,7 +127,7 @@ export class Ports {
   }
 
   #apiOf(node: NodeId, kind: PortKind): HttpApi {
-    if (isPd(node)) return this.#pdApi;
+    if (isPd(node)) return PD_API;
     return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 

@@ -43,7 +43,7 @@ async function ask<Request extends RawRequest>(
 ): Promise<Extract<RawResponse, { type: Request['type'] }>> {
   if (cf !== '' && cf !== 'default')
     throw lacks(`the column family ${cf.slice(0, 40)} for raw keys`);
-  const context = contextOf(call, wire, isRawRead(request));
+  const context = contextOf(call, wire, isRawRead(request) ? 'raw-read' : 'other');
   const message = { type: 'kv-request', context, request } as const;
   const space = 'space' in request ? 'txn' : 'raw';
   checkSpace(call, wire, space, () => keysLookedUp(message));

@@ -38,3 +38,16 @@ test('a segment that is saved in pieces has the text of one that is saved at onc
   const recording = (await nextSegment(segment, () => {})).lab.conductor.recording();
   expect([...canonicalPieces(recording)].join('')).toBe(canonicalJson(recording));
 });
+
+test('garbage collection ends within a segment of three seconds', async () => {
+  const cluster = { stores: 1, clients: 2, settings: PLAYGROUND_SETTINGS };
+  const segment = await startSegment({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
+  await getReady(segment);
+  const { lab } = segment;
+  const request = { type: 'gc', safePoint: lab.world.pd.timestamp } as const;
+  await lab.conductor.give({ type: 'request', client: 'c1', request });
+  await lab.pass(3_000_000);
+  expect(lab.journal.ofType('client/op-ended')).toMatchObject([
+    { event: { outcome: { status: 'ok' } } },
+  ]);
+});

@@ -2,7 +2,7 @@
 
 import { Lab } from '../../lab/lab.ts';
 import { pdLeader } from '../../projections/cluster/pd-group.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { Command } from '../../sim/command.ts';
@@ -27,6 +27,8 @@ export type OnRecords = (records: readonly JournalRecord[]) => void;
 /** The time that a new cluster gets to elect its leaders, and that a restarted one gets to bring them back. */
 const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
+/** At the usual intervals, every store has reported a resolved timestamp by then. */
+const FIRST_ROUNDS: Micros = 5_000_000;
 /** Without faults, the stores have registered with a lone PD by then. */
 const STORE_START: Micros = 10_000;
 
@@ -63,12 +65,18 @@ function pdKnowsLeader(world: World, region: RegionId): boolean {
 }
 
 /** Runs a new cluster, as fast as it goes, until PD knows every store and every leader. False if that never happens. */
-export function getReady({ lab: { conductor, world } }: Segment): Promise<boolean> {
+export async function getReady({ lab: { conductor, world } }: Segment): Promise<boolean> {
   const isReady = (): boolean =>
     Object.keys(world.pd.stores).length >= world.cluster.stores &&
     Object.keys(world.regions).length > 0 &&
     Object.keys(world.regions).every((region) => pdKnowsLeader(world, Number(region)));
-  return conductor.advance(conductor.now + FIRST_ELECTIONS, isReady, 'window');
+  // A program's first stale read should find a safe-ts at any replica.
+  const isResolved = (): boolean =>
+    !world.settings['resolved-ts.enable'] ||
+    (world.pd.resolvedTs.min > 0 && replicasOf(world, 1).every(({ safeTs }) => safeTs > 0));
+  if (!(await conductor.advance(conductor.now + FIRST_ELECTIONS, isReady, 'window'))) return false;
+  await conductor.advance(conductor.now + FIRST_ROUNDS, isResolved, 'window');
+  return true;
 }
 
 export interface Handover {

@@ -2,7 +2,10 @@
 
 import { parseNodeId } from '../../tikv/ids.ts';
 import { SLOW_SCORE } from '../../tikv/pd/slow-store.ts';
+import { regionsOverlap } from '../../tikv/raftstore/region.ts';
+import { lowestSafeTs } from '../../tikv/txn/stale-read.ts';
 import { method, type Call, type Method } from './call.ts';
+import { endInEngine, startInEngine } from './key-spaces.ts';
 import { ETCD_MEMBERS, ETCD_RANGE, META_STORAGE_GET, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
 import { RAW_CALLS } from './raw-calls.ts';
@@ -10,7 +13,7 @@ import { SAFE_POINT_CALLS } from './safe-point-calls.ts';
 import { PD_SPLIT_CALLS, SPLIT_REGION } from './split-calls.ts';
 import { checkContext } from './store-request.ts';
 import { TXN_CALLS } from './txn-calls.ts';
-import { lacks, type Encodable, type MessageName } from './wire/codec.ts';
+import { lacks, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
 
 /** Methods by their service's full name, and then by their own. */
 export type ServiceTable = Readonly<Record<string, Readonly<Record<string, Method>>>>;
@@ -37,15 +40,22 @@ export function healthFeedbackOf({ live, node }: Call): Encodable<'HealthFeedbac
   return { storeId, feedbackSeqNo: live.now, slowScore };
 }
 
+/** client-go asks every store every two seconds, so the answer comes from the journal and adds nothing to the recording. */
+async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: Call) {
+  await call.live.reach(call.node, call.caller);
+  const startKey = startInEngine('txn', keyRange.startKey);
+  const endKey = endInEngine('txn', keyRange.endKey);
+  const replicas = Object.values(call.live.lab.world.replicas[call.node] ?? {}).filter(
+    ({ described }) => described !== null && regionsOverlap(described, { startKey, endKey }),
+  );
+  return { safeTs: lowestSafeTs(replicas.map(({ safeTs }) => safeTs)) };
+}
+
 export const TIKV_CALLS: Readonly<Record<string, Method>> = {
   ...RAW_CALLS,
   ...TXN_CALLS,
   SplitRegion: SPLIT_REGION,
-  // No timestamp is safe for a stale read, because Loom has none.
-  GetStoreSafeTS: method(['StoreSafeTSRequest', 'StoreSafeTSResponse'], async (_, call) => {
-    await call.live.reach(call.node, call.caller);
-    return { safeTs: 0 };
-  }),
+  GetStoreSafeTS: method(['StoreSafeTSRequest', 'StoreSafeTSResponse'], storeSafeTs),
   GetHealthFeedback: method(
     ['GetHealthFeedbackRequest', 'GetHealthFeedbackResponse'],
     async ({ context }, call) => {

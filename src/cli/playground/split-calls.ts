@@ -85,7 +85,7 @@ async function split(
   call: Call,
 ): Promise<Encodable<'SplitRegionResponse'>> {
   const space = asked.isRawKv ? 'raw' : 'txn';
-  const { regionId, regionEpoch } = contextOf(call, asked.context, false);
+  const { regionId, regionEpoch } = contextOf(call, asked.context, 'other');
   const keys = keysOf(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
   checkCount(keys.length);
   await call.live.reach(call.node, call.caller);

@@ -51,7 +51,7 @@ function detailOf(
         notLeader: { regionId, leader: error.leader && marked(error.leader, markIn(peer.id)) },
       };
     case 'DataIsNotReady':
-      return {};
+      return { dataIsNotReady: { ...error, peerId: peer.id } };
     case 'RegionNotFound':
       return { regionNotFound: error };
     case 'KeyNotInRegion': {

@@ -21,14 +21,29 @@ export function checkContext(call: Call, wire: Decoded<'Context'>): void {
   checkClusterId(call, wire.clusterId);
 }
 
-export function contextOf(call: Call, wire: Decoded<'Context'>, isRead: boolean): RequestContext {
+/** A snapshot read is a read at a timestamp. */
+type RequestKind = 'snapshot-read' | 'raw-read' | 'other';
+
+export function contextOf(call: Call, wire: Decoded<'Context'>, kind: RequestKind): RequestContext {
   checkContext(call, wire);
   const { regionId, regionEpoch, term } = wire;
   const { id, storeId, role } = wire.peer;
   const peer = { id: id - markIn(id), storeId, role };
-  const leaderRead = call.live.lab.world.settings['client.lease-reads'] ? 'lease' : 'read-index';
-  const read = isRead && wire.replicaRead ? 'replica' : leaderRead;
-  return { regionId, regionEpoch, peer, term, read };
+  return { regionId, regionEpoch, peer, term, read: readPathOf(call, wire, kind) };
+}
+
+function readPathOf({ live }: Call, wire: Decoded<'Context'>, kind: RequestKind) {
+  const { settings } = live.lab.world;
+  if (wire.staleRead) {
+    // TiKV would let any replica answer such a request, however far behind it is.
+    if (kind !== 'snapshot-read') throw lacks('stale_read outside KvGet, KvBatchGet and KvScan');
+    if (settings['resolved-ts.enable']) return 'stale';
+    throw new Refusal(
+      'Stale reads are off. In the playground’s console, type: config set resolved-ts.enable true',
+    );
+  }
+  if (wire.replicaRead && kind !== 'other') return 'replica';
+  return settings['client.lease-reads'] ? 'lease' : 'read-index';
 }
 
 const MISTAKEN = {

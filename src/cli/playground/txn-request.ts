@@ -27,7 +27,7 @@ export async function ask<Request extends TxnRequest>(
   { context: wire }: { readonly context: Decoded<'Context'> },
   request: Request,
 ): Promise<Extract<TxnAnswer, { type: Request['type'] }>> {
-  const context = contextOf(call, wire, 'isReplicaRead' in request);
+  const context = contextOf(call, wire, 'version' in request ? 'snapshot-read' : 'other');
   const message = { type: 'txn-request', context, request } as const;
   if (request.type !== 'unsafe-destroy-range')
     checkSpace(call, wire, 'txn', () => keysLookedUp(message));
@@ -69,7 +69,7 @@ export function readAt(call: Call, asked: { context: Decoded<'Context'>; version
     isolation,
     resolvedLocks: resolvedLocks.filter(possible),
     committedLocks: committedLocks.filter(possible),
-    isReplicaRead: replicaRead,
+    isReplicaRead: replicaRead && !asked.context.staleRead,
   };
 }
 

@@ -158,6 +158,8 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
   'client.rpc-timeout': () => t('How long a client waits for the answer to one request.'),
   'client.max-backoff': () =>
     t('How long a client waits between tries in total before it gives up.'),
+  'client.gc-state-cache-interval': () =>
+    t('While stale reads are on, how long a client trusts the GC safe point that it last heard.'),
   'network.zones': () =>
     t('How many zones a new cluster spreads its nodes over. With 1, they have no zone.'),
   'network.latency': () => t('The average latency of a link, one way.'),

@@ -65,6 +65,10 @@ const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
 
 /** `KvGet reads a key as it was…` */
 export function purposeOf({ rpc, message }: Exchange): string {
+  if (message.type === 'txn-request' && message.context.read === 'stale')
+    return t('{rpc} is a stale read, which any replica can answer alone up to its safe-ts.', {
+      rpc,
+    });
   const { type } = message.type === 'pd-request' ? message.call : message.request;
   return PURPOSES[type]?.(rpc) ?? t('{rpc} looks at a store’s records.', { rpc });
 }

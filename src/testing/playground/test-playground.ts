@@ -33,6 +33,7 @@ export async function testPlayground(
     gcLifeTime?: Micros;
     segmentSize?: number;
     seed?: number;
+    edition?: number;
   } = {},
 ): Promise<TestPlayground> {
   const { settings, ...rest } = options;

@@ -119,7 +119,7 @@ export class Client {
   }
 
   refresh(): void {
-    this.#pdCache.refresh(this.#options.settings['resolved-ts.enable']);
+    this.#pdCache.refresh(this.#options.settings);
   }
 
   #askRoutinely(call: PdCall): number {

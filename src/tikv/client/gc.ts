@@ -7,7 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { resolvedBeforeGc, safePointBehindReaders } from '../txn/rules.ts';
-import { GC_LIFE_TIME, REFRESHED_GC_WAIT, SAFE_POINT_GOOD_FOR } from './limits.ts';
+import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { settleForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { recall, type Part } from './wait.ts';
@@ -31,9 +31,9 @@ export function* collectGarbage(
   // Before anybody has looked, there may be one.
   if (!resolvedBeforeGc(1, safePoint, calls.broken).holds)
     yield* everyRegion((region) => settleRegion(calls.anew(), region, safePoint));
-  // Reads that began without knowing of it have ended by then, or will ask.
-  const isRefreshed = (yield* recall()).heard.refreshedSince !== null;
-  yield { type: 'rest', ms: isRefreshed ? REFRESHED_GC_WAIT : 2 * SAFE_POINT_GOOD_FOR };
+  // Reads that began without knowing of it have ended by then, or will ask, even if both clocks drift by a tenth.
+  const { goodFor } = (yield* recall()).heard;
+  yield { type: 'rest', ms: Math.max(2 * SAFE_POINT_GOOD_FOR, Math.ceil(1.3 * goodFor)) };
   yield* calls.gcState({ type: 'advance-gc-safe-point', target: safePoint });
   let deleted = 0;
   yield* everyRegion(function* ({ startKey }) {

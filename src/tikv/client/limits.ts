@@ -22,10 +22,6 @@ export const ASYNC_COMMIT_SAFE_WINDOW = 2000;
 export const RESOLVE_LOCK_LITE_BELOW = 512;
 /** A read is good for so long after the client has heard of the safe point. (100,000) */
 export const SAFE_POINT_GOOD_FOR = 1000;
-/** While resolved-ts is on, it is good for this long, so that stale reads outlast a short loss of PD. */
-export const REFRESHED_SAFE_POINT_GOOD_FOR = 10_000;
-/** Garbage collection then waits this long before it deletes, which is enough even if both clocks drift by a tenth. */
-export const REFRESHED_GC_WAIT = 13_000;
 /** While resolved-ts is on, a client asks PD this often for a timestamp, the safe point and the stores. (2,000 and up) */
 export const REFRESH_EVERY = 1000;
 /** A client tells PD this often at which timestamp it still reads. Shorter transactions need not be known: garbage is kept

@@ -2,11 +2,11 @@
 // it refreshes them in the background, so that a stale read needs no trip to PD.
 // (client-go: oracle/oracles/pd.go updateTS, tikv/kv.go gcStateCache, internal/locate/store_cache.go)
 
-import { microsOf } from '../config.ts';
+import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdCall, PdResponse, StoreInfo } from '../pd/message.ts';
-import { REFRESH_EVERY, REFRESHED_SAFE_POINT_GOOD_FOR, SAFE_POINT_GOOD_FOR } from './limits.ts';
+import { REFRESH_EVERY, SAFE_POINT_GOOD_FOR } from './limits.ts';
 
 export const REFRESH_TIMER = 'pd-refresh';
 
@@ -20,11 +20,13 @@ export interface HeardFromPd {
   readonly stores: readonly StoreInfo[];
   /** Null while resolved-ts is off. */
   readonly refreshedSince: Micros | null;
+  /** For how many milliseconds a safe point from since then is good, so that stale reads outlast a short loss of PD. */
+  readonly goodFor: number;
 }
 
 /** For how many milliseconds no garbage collection can pass the safe point that the client has heard. */
-export const safePointGoodFor = ({ safePointAt, refreshedSince }: HeardFromPd): number =>
-  safePointAt >= (refreshedSince ?? Infinity) ? REFRESHED_SAFE_POINT_GOOD_FOR : SAFE_POINT_GOOD_FOR;
+export const safePointGoodFor = ({ safePointAt, refreshedSince, goodFor }: HeardFromPd): number =>
+  safePointAt >= (refreshedSince ?? Infinity) ? goodFor : SAFE_POINT_GOOD_FOR;
 
 export const NOTHING_HEARD: HeardFromPd = {
   timestamp: 0,
@@ -33,6 +35,7 @@ export const NOTHING_HEARD: HeardFromPd = {
   safePointAt: 0,
   stores: [],
   refreshedSince: null,
+  goodFor: SAFE_POINT_GOOD_FOR,
 };
 
 export class PdCache {
@@ -54,10 +57,12 @@ export class PdCache {
     this.#asked = saved?.asked ?? null;
   }
 
-  refresh(isOn: boolean): void {
+  refresh(settings: Settings): void {
+    const isOn = settings['resolved-ts.enable'];
     const { now } = this.#sink;
     const refreshedSince = isOn ? (this.heard.refreshedSince ?? now) : null;
-    this.heard = { ...this.heard, refreshedSince };
+    const goodFor = isOn ? settings['client.gc-state-cache-interval'] : SAFE_POINT_GOOD_FOR;
+    this.heard = { ...this.heard, refreshedSince, goodFor };
     if (!isOn) return;
     this.#ask({ type: 'tso', count: 1 });
     this.#ask({ type: 'get-all-stores' });

@@ -33,5 +33,6 @@ export function minResolvedTs(store: Store): number {
     .replicas()
     .filter(({ readProgress }) => readProgress.safeTs === 0)
     .flatMap(({ region }) => oldestStoredLock(store.data, region)?.startTs ?? []);
-  return Math.min(lowestSafeTs(store.replicas()), ...starts);
+  const lowest = lowestSafeTs(store.replicas().map(({ readProgress }) => readProgress.safeTs));
+  return Math.min(lowest, ...starts);
 }

@@ -5,7 +5,6 @@ import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
 import { boundOf, upperBoundOf } from '../raftstore/key-space.ts';
 import type { RequestContext } from '../raftstore/message.ts';
 import type { Admission } from '../raftstore/admission.ts';
-import type { PeerFsm } from '../raftstore/peer.ts';
 import { regionsOverlap } from '../raftstore/region.ts';
 import { obeys } from '../raftstore/safe-ts-rules.ts';
 import type { Store } from '../raftstore/store.ts';
@@ -32,12 +31,13 @@ export function admitStaleRead(
 }
 
 /** Replicas without a safe-ts do not count. The result is 0 if none has one. */
-export function lowestSafeTs(replicas: readonly PeerFsm[]): number {
-  const known = replicas.map(({ readProgress }) => readProgress.safeTs).filter((ts) => ts > 0);
+export function lowestSafeTs(all: readonly number[]): number {
+  const known = all.filter((ts) => ts > 0);
   return known.length === 0 ? 0 : Math.min(...known);
 }
 
 export function storeSafeTs(store: Store, { startKey, endKey }: StoreSafeTsRequest): number {
   const range = { startKey: boundOf('txn', startKey), endKey: upperBoundOf('txn', endKey) };
-  return lowestSafeTs(store.replicas().filter(({ region }) => regionsOverlap(region, range)));
+  const replicas = store.replicas().filter(({ region }) => regionsOverlap(region, range));
+  return lowestSafeTs(replicas.map(({ readProgress }) => readProgress.safeTs));
 }

@@ -11,7 +11,7 @@ const isTxnFile = '100 lacked';
 export const KV_MESSAGES = {
   Context: {
     regionId: '1 uint', regionEpoch: '2 RegionEpoch', peer: '3 Peer', term: '5 uint', isolationLevel: '7 IsolationLevel',
-    replicaRead: '12 bool', resolvedLocks: '13 ts[]', staleRead: '17 lacked', resourceGroupTag: '18 bytes',
+    replicaRead: '12 bool', resolvedLocks: '13 ts[]', staleRead: '17 bool', resourceGroupTag: '18 bytes',
     isRetryRequest: '20 bool', apiVersion: '21 APIVersion', committedLocks: '22 ts[]', keyspaceName: '31 string',
     keyspaceId: '32 uint', clusterId: '35 uint', keyspaceIdentity: '38 lacked',
   },
@@ -178,8 +178,8 @@ export const KV_MESSAGES = {
     epochNotMatch: '5 EpochNotMatch', serverIsBusy: '6 ServerIsBusy', staleCommand: '7 StaleCommand',
     storeNotMatch: '8 StoreNotMatch', raftEntryTooLarge: '9 RaftEntryTooLarge', maxTimestampNotSynced: '10 MaxTimestampNotSynced',
     readIndexNotReady: '11 ReadIndexNotReady', proposalInMergingMode: '12 ProposalInMergingMode',
-    regionNotInitialized: '14 RegionNotInitialized', diskFull: '15 DiskFull', recoveryInProgress: '16 RecoveryInProgress',
-    mismatchPeerId: '20 MismatchPeerId',
+    dataIsNotReady: '13 DataIsNotReady', regionNotInitialized: '14 RegionNotInitialized', diskFull: '15 DiskFull',
+    recoveryInProgress: '16 RecoveryInProgress', mismatchPeerId: '20 MismatchPeerId',
   },
   NotLeader: { regionId: '1 uint', leader: '2 Peer' },
   RegionNotFound: { regionId: '1 uint' },
@@ -192,6 +192,7 @@ export const KV_MESSAGES = {
   MaxTimestampNotSynced: {},
   ReadIndexNotReady: { reason: '1 string', regionId: '2 uint' },
   ProposalInMergingMode: { regionId: '1 uint' },
+  DataIsNotReady: { regionId: '1 uint', peerId: '2 uint', safeTs: '3 ts' },
   RegionNotInitialized: { regionId: '1 uint' },
   DiskFull: { storeId: '1 uint[]', reason: '2 string' },
   RecoveryInProgress: { regionId: '1 uint' },
