@@ -1,13 +1,14 @@
-// Checks the playground against TiKV's Go client: its field numbers, and the Go program and the script of playground.md.
-// It needs Go. `.ci/run` runs this.
+// Checks the playground against TiKV's Go client: its field numbers, the Go program and the script of playground.md, and
+// stale reads. It needs Go. `.ci/run` runs this.
 
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../scripts/house.mjs';
+import type { JournalRecord } from '../sim/record.ts';
 import { check, reportChecks } from './checks.ts';
 import { compareFields, readProtos } from './playground/field-numbers.ts';
 import { goClientModule } from './playground/go-client.ts';
@@ -21,6 +22,35 @@ const cwd = mkdtempSync(join(tmpdir(), 'loom-go-'));
 const go = (...args: string[]): string => execFileSync('go', args, { cwd, encoding: 'utf8' });
 const folderOf = (module: string): string => JSON.parse(go('mod', 'download', '-json', module)).Dir;
 const loom = [process.execPath, join(root, 'src/scripts/run-entry.mjs'), 'src/cli/loom.ts'];
+
+/** Replays a recording. Returns each step of its programs' gets, in which a follower goes by its store's name. */
+function readSteps(recording: string): string[] {
+  const args = [...loom.slice(1), 'run', recording, '--quiet', '--trace', 'journal'];
+  execFileSync(process.execPath, args, { cwd });
+  const steps: string[] = [];
+  let leader = '';
+  const note = (node: string, step: string) =>
+    steps.push(`${node === leader ? 'leader' : node} ${step}`);
+  for (const line of readFileSync(join(cwd, 'journal'), 'utf8').trimEnd().split('\n')) {
+    const { event, id } = JSON.parse(line) as JournalRecord;
+    if (event.type === 'raft/became-leader') leader = id.node;
+    else if (
+      event.type === 'client/outside-sent' &&
+      event.rpc === 'KvGet' &&
+      'context' in event.message
+    )
+      note(event.to, `is asked: ${event.message.context.read}`);
+    else if (event.type === 'raftstore/read-served' && event.path === 'stale')
+      note(id.node, 'reads alone');
+    else if (event.type === 'client/outside-answered' && event.answer.type === 'txn-response') {
+      const { result } = event.answer;
+      if (!result.ok) note(event.from, `refuses: ${result.error.type}`);
+      else if (result.response.type === 'get')
+        note(event.from, `answers: ${result.response.value}`);
+    }
+  }
+  return steps;
+}
 
 try {
   await check('every field number agrees with kvproto and etcd', () => {
@@ -49,6 +79,33 @@ try {
     console.log(printed);
     assert.match(printed, /merge.*\n[^]*kill pd\d/);
   });
+
+  await check(
+    'a follower serves the Go client’s stale read, and a newer one falls back to the leader',
+    async () => {
+      copyFileSync(join(root, 'src/testing/playground/stale-reads.go'), join(cwd, 'main.go'));
+      go('build', '-mod=mod', '-o', 'stale-reads', '.');
+      const flags = ['--no-page', '--set', 'network.zones=3', '--save', 'run.json'];
+      let printed = '';
+      await withPlayground(loom, { cwd, flags }, (address) => {
+        printed = execFileSync(join(cwd, 'stale-reads'), [address], {
+          encoding: 'utf8',
+          timeout: 200_000,
+        });
+      });
+      const follower = /^near (s\d): old new$/m.exec(printed)?.[1];
+      assert(follower !== undefined, printed);
+      assert.deepEqual(readSteps('run.json'), [
+        `${follower} is asked: stale`,
+        `${follower} reads alone`,
+        `${follower} answers: old`,
+        `${follower} is asked: stale`,
+        `${follower} refuses: DataIsNotReady`,
+        'leader is asked: lease',
+        'leader answers: new',
+      ]);
+    },
+  );
 } finally {
   rmSync(cwd, { recursive: true, force: true });
 }
