@@ -7,6 +7,7 @@ import { countCalls } from '../../testing/count-calls.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { storeNode } from '../../tikv/ids.ts';
+import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest } from '../../tikv/raftstore/message.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import { Judged } from '../judged.ts';
@@ -103,10 +104,18 @@ const lock = (keys: string[]): Request => ({
   waitTimeoutMs: null,
 });
 
-const commit = (keys: string[]): Request => ({ type: 'commit', keys, startTs: 10, commitTs: 20 });
+/** No safe-ts gets this far before the commit. */
+const COMMIT_TS = composeTs(60_000, 0);
+
+const commit = (keys: string[]): Request => ({
+  type: 'commit',
+  keys,
+  startTs: 10,
+  commitTs: COMMIT_TS,
+});
 
 const READ = {
-  version: 30,
+  version: COMMIT_TS + 10,
   isolation: 'SI',
   resolvedLocks: [],
   committedLocks: [],
@@ -135,7 +144,7 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
     commit(keys),
     { type: 'batch-get', ...READ, keys },
     { type: 'scan', ...READ, ...rangeOf(keys), limit: keys.length, reverse: false, keyOnly: false },
-    { type: 'gc', safePoint: 30, keys: null, scanKey: null },
+    { type: 'gc', safePoint: COMMIT_TS + 10, keys: null, scanKey: null },
   ],
   'a transaction in many requests, whose keys are deleted range by range': (keys) => [
     ...inBatches(keys, 20).map(prewrite),

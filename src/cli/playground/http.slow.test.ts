@@ -189,6 +189,8 @@ test('a lock holds back the resolved timestamp only of the stores with its Regio
     settings: { 'replication.max-replicas': 1, 'schedule.region-schedule-limit': 0 },
   });
   for (const line of ['wait 10s', 'split m --txn', 'join s4', 'wait 3s']) await run(line);
+  // This tells PD that the client is transactional.
+  await client.timestamp();
   const { regionId, peer } = (await client.route('txn', 'z')).context;
   await run(`operator add transfer-peer ${regionId} ${peer!.storeId} 4`);
   await run('wait 10s');
