@@ -100,11 +100,11 @@ test('a stale read is dragged toward now, and tried again behind a cut', async (
   await page.mouse.move(1430, 500, { steps: 6 });
   await page.mouse.up();
   await expect(verdictOf(page)).toHaveText(/S1 answered after 324\sms, including a trip to PD/);
-  await page.getByRole('slider', { name: 'Link works' }).click();
+  await page.locator('button.zone-delay').click();
   await expect(verdictOf(page)).toHaveText(/^S3 was not ready\. After 1\.5\ss, c2 .*still/);
   await read.press('Home');
   await expect(verdictOf(page)).toHaveText(alone);
-  await expect(page.locator('.cluster-picture')).toContainText('ann = 100');
+  await expect(page.locator('.cluster-picture')).toContainText('100, after 2 ms');
 });
 
 test('an open question hides the verdict and the handles', async ({ page }) => {

@@ -134,6 +134,8 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     now: held?.startedAt ?? now,
     read,
     showsTimes,
+    /** An open question hides the safe timestamps, unless its step points at them. */
+    marksSafe: ask.highlight.includes('mark:safe'),
     times: timesOf(reads, (read ?? reads.at(-1))?.client),
     keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
       keyOf(world, key, held),

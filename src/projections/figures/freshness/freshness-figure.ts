@@ -82,7 +82,8 @@ function verdictOn(facts: FreshnessFacts): Verdict {
 }
 
 function textOf(facts: FreshnessFacts, isSecret: boolean): string[] {
-  const { now, keys, replicas, read } = facts;
+  const { now, keys, read } = facts;
+  const replicas = isSecret && !facts.marksSafe ? [] : facts.replicas;
   if (facts.showsTimes) return facts.times.map((each) => textOfParts(timeLine(each)));
   const ofKeys = keys.map(({ name: key, versions, lockedFrom }) =>
     paragraph([

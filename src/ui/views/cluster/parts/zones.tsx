@@ -102,10 +102,10 @@ function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
   const places = [`zones:${a}-${b}`, `zones:${b}-${a}`];
   const handle = useScene(tryShown)?.handles.find(({ on }) => places.includes(on ?? ''));
-  if (!a || !b || isDetached || !(hasTools || mayCut || handle)) return <p {...look} />;
   const button = { ...look, 'aria-label': look.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
+  if (!a || !b || isDetached || !(hasTools || mayCut)) return <p {...look} />;
   return (
     <Menu opener={<button type="button" {...button} />}>
       <Items a={a} b={b} onlyCuts={!hasTools} />

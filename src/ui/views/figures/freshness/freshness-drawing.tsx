@@ -90,7 +90,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     const safe: Bar = {
       key: 'safe',
       from: -Infinity,
-      to: safeUntil ?? -Infinity,
+      to: safeUntil === null || (isSecret && !facts.marksSafe) ? -Infinity : safeUntil,
       hue: 'commit',
       look: 'soft',
       labels: hasWords
@@ -131,7 +131,8 @@ function Past(props: Props): ReactNode {
   const held = handles.find(({ place }) => place === 'read');
   const switches = handles.filter((each) => each !== held);
   const agos = held?.values.map((value) => Number(value) || 0);
-  const reach = Math.max(6, ...(agos ?? [(now - (read?.moment ?? now)) / SECOND]));
+  const moments = read ? [read.moment] : facts.replicas.map(({ safeUntil }) => safeUntil);
+  const reach = Math.max(6, ...(agos ?? moments.map((at) => (now - (at ?? now)) / SECOND)));
   const step = 2 * Math.ceil(reach / 8);
   const steps = Math.ceil(reach / step);
   const rows = [...keyRows(props), ...replicaRows(props)];

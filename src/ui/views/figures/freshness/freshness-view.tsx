@@ -13,6 +13,8 @@ import { useTriedRun } from '../use-figure.ts';
 import { FreshnessDrawing } from './freshness-drawing.tsx';
 
 const LOWEST = { cluster: 262, lanes: 232, replica: 30 };
+/** The cluster moves down into the figure's own top margin. */
+const MARGIN = 10;
 
 export function FreshnessView(props: ViewProps): ReactNode {
   const { width, height, phone } = props;
@@ -27,7 +29,15 @@ export function FreshnessView(props: ViewProps): ReactNode {
     <>
       {top > 0 && (
         <DetachedContext value={tried ?? null}>
-          <ClusterPicture {...lesson} width={width} height={top} region={null} marksNews={false} />
+          <div style={{ position: 'relative', top: px(MARGIN) }}>
+            <ClusterPicture
+              {...lesson}
+              width={width}
+              height={top}
+              region={null}
+              marksNews={false}
+            />
+          </div>
         </DetachedContext>
       )}
       <div style={{ position: 'absolute', top: px(top) }}>
