@@ -12,14 +12,14 @@ import { runLostMajority } from '../storm/lost-majority.ts';
 import { shrink } from '../storm/shrink.ts';
 import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
 import { STORES_IN_TURN } from '../storm/storm-profiles.ts';
-import { whyHarmless } from '../storm/storm-rules.ts';
+import { SAFE_TS_MIXES, whyHarmless } from '../storm/storm-rules.ts';
 import type { StormResult } from '../storm/storm-run.ts';
-import { drawMix, type Mix } from '../storm/swarm-mix.ts';
+import { drawMix, staleReadMix, type Mix } from '../storm/swarm-mix.ts';
 import { runSwarm } from '../storm/swarm-storm.ts';
 
 export interface StormJob {
   readonly seed: number;
-  readonly profile: StormPlan['profile'] | 'swarm' | 'lost-majority';
+  readonly profile: StormPlan['profile'] | 'swarm' | 'stale-reads' | 'lost-majority';
   /** What the command line sets, in place of what a mix draws or a profile assumes. */
   readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
@@ -35,11 +35,17 @@ interface RuleJob {
 /** With a rule off, most storms may fail, so each gets a few seconds. `loom shrink` can take it further. */
 const SHRINK_RECORDS = 2_000_000;
 
-export const mixOf = ({ seed, given }: StormJob): Mix => ({ ...drawMix(seed), ...given });
+export const isMixed = (profile: StormJob['profile']): profile is 'swarm' | 'stale-reads' =>
+  profile === 'swarm' || profile === 'stale-reads';
+
+export function mixOf({ seed, profile, given, broken }: StormJob): Mix {
+  const [aimed = drawMix] = broken.flatMap((name) => SAFE_TS_MIXES[name] ?? []);
+  return { ...(profile === 'stale-reads' ? staleReadMix : aimed)(seed), ...given };
+}
 
 function play(job: StormJob): Promise<StormResult> {
   const { seed, profile, given, broken } = job;
-  if (profile === 'swarm') return runSwarm(seed, mixOf(job), broken);
+  if (isMixed(profile)) return runSwarm(seed, mixOf(job), broken);
   if (profile === 'lost-majority') return runLostMajority({ seed, stores: given.stores, broken });
   const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
   return runStorm({ seed, profile, broken, seconds: 60, clients: 3, stores, ...given });
@@ -52,7 +58,7 @@ async function storm(
   const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
   // A harm with a known cause is not what failed a mixed storm.
-  const isCause = harm !== null && (profile !== 'swarm' || harm.harm.knownCause === null);
+  const isCause = harm !== null && (!isMixed(profile) || harm.harm.knownCause === null);
   const reproduction = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
   return { ...result, reproduction };
 }

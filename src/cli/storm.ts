@@ -18,7 +18,7 @@ import { mixText } from '../storm/swarm-mix.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { mixOf, type StormJob } from './storm-jobs.ts';
+import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';
 import { inOrder, jobCount } from './threads.ts';
 
 export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
@@ -34,6 +34,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
                  readers: transactions stay open through long outages, while garbage is collected
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
+                 stale-reads: a mix with resolved-ts on, whose stale reads must agree with the final history
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a safety check fails;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
@@ -48,6 +49,7 @@ const KINDS = [
   'splits',
   'readers',
   'lost-majority',
+  'stale-reads',
   'each',
   'swarm',
 ] as const;
@@ -158,7 +160,7 @@ export async function runStorms(args: string[]): Promise<number> {
   for await (const [job, result] of inOrder('storm', seeds, jobs, threads)) {
     const { seed, profile } = job;
     const { breaches, recording, counts, reproduction } = result;
-    if (profile === 'swarm') say(`seed ${seed}: ${mixText(mixOf(job))}`);
+    if (isMixed(profile)) say(`seed ${seed}: ${mixText(mixOf(job))}`);
     for (const name of Object.keys(totals) as (keyof StormCounts)[]) totals[name] += counts[name];
     for (const cause of KNOWN_CAUSES) if (counts[cause] > 0) say(`  known cause: ${cause}`);
     if (breaches.length === 0 && !options['save-all']) continue;

@@ -7,6 +7,7 @@ import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
+import type { SafeTsRule } from '../tikv/raftstore/safe-ts-rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { runLostMajority } from './lost-majority.ts';
 import type { Twist } from './lost-majority-twists.ts';
@@ -24,6 +25,7 @@ import {
   pdGroupMix,
   recoveryMix,
   replacementMix,
+  safeTsMix,
   tightRulesMix,
 } from './swarm-mix.ts';
 import { runSwarmOnce } from './swarm-storm.ts';
@@ -84,6 +86,21 @@ export const whyHarmless = (rule: string): string | null =>
     ? t('It is a decoy, which only looks dangerous.')
     : (HARMLESS_ALONE[rule]?.() ?? null);
 
+/** No storm reaches these rules by chance, because resolved-ts is off by default. */
+export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
+  'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
+  'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
+  'resolved-ts/confirm-leader': safeTsMix('cut-off-leaders', 'campaigns'),
+  'resolved-ts/scan-before-resolving': safeTsMix('transfers', 'slow-disks', 'campaigns'),
+  'resolved-ts/stop-at-locks': safeTsMix('late-calls'),
+  'resolved-ts/freeze-source': safeTsMix('merges', 'transfers', 'slow-disks'),
+  'resolved-ts/wait-for-index': safeTsMix('slow-disks'),
+  'resolved-ts/merge-takes-minimum': safeTsMix('merges'),
+  'resolved-ts/pause-for-snapshot': safeTsMix('short-logs', 'cut-links', 'slow-disks'),
+  'resolved-ts/forget-lost-indexes': safeTsMix('lost-majority', 'slow-disks', 'late-raft'),
+  'resolved-ts/read-within-safe-ts': safeTsMix('stale-reads', 'cut-links'),
+} satisfies Record<SafeTsRule, () => Mix>;
+
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
@@ -99,7 +116,7 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
   [PD_GROUP_RULES, pdGroupMix],
 ];
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
-  MIXES.find(([rules]) => rules.includes(rule))?.[1];
+  SAFE_TS_MIXES[rule] ?? MIXES.find(([rules]) => rules.includes(rule))?.[1];
 
 /** A later rule that repairs the same harm in storms, so that it has to be off too. */
 const COVERED_BY: Readonly<Partial<Record<string, string>>> = {

@@ -87,6 +87,10 @@ export class StormCounts {
   undetermined = 0;
   lateTimeoutNow = 0;
   missingLock = 0;
+  /** Stale reads that followers or learners served alone, that a leader did, and that needed a lease or a majority. */
+  staleAtFollowers = 0;
+  staleAtLeader = 0;
+  staleFellBack = 0;
 }
 
 /** How long the cluster may take to recover after the faults have ended. */

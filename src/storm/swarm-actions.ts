@@ -124,6 +124,10 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     return hold(pick(rng, rare.length > 0 ? rare : RAFT_KINDS), pick(rng, [store, null]));
   },
   'late-pd': ({ rng }) => hold(pick(rng, PD_KINDS), null),
+  'late-rounds': ({ rng, store }) =>
+    hold(pick(rng, ['check-leader', 'check-leader-response']), pick(rng, [store, null])),
+  'switched-rounds': ({ rng }) =>
+    luck(rng, 400_000) ? [[switchResolvedTs(false)], [switchResolvedTs(true)]] : NOTHING,
   'slow-disks': ({ world, rng, store }) =>
     disk(
       luck(rng, 800_000) ? store : somePd({ world, rng }),
@@ -138,7 +142,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
   'clock-jumps': jump,
   // A lease counts on followers that wait out their election timeout.
   campaigns: (context) =>
-    context.has('lease-reads')
+    usesLeases(context.has)
       ? NOTHING
       : [[{ type: 'campaign', node: storeNode(memberOf(context)), region: context.region }]],
   transfers(context) {
@@ -239,6 +243,15 @@ const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf
 const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
 
+/** A leader serves a stale read above its safe-ts from its lease. */
+const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
+
+export const switchResolvedTs = (value: boolean): Command => ({
+  type: 'config-set',
+  name: 'resolved-ts.enable',
+  value,
+});
+
 const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
 
 const pd = (request: PdCommand): Blow => [[{ type: 'pd', request }]];
@@ -272,7 +285,7 @@ function evictedStore({ rng, store }: FaultContext): Blow {
 /** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
 function jump({ world, rng, has, store, client }: FaultContext): Blow {
   const member = somePd({ world, rng });
-  const node = pick(rng, [member, member, client, ...(has('lease-reads') ? [] : [store])]);
+  const node = pick(rng, [member, member, client, ...(usesLeases(has) ? [] : [store])]);
   const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
   const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: 0 }]];
@@ -280,6 +293,18 @@ function jump({ world, rng, has, store, client }: FaultContext): Blow {
 
 export const zoneOf = (store: StoreId): StoreLabel[] => [
   { key: 'zone', value: `z${1 + (store % 3)}` },
+];
+
+/** Spreads the clients over the stores' zones, of which the first two are close and the third is far from both. */
+export const spreadOut = ({ clients }: World): Command[] => [
+  ...Object.keys(clients).map((node, i): Command => ({ type: 'label', node, labels: zoneOf(i) })),
+  ...['z1', 'z2', 'z3'].flatMap((a, i, zones) =>
+    zones.slice(i).map((b): Command => {
+      // With `short-logs`, a round trip longer than the compaction tick would keep a leader compacting forever.
+      const latency = a === b ? 2000 : b === 'z3' ? 32_000 : 10_000;
+      return { type: 'distance', a, b, timing: { latency, jitter: latency / 4 } };
+    }),
+  ),
 ];
 
 export function joining(world: World): Command {

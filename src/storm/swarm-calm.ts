@@ -77,7 +77,7 @@ export async function makeProgressPossible(storm: Storm, lasting: Lasting): Prom
 const askPd = ({ conductor }: Storm, request: PdCommand) => conductor.give({ type: 'pd', request });
 
 /** Waits until nothing is stuck, and fails the storm if that takes too long. */
-async function demand(storm: Storm, stuck: () => readonly Breach[]): Promise<void> {
+export async function demand(storm: Storm, stuck: () => readonly Breach[]): Promise<void> {
   if (storm.breaches.length > 0) return;
   const late = await storm.settle('', () => stuck().length === 0);
   if (late !== null) storm.breaches.push(...stuck().map((text) => text + late));

@@ -18,7 +18,7 @@ interface Ingredient {
   /** It was added after tests had pinned their seeds, so only later seeds draw it. */
   readonly late?: true;
   /** It makes sense only in a storm that has drawn this one. */
-  readonly needs?: 'pd-group' | 'merges';
+  readonly needs?: 'pd-group' | 'merges' | 'resolved-ts';
 }
 
 /** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
@@ -27,6 +27,7 @@ const LAST_PINNED_SEED = 100;
 const [T, G, P, R] = CHAPTERS;
 
 const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
+const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
 
 /** What clients do. */
 const WORK = {
@@ -36,6 +37,8 @@ const WORK = {
   '1pc': { in: [T] },
   pessimistic: { in: [T, G] },
   'follower-reads': { in: [T, R] },
+  // The other storms may force elections and move the stores' clocks, which a lease does not survive.
+  'stale-reads': { ...OF_RESOLVED_TS, percent: 90 },
   'old-reads': { in: [G] },
   'long-transactions': { in: [G] },
   gc: { in: [G] },
@@ -59,6 +62,8 @@ const ACTIONS = {
   'late-calls': { in: [T, G] },
   'late-raft': { in: [R] },
   'late-pd': { in: [P] },
+  'late-rounds': OF_RESOLVED_TS,
+  'switched-rounds': { ...OF_RESOLVED_TS, percent: 25 },
   'slow-disks': { in: [R] },
   'full-disks': { in: [] },
   'slow-stores': { in: [], percent: 20, late: true },
@@ -89,6 +94,7 @@ const TACTICS = {
   'lost-majority': { in: [], percent: 15, late: true },
   'lasting-full-disk': { in: [], percent: 10, late: true },
   'replaced-stores': { in: [], percent: 12, late: true, needs: 'merges' },
+  zones: OF_RESOLVED_TS,
   'hounded-retries': { in: [T] },
   'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
@@ -123,6 +129,13 @@ const SETTINGS = {
   'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
   'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
   'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
+  // Its rounds would change the journal of every known seed, so only a mix that asks for it has it.
+  'resolved-ts': { in: [], percent: 0, settings: { 'resolved-ts.enable': true } },
+  'quick-rounds': {
+    ...OF_RESOLVED_TS,
+    percent: 60,
+    settings: { 'resolved-ts.advance-ts-interval': 250 },
+  },
   'no-balancing': {
     in: [T, G, P],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
@@ -157,12 +170,14 @@ export interface Mix {
   readonly drawn: readonly IngredientName[];
 }
 
-export function drawMix(seed: number): Mix {
+/** `fixed` says which ingredients the mix has or lacks, whatever its seed. */
+export function drawMix(seed: number, fixed: Partial<Record<IngredientName, boolean>> = {}): Mix {
   const rng = newRng(seed, 'mix');
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
   const isDrawn = (name: IngredientName): boolean => {
     const { in: chapters, percent, late, needs } = INGREDIENTS[name];
+    if (fixed[name] !== undefined) return fixed[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
@@ -196,6 +211,26 @@ export const settingsOf = ({ drawn }: Mix): SettingChanges =>
 // Untranslated: only `loom storm` prints this.
 export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
+
+/** Any mix, with resolved-ts and some kind of transaction. Nobody would clear a lock on the unlocked key. */
+export const staleReadMix = (seed: number): Mix =>
+  drawMix(seed, {
+    'resolved-ts': true,
+    'unlocked-keys': false,
+    [pick(newRng(seed, 'commits'), ['2pc', 'async', '1pc'])]: true,
+  });
+
+/** Frequent rounds and every kind of commit meet only these ingredients. */
+export const safeTsMix =
+  (...more: IngredientName[]) =>
+  (): Mix => ({
+    chapter: T,
+    stores: 3,
+    clients: 3,
+    seconds: 12,
+    pace: 600_000,
+    drawn: ['2pc', 'async', '1pc', 'resolved-ts', 'quick-rounds', 'no-balancing', ...more],
+  });
 
 /** A storm about nothing but PD's leadership. Odd seeds have a lease that outlasts an election. */
 export const pdGroupMix = (seed: number): Mix => ({

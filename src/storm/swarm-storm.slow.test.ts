@@ -3,11 +3,13 @@
 
 import { expect, test } from 'vitest';
 import { stormWithout } from './storm-rules.ts';
-import { drawMix, INGREDIENT_NAMES, type IngredientName } from './swarm-mix.ts';
+import { drawMix, INGREDIENT_NAMES, staleReadMix, type IngredientName } from './swarm-mix.ts';
 import { runSwarm, swarmBreach } from './swarm-storm.ts';
 
 test('every ingredient is drawn by some storms and left out by others', () => {
-  const mixes = Array.from({ length: 200 }, (_, i) => drawMix(i + 1));
+  const mixes = Array.from({ length: 200 }, (_, i) =>
+    (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
+  );
   for (const name of INGREDIENT_NAMES) {
     const count = mixes.filter(({ drawn }) => drawn.includes(name)).length;
     expect(count, name).toBeGreaterThan(0);

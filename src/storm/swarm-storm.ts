@@ -21,7 +21,7 @@ import {
 } from './storm-run.ts';
 import { Strikes, type Step } from './storm-strikes.ts';
 import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from './nemesis.ts';
-import { BLOWS, forceRetry, zoneOf, type FaultContext } from './swarm-actions.ts';
+import { BLOWS, forceRetry, spreadOut, zoneOf, type FaultContext } from './swarm-actions.ts';
 import { ALMOST_FULL, comeToRest, makeProgressPossible } from './swarm-calm.ts';
 import {
   actionsOf,
@@ -37,6 +37,7 @@ import { Comebacks } from './swarm-pd-group.ts';
 import { Disaster } from './swarm-recovery.ts';
 import { Replacement } from './swarm-replacement.ts';
 import { Shrinks } from './swarm-shrinks.ts';
+import { StaleReads } from './swarm-stale-reads.ts';
 
 /** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
 const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
@@ -125,6 +126,8 @@ class SwarmStorm implements StormKind {
   readonly #replacement: Replacement | null;
   /** Null unless the storm drew `lasting-full-disk`. */
   readonly #full: NodeId | null;
+  /** Null unless the storm has `resolved-ts`. */
+  readonly #staleReads: StaleReads | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -154,6 +157,7 @@ class SwarmStorm implements StormKind {
     this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
+    this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
     this.#full = this.#has('lasting-full-disk') ? full : null;
     // The profile `elections` is the one whose reads go to replicas too.
@@ -184,6 +188,7 @@ class SwarmStorm implements StormKind {
       this.#tellers?.note(record);
       this.#merges?.note(record);
       this.#disaster?.note(record);
+      this.#staleReads?.note(record);
       const wrong = this.#replicaReads.find(record);
       if (wrong !== null) this.#misrouted.push(wrong);
     }
@@ -200,6 +205,7 @@ class SwarmStorm implements StormKind {
     const shrinks = this.#shrinks;
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
+    if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
     if (this.#rawClients.length > 0 && luck(rng, 80_000) && openOperations(world).length < OPEN_MAX)
       await conductor.give(request(this.#raw, world, this.#rawClients));
     const reached = await strikes.advance(
@@ -270,7 +276,9 @@ class SwarmStorm implements StormKind {
   async #begin(storm: Storm): Promise<void> {
     const { conductor } = storm;
     await conductor.advance(2_000_000);
-    if (this.#has('placement-rules'))
+    if (this.#has('zones'))
+      for (const command of spreadOut(storm.world)) await conductor.give(command);
+    if (this.#has('placement-rules') || this.#has('zones'))
       for (let store = 1; store <= this.#mix.stores; store++)
         await conductor.give({
           type: 'pd',
@@ -367,6 +375,7 @@ class SwarmStorm implements StormKind {
     return [
       ...(audit?.breaches ?? []),
       ...((await this.#tellers?.afterwards(storm)) ?? []),
+      ...((await this.#staleReads?.afterwards(storm)) ?? []),
       ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
     ];
   }

@@ -94,15 +94,15 @@ export function holdingOf(
   { regions, keys }: AppliedOrder,
   { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
 ): Holding | null {
-  const told = keys.replicas.get(node)?.get(region);
+  const range = keys.replicas.get(node)?.get(region);
   const firsts = regions.get(region);
-  if (told === undefined || firsts === undefined) return null;
+  if (range === undefined || firsts === undefined) return null;
   const { base, records, shapes, mergedAt } = firsts;
   const upTo = records[Math.max(0, applied - base)];
   if (upTo === undefined) return null;
-  // A replica reports a split or a merge only once it is on disk, but answers for the new range at once.
-  const range = shapes.findLast(({ index }) => index <= applied)?.region ?? told;
-  return { range, upTo, isBehind: mergedAt !== null || upTo !== records.at(-1) };
+  // A replica that has applied a split answers for its old range until the split is on disk.
+  const isOutdated = range.epoch.version < (shapes.at(-1)?.region.epoch.version ?? 0);
+  return { range, upTo, isBehind: isOutdated || mergedAt !== null || upTo !== records.at(-1) };
 }
 
 /** Takes any record but `raftstore/applied`. Returns the losses that it causes. */

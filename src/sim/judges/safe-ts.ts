@@ -73,7 +73,8 @@ export function safeTsComplete(): Judge {
         case 'raftstore/snapshot-installed': {
           const claim = claims.get(replica);
           const held = past.holding(region, id.node, event.index);
-          return claim && held ? missingCommit({ ...claim, held }, past, relocked) : null;
+          if (claim === undefined || held === null) return null;
+          return missingCommit({ ...claim, held: { ...held, range: event.to } }, past, relocked);
         }
         case 'mvcc/lock-written':
           if (past.txns.torn.has(tsOf(event.startTs)) && past.isFirst(region, id.node))
