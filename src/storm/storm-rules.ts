@@ -73,6 +73,8 @@ const SHOWN_BY_SCRIPTS = [
   'client/commit-record-decides',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
+  'resolved-ts/freeze-source',
+  'resolved-ts/forget-lost-indexes',
   'txn/max-ts-synced',
 ];
 
@@ -90,8 +92,14 @@ export const whyHarmless = (rule: string): string | null =>
 export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
-  'resolved-ts/confirm-leader': safeTsMix('cut-off-leaders', 'campaigns'),
-  'resolved-ts/scan-before-resolving': safeTsMix('transfers', 'slow-disks', 'campaigns'),
+  'resolved-ts/confirm-leader': safeTsMix('cut-off-leaders', 'no-check-quorum', 'short-timeout'),
+  'resolved-ts/scan-before-resolving': safeTsMix(
+    'campaigns',
+    'no-prevote',
+    'slow-disks',
+    'late-raft',
+    'store-crashes',
+  ),
   'resolved-ts/stop-at-locks': safeTsMix('late-calls'),
   'resolved-ts/freeze-source': safeTsMix('merges', 'transfers', 'slow-disks'),
   'resolved-ts/wait-for-index': safeTsMix('slow-disks'),

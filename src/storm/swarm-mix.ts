@@ -121,6 +121,8 @@ const SETTINGS = {
   'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
   'batch-append': { in: [], late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
   'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
+  // Leases are then unsafe, so no storm draws this by chance.
+  'no-check-quorum': { in: [], percent: 0, settings: { 'raftstore.check-quorum': false } },
   // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
   'coarse-timestamps': {
     in: [T],

@@ -15,7 +15,7 @@ import { demand } from './swarm-calm.ts';
 
 const OPEN_READS_MAX = 6;
 /** From a moment that no replica has reached, to one that garbage collection may have passed. */
-const AGES_MS = [0, 500, 2000, 4000, 4000, 8000, 30_000];
+const AGES_MS = [0, 500, 2000, 3000, 5000, 8000, 30_000];
 
 export class StaleReads {
   readonly #rng: Rng;
@@ -54,7 +54,7 @@ export class StaleReads {
     const read = {
       type: 'stale',
       store: luck(rng, 600_000) ? store : null,
-      agoMs: at === null ? between(rng, 0, pick(rng, AGES_MS)) : 0,
+      agoMs: at === null ? pick(rng, AGES_MS) : 0,
       isBound: at === null && luck(rng, 500_000),
     } as const;
     return { type: 'read', keys, at, read };

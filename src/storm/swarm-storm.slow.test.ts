@@ -2,7 +2,7 @@
 // then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
 
 import { expect, test } from 'vitest';
-import { stormWithout } from './storm-rules.ts';
+import { SAFE_TS_MIXES, stormWithout } from './storm-rules.ts';
 import { drawMix, INGREDIENT_NAMES, staleReadMix, type IngredientName } from './swarm-mix.ts';
 import { runSwarm, swarmBreach } from './swarm-storm.ts';
 
@@ -10,6 +10,7 @@ test('every ingredient is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
+  mixes.push(...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []));
   for (const name of INGREDIENT_NAMES) {
     const count = mixes.filter(({ drawn }) => drawn.includes(name)).length;
     expect(count, name).toBeGreaterThan(0);

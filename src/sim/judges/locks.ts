@@ -83,7 +83,7 @@ const LOCKS_MAX = 1000;
 
 /** There is no time limit, because an orphaned lock stays until another transaction meets it. */
 export function noOrphanLock(): Judge {
-  /** How often a transaction has learned that the lock on a key may go. */
+  /** How often an operation has learned that the lock on a key may go. Many stale reads can share one timestamp. */
   const settled = new Map<string, number>();
   return judgeOf({
     id: 'inv:M13',
@@ -95,7 +95,7 @@ export function noOrphanLock(): Judge {
       const { keys, txns } = past.txns;
       if (event.type === 'client/lock-settled') {
         if (event.status !== 'committed' && event.status !== 'rolled-back') return null;
-        const lock = `${event.startTs} ${event.lockTs} ${key}`;
+        const lock = `${event.op} ${event.startTs} ${event.lockTs} ${key}`;
         const times = (settled.get(lock) ?? 0) + 1;
         settled.set(lock, times);
         for (const oldest of settled.size > LOCKS_MAX ? settled.keys() : []) {
