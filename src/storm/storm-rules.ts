@@ -92,7 +92,15 @@ export const whyHarmless = (rule: string): string | null =>
 export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
-  'resolved-ts/confirm-leader': safeTsMix('cut-off-leaders', 'no-check-quorum', 'short-timeout'),
+  'resolved-ts/confirm-leader': safeTsMix(
+    'cut-off-leaders',
+    'no-check-quorum',
+    'short-timeout',
+    'campaigns',
+    'no-prevote',
+    'long-transactions',
+    'splits',
+  ),
   'resolved-ts/scan-before-resolving': safeTsMix(
     'campaigns',
     'no-prevote',
