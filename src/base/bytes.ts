@@ -101,3 +101,6 @@ export const isInRange = (key: Bytes, range: BytesRange): boolean =>
 
 /** A copy with memory of its own. V8 compares a slice of a longer string much more slowly, and keeps that string alive. */
 export const detached = (bytes: Bytes): Bytes => [bytes.slice(0, 1), bytes.slice(1)].join('');
+
+/** The order of keys on a disk. Unlike `localeCompare`, it is the same everywhere. */
+export const compareBytes = (a: Bytes, b: Bytes): number => (a < b ? -1 : a > b ? 1 : 0);

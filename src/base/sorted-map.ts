@@ -2,10 +2,10 @@
 // sorted-btree package.
 
 import BTreeModule from 'sorted-btree';
+import { compareBytes } from './bytes.ts';
 
 // The package is CommonJS, so its class is the default export in one loader and a field of that export in another.
 const BTree = (BTreeModule as unknown as { default?: typeof BTreeModule }).default ?? BTreeModule;
-const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
 export class SortedMap<V> {
   readonly #tree: BTreeModule<string, V>;
@@ -15,7 +15,7 @@ export class SortedMap<V> {
   }
 
   static of<V>(entries: Iterable<readonly [string, V]> = []): SortedMap<V> {
-    const tree = new BTree<string, V>(undefined, compare);
+    const tree = new BTree<string, V>(undefined, compareBytes);
     for (const [key, value] of entries) tree.set(key, value);
     return new SortedMap(tree);
   }

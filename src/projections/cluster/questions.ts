@@ -183,3 +183,7 @@ export function leaseOf(world: World, { store, role, lease }: Replica, now: Micr
   const until = instantOn(world, store, lease.until);
   return { state: lease.state === 'valid' && until <= now ? 'expired' : lease.state, from, until };
 }
+
+/** The stores whose replicas this leader is catching up with a snapshot. */
+export const snapshotReceivers = ({ progress }: Replica): NodeId[] =>
+  progress.filter(({ state }) => state === 'snapshot').map(({ store }) => store);

@@ -1,7 +1,7 @@
 // The Regions as a map of the keyspace: in the order of their keys, who holds each, and which of them ask for attention.
 // Everything is derived on the spot; only what follows from a Region's description alone is kept beside it.
 
-import type { Bytes } from '../../base/bytes.ts';
+import { compareBytes, type Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
@@ -78,8 +78,7 @@ export function mapRegions(world: StableWorld): readonly MappedRegion[] {
   return map;
 }
 
-const byStartKey = (a: Region, b: Region): number =>
-  a.startKey < b.startKey ? -1 : a.startKey > b.startKey ? 1 : 0;
+const byStartKey = (a: Region, b: Region): number => compareBytes(a.startKey, b.startKey);
 
 /** Of Regions in the order of their keys, the one that holds this encoded key; null: none does. */
 export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId | null {

@@ -1,7 +1,7 @@
 // One replica's part of an inspected disk: its vote, its log and its rows, what of them is not synced yet, and which
 // entry wrote which row. It is plain data without words, small enough to cross a thread in every frame.
 
-import type { Bytes } from '../../base/bytes.ts';
+import { compareBytes, type Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { InspectedDisk } from '../../sim/disk-inspector.ts';
 import { bytesOn, type DiskImage } from '../../tikv/disk.ts';
@@ -178,7 +178,7 @@ function rowsOf(disk: InspectedDisk, cf: Cf, region: Region): Omit<DiskRow, 'ent
   const removed = [...durable].map(
     ([key, value]) => ({ key, value, durability: 'removed' }) as const,
   );
-  return [...written, ...removed].toSorted((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
+  return [...written, ...removed].toSorted((a, b) => compareBytes(a.key, b.key));
 }
 
 /** The newest applied change of each row, by its family and key. A deletion has no value. */

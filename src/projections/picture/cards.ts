@@ -8,6 +8,7 @@ import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Bounds } from '../../tikv/raftstore/region.ts';
 import {
+  snapshotReceivers,
   heartbeatDue,
   isAlive,
   leaderOf,
@@ -275,9 +276,7 @@ function faceOf(
   const isGone = world.nodes[store]?.status === 'destroyed';
   const status = replicaStatus(replica, isUp);
   const group = replicasOf(world, region);
-  const sender = leadersOf(world, region).find(({ progress }) =>
-    progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
-  );
+  const sender = leadersOf(world, region).find((each) => snapshotReceivers(each).includes(store));
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { isAlive, leaderOf, replicasOf } from '../../cluster/questions.ts';
+import { snapshotReceivers, isAlive, leaderOf, replicasOf } from '../../cluster/questions.ts';
 import { canTalk } from '../../cluster/reach.ts';
 import { nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
@@ -19,9 +19,7 @@ export function exchangeOf(world: World, region: RegionId): Exchange | null {
     isAlive(world, to) && canTalk(world, from, to);
   const leader = leaderOf(world, region);
   if (leader) {
-    const to = leader.progress.flatMap(({ state, store }) =>
-      state === 'snapshot' && reaches(leader.store, store) ? store : [],
-    );
+    const to = snapshotReceivers(leader).filter((store) => reaches(leader.store, store));
     return to.length === 0 ? null : { kind: 'snapshot', from: leader.store, to };
   }
   for (const { store: from, campaign } of replicasOf(world, region)) {

@@ -60,7 +60,8 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
     case 'write':
       return [t('Write')];
     case 'commit':
-      if (stage.to === null && !attempt.isCommitted) return [t('Commit: in progress'), t('Commit')];
+      if (stage.to === null && !attempt.isCommitted)
+        return [t('Commit: in progress'), t('Commit\nin progress'), t('Commit')];
       if (values === '' || !attempt.isCommitted) return [t('Commit')];
       // The values would tell what becomes of a lock that is left.
       if (round.keys.length > 1 && round.keys.some(({ locks }) => locks.at(-1)?.to === null))
@@ -78,20 +79,40 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
     case null:
       return null;
     case 'deadlock':
-      return [t('Lock {keys}: refused', { keys }), t('Refused')];
+      return [
+        t('Lock {keys}: refused', { keys }),
+        t('Lock {keys}\nrefused', { keys }),
+        t('Refused'),
+      ];
     case 'late':
-      return [t('Commit refused: timestamp too early'), t('Commit refused'), t('Refused')];
+      return [
+        t('Commit refused: timestamp too early'),
+        t('Commit refused\ntimestamp too early'),
+        t('Commit refused'),
+        t('Refused'),
+      ];
     case 'silence':
       if (stage.does === 'commit')
-        return [t('Commit: no answer'), t('No answer (context: from a store)')];
-      return [t('Tries again and again: no answer'), t('No answer (context: from a store)')];
+        return [
+          t('Commit: no answer'),
+          t('Commit\nno answer'),
+          t('No answer (context: from a store)'),
+        ];
+      return [
+        t('Tries again and again: no answer'),
+        t('Tries again and again\nno answer'),
+        t('No answer (context: from a store)'),
+      ];
     case 'refused': {
       if (conflict === null) return [t('Fails')];
       const key = shown(conflict.key);
-      const reason = conflict.hasChanged
-        ? t('Check fails: {key} has changed', { key })
-        : t('Check fails: {key} is locked', { key });
-      return [reason, t('Check fails'), t('Fails')];
+      const reasons = conflict.hasChanged
+        ? [
+            t('Check fails: {key} has changed', { key }),
+            t('Check fails\n{key} has changed', { key }),
+          ]
+        : [t('Check fails: {key} is locked', { key }), t('Check fails\n{key} is locked', { key })];
+      return [...reasons, t('Check fails'), t('Fails')];
     }
   }
 }
@@ -100,14 +121,17 @@ function askWords({ keys: [primary = ''], answer }: Stage): string[] {
   const key = shown(primary);
   const short = [
     t('Ask the primary: {key}', { key }),
+    t('Ask the primary\n{key}', { key }),
     t('Ask\nprimary'),
     t('Ask {key}', { key }),
     t('Ask (context: the primary)'),
   ];
   if (answer === null || answer === 'unlocked') return short;
-  if (answer === 'committed') return [t('Ask {key}: committed', { key }), ...short];
-  if (answer === 'rolled-back') return [t('Ask {key}: rolled back', { key }), ...short];
-  return [t('Ask {key}: still running', { key }), ...short];
+  if (answer === 'committed')
+    return [t('Ask {key}: committed', { key }), t('Ask {key}\ncommitted', { key }), ...short];
+  if (answer === 'rolled-back')
+    return [t('Ask {key}: rolled back', { key }), t('Ask {key}\nrolled back', { key }), ...short];
+  return [t('Ask {key}: still running', { key }), t('Ask {key}\nstill running', { key }), ...short];
 }
 
 function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): string[] {

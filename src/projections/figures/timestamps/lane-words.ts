@@ -93,6 +93,18 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
   return [t('writes {pair}', { pair: words }), ...terse];
 }
 
+/** The wordings that have the outcome on a line of its own, for a bar with room for two lines. */
+export function twoLineWords({ kind, state, pair, request, missed }: Deed): string[] {
+  const operation = requestWords(request);
+  if (state === 'failed') return [t('{operation}\nfailed', { operation })];
+  if (state === 'unknown') return [t('{operation}\nunknown', { operation })];
+  if (kind === 'timestamp' || (kind === 'write' && pair !== null)) return [];
+  if (state === 'open') return [t('{operation}\nno answer', { operation })];
+  if (kind !== 'read' || pair === null) return [];
+  if (missed !== null) return [t('reads {pair}\nold data', { pair: pairWords(pair) })];
+  return pair.value === null ? [t('reads {key}\nno value', { key: shown(pair.key) })] : [];
+}
+
 export function deedHue({ kind, state, missed }: Deed): Hue {
   if (missed !== null || state === 'failed') return 'fault';
   if (state !== 'ok' || kind === 'timestamp') return 'lock';

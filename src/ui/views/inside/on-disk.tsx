@@ -1,7 +1,7 @@
 // A replica's disk: its log, its three column families, and the lines from an entry to the rows that it wrote.
 
 import { useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
-import type { Bytes } from '../../../base/bytes.ts';
+import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { InsideRow } from '../../../projections/inside/inside-rows.ts';
 import {
@@ -22,9 +22,6 @@ import { drawLinks, revealLinked, revealRow } from './links.ts';
 
 /** An entry by its index, or a row by its id. */
 type Picked = number | string | null;
-
-const byStoredKey = ({ stored: [a] }: InsideRow, { stored: [b] }: InsideRow): number =>
-  Number(a > b) - Number(a < b);
 
 interface Props {
   readonly inside: Inside;
@@ -53,7 +50,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const drawn = families.map((family) => ({
     ...family,
     rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows].toSorted(
-      byStoredKey,
+      (a, b) => compareBytes(a.stored[0], b.stored[0]),
     ),
   }));
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';

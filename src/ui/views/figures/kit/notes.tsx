@@ -43,9 +43,6 @@ export const sizesOf = (narrow: boolean, isMarked = false): number[] => [
   leastType(narrow),
 ];
 
-/** What follows a colon goes on a line of its own. */
-export const stacked = (text: string): string => text.replace(/: |：/, '\n');
-
 const weightOf = ({ hue, isMarked }: Voice): 400 | 600 | 700 =>
   isMarked ? 700 : hue === undefined || hue === 'cloth' ? 400 : 600;
 

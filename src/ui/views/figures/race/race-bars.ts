@@ -18,7 +18,6 @@ import {
 import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { uncovered, type Bar, type Stretch } from '../kit/lanes-layout.ts';
-import { stacked } from '../kit/notes.tsx';
 
 type IsMarked = (ref: string) => boolean;
 
@@ -114,7 +113,7 @@ export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMark
         key: `${i}-${k}`,
         ...spanOf(stage, round),
         ...lookOf(stage, attempt, refs.some(isMarked)),
-        labels: stageWords(stage, attempt, round).flatMap((text) => [text, stacked(text)]),
+        labels: stageWords(stage, attempt, round),
         ...(refs.length > 0 && { refs }),
         isMarked: refs.some(isMarked),
       };

@@ -3,6 +3,7 @@
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Deed } from '../../../../projections/figures/timestamps/deeds.ts';
 import {
+  twoLineWords,
   deedHue,
   deedWords,
   instantWords,
@@ -31,7 +32,7 @@ import {
   type LanesLayout,
 } from '../kit/lanes-layout.ts';
 import type { Named } from '../kit/name-card.tsx';
-import { stacked, type Note, type Wish } from '../kit/notes.tsx';
+import type { Note, Wish } from '../kit/notes.tsx';
 import type { Look } from '../kit/sheet.tsx';
 
 export interface LanesAsk extends DrawingProps<TimestampsFacts> {
@@ -142,9 +143,10 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
         to: Math.min(deed.to, next?.from ?? Infinity),
         hue: isPast ? 'cloth' : deedHue(deed),
         look: deed.state === 'ok' && deed.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
-        labels: deedWords(deed, ask.narrow).flatMap((text) =>
-          isMarked && ask.pitch >= 56 ? [stacked(text), text] : text,
-        ),
+        labels: [
+          ...(isMarked && ask.pitch >= 56 ? twoLineWords(deed) : []),
+          ...deedWords(deed, ask.narrow),
+        ],
         refs,
         isMarked,
       },
