@@ -18,12 +18,11 @@ import {
 } from '../src/testing/fixtures/class.ts';
 import { OWN_EXPERIMENT } from '../src/testing/fixtures/own-experiment.ts';
 import { examplesOf } from '../src/testing/manual.ts';
-import { axeFindings } from './support/screen-page.ts';
-import { shootThemes, takesShots } from './support/shots.ts';
 import { openDoor } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
+import { look } from './support/screen-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -40,19 +39,6 @@ async function download(page: Page, name: string): Promise<Buffer> {
   const saving = page.waitForEvent('download');
   await button(page, name).click();
   return readFileSync(await (await saving).path());
-}
-
-async function look(page: Page, name: string): Promise<void> {
-  expect(await axeFindings(page)).toEqual([]);
-  if (!takesShots) return;
-  for (const [width, height] of [
-    [1280, 720],
-    [390, 844],
-    [1440, 900],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await shootThemes(page, `${name}-${width}`);
-  }
 }
 
 async function solveTwoLeaders(within: Page | FrameLocator): Promise<void> {

@@ -12,6 +12,7 @@ import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
+import { addFiles, fileOf } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -41,18 +42,13 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
 
   await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Gradebook/ }).click();
-  const file = (name: string, text: string) => ({
-    name,
-    mimeType: 'text/plain',
-    buffer: Buffer.from(text),
-  });
   await page
     .locator('input[type=file]')
-    .setInputFiles(file('week.yaml', writeAssignmentText(week)));
+    .setInputFiles(fileOf('week.yaml', writeAssignmentText(week)));
   await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
   await page
     .locator('input[type=file]')
-    .setInputFiles([file('a.json', work), file('b.json', work.replace('<b>Zoë 李', '=1+1'))]);
+    .setInputFiles([fileOf('a.json', work), fileOf('b.json', work.replace('<b>Zoë 李', '=1+1'))]);
   await expect(page.getByRole('heading', { name: 'One thing needs a look.' })).toBeVisible();
   await expect(
     page.getByRole('row', { name: /^<b>Zoë 李 solved, 2 actions missing 50% 1 solved$/ }),
@@ -132,20 +128,12 @@ test('equal runs are marked in both rows, and open from the cell and the button'
   const [, student] = await generateClass(week, { size: 2, every: 1 });
   const work = Buffer.from(student?.file?.bytes ?? []).toString();
   const begun = { 'lesson:who-can-win': { kind: 'lesson', answers: {} } } as const;
-  const add = (files: Record<string, string>) =>
-    page.locator('input[type=file]').setInputFiles(
-      Object.entries(files).map(([name, text]) => ({
-        name,
-        mimeType: 'text/plain',
-        buffer: Buffer.from(text),
-      })),
-    );
   await page.goto('/?host=one&storage=memory');
   await openDoor(page, 'teachers');
   await button(/^Gradebook/).click();
-  await add({ 'week.yaml': writeAssignmentText(week) });
+  await addFiles(page, { 'week.yaml': writeAssignmentText(week) });
   await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
-  await add({
+  await addFiles(page, {
     '1.json': work.replace('<b>', 'Chloe Dubois'),
     '2.json': work.replace('<b>', 'Hugo Martin'),
     '3.txt': linkOf({ assignment: week.id, by: 'Bo Sato', tasks: begun }),
@@ -192,14 +180,6 @@ test('one drop takes an assignment, its homework and a single challenge, and los
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });
-  const add = (texts: Record<string, string>) =>
-    page.locator('input[type=file]').setInputFiles(
-      Object.entries(texts).map(([name, text]) => ({
-        name,
-        mimeType: 'text/plain',
-        buffer: Buffer.from(text),
-      })),
-    );
   const week = assignmentWith([{ lesson: 'two-stores' }], { title: 'Week 1' });
   const tasks = { 'lesson:two-stores': { kind: 'lesson', answers: { 'one-dies': 'no' } } } as const;
   const handIns = {
@@ -209,9 +189,9 @@ test('one drop takes an assignment, its homework and a single challenge, and los
   };
   await page.goto('/?teachers=hand-ins&host=one&storage=memory');
   await expect(page).toHaveTitle('Gradebook · Loom');
-  await add({ 'bad.yaml': 'format: loom-assignment/1' });
+  await addFiles(page, { 'bad.yaml': 'format: loom-assignment/1' });
   await expect(page.getByText('bad.yaml: Line 1')).toBeVisible();
-  await add({ ...handIns, 'week.yaml': writeAssignmentText(week) });
+  await addFiles(page, { ...handIns, 'week.yaml': writeAssignmentText(week) });
   await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();
   await expect(page.getByText('a hand-in for the assignment week-9')).toBeVisible();
   await shootThemes(page, 'gradebook-mixed');
@@ -222,10 +202,10 @@ test('one drop takes an assignment, its homework and a single challenge, and los
 
   // The address keeps the choice, although the browser now has an assignment.
   await page.reload();
-  await add(handIns);
+  await addFiles(page, handIns);
   expect(await savedTable(page)).toBe(table);
   // A later file does not replace the assignment.
-  await add({ 'week.yaml': writeAssignmentText({ ...week, title: 'Easier' }) });
+  await addFiles(page, { 'week.yaml': writeAssignmentText({ ...week, title: 'Easier' }) });
   await expect(page.getByText('1 of 4 runs solved')).toBeVisible();
   await page.getByLabel('Assignment').selectOption('Week 1');
   await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();

@@ -4,9 +4,10 @@ import { readFileSync } from 'node:fs';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import { assignmentWith, linkOf } from '../src/testing/fixtures/class.ts';
 import { chooseWith } from './support/files.ts';
-import { axeFindings } from './support/screen-page.ts';
-import { shootThemes, takesShots } from './support/shots.ts';
+import { takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { fileOf } from './support/live-page.ts';
+import { look } from './support/screen-page.ts';
 
 const week = assignmentWith([{ rule: 'vote' }]);
 const ROSTER = [
@@ -15,25 +16,6 @@ const ROSTER = [
   'Site Ops,Bo,Kim,s1@example.org,,',
   'Data Tools,Cy,Wu,s2@example.org,,-',
 ].join('\n');
-
-const fileOf = (name: string, text: string) => ({
-  name,
-  mimeType: 'text/plain',
-  buffer: Buffer.from(text),
-});
-
-async function look(page: Page, name: string): Promise<void> {
-  expect(await axeFindings(page)).toEqual([]);
-  if (!takesShots) return;
-  for (const [width, height] of [
-    [390, 844],
-    [1280, 720],
-    [1440, 900],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await shootThemes(page, `${name}-${width}`);
-  }
-}
 
 test.beforeEach(async ({ page }) => {
   test.slow(takesShots);

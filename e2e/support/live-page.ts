@@ -130,3 +130,15 @@ export async function diskDigests(page: Page): Promise<Record<string, string>> {
     stored.map(([name, image]) => [name, imageDigest(image as unknown as DiskImage)]),
   );
 }
+
+/** Chooses files, given by their names, in the page's file input. */
+export const addFiles = (page: Page, files: Record<string, string>): Promise<void> =>
+  page
+    .locator('input[type=file]')
+    .setInputFiles(Object.entries(files).map(([name, text]) => fileOf(name, text)));
+
+export const fileOf = (name: string, content: string | Uint8Array) => ({
+  name,
+  mimeType: 'text/plain',
+  buffer: Buffer.from(content),
+});

@@ -7,7 +7,7 @@ import type Axe from 'axe-core';
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { JournalRecord } from '../../src/sim/record.ts';
 import { frames } from './live-page.ts';
-import { shootThemes } from './shots.ts';
+import { takesShots, shootThemes } from './shots.ts';
 
 export interface StillPicture {
   readonly records: readonly JournalRecord[];
@@ -145,3 +145,17 @@ const scan = (part: Locator): Promise<string[]> =>
     for (const animation of document.getAnimations()) animation.finish();
     return [...first, ...second.map((finding) => `in the other theme, ${finding}`)];
   });
+
+/** Checks the page for accessibility, and shoots it at three sizes. */
+export async function look(page: Page, name: string): Promise<void> {
+  expect(await axeFindings(page)).toEqual([]);
+  if (!takesShots) return;
+  for (const [width, height] of [
+    [390, 844],
+    [1280, 720],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await shootThemes(page, `${name}-${width}`);
+  }
+}

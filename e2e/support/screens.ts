@@ -8,7 +8,7 @@ import { played, S1_LEADS } from '../../src/testing/fixtures/odds-runs.ts';
 import { FIGURE_NAMES } from '../../src/projections/views/names.ts';
 import { openBench, SLOW_WRITE, splits } from './bench-runs.ts';
 import { menuEntry, nodeOf } from './bench.ts';
-import { openStopped } from './live-page.ts';
+import { fileOf, openStopped } from './live-page.ts';
 
 export interface Reader {
   readonly page: Page;
@@ -103,13 +103,9 @@ const WEEK = assignmentWith(
 );
 
 const addFiles = (page: Page, files: readonly { name: string; bytes: Uint8Array }[]) =>
-  page.locator('input[type=file]').setInputFiles(
-    files.map(({ name, bytes }) => ({
-      name,
-      mimeType: 'text/plain',
-      buffer: Buffer.from(bytes),
-    })),
-  );
+  page
+    .locator('input[type=file]')
+    .setInputFiles(files.map(({ name, bytes }) => fileOf(name, bytes)));
 
 const HOMEWORK: readonly State[] = [
   {

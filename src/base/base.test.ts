@@ -137,7 +137,6 @@ test('a sorted map walks both ways and its snapshots stand still', () => {
   expect([...before.range()].map(([key]) => key)).toEqual(['a', 'b', 'c', 'd']);
   expect([...map.range('b', 'd')].map(([key]) => key)).toEqual(['b', 'bb', 'c']);
   expect([...map.reverseRange('b', 'd')].map(([key]) => key)).toEqual(['c', 'bb', 'b']);
-  expect(map.seek('bc')).toEqual(['c', 3]);
   expect(map.deleteRange('b', 'c')).toBe(2);
   expect(map.size).toBe(2);
 });

@@ -43,8 +43,8 @@ export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
   }
 }
 
-/** This unwinds the descent, and never leaves this file. */
-class Refused extends Error {
+/** This unwinds a descent through an expression. Whoever began the descent catches it. */
+export class Refused extends Error {
   readonly problem: ExpressionProblem;
 
   constructor({ from, to }: Place, mistake: Mistake) {

@@ -4,9 +4,9 @@
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
 import type { AnswerPlace, Mistake, RuleType } from './expression-mistake.ts';
-import { parseExpression } from './expression-parser.ts';
+import { Refused, parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
-import type { Expression, ExpressionProblem, Place, Value, Vocabulary } from './expression.ts';
+import type { Expression, ExpressionProblem, Value, Vocabulary } from './expression.ts';
 import { narrowed } from './full-width.ts';
 
 export type FactValue = number | boolean | string | null;
@@ -40,10 +40,10 @@ export function compileRule(text: string, types: FactTypes): Compiled {
     const { expression } = parsed;
     const type = typeOf(expression, types);
     if (type !== 'boolean')
-      throw new Mistyped(expression, { type: 'not-an-answer', place: 'rule', found: type });
+      throw new Refused(expression, { type: 'not-an-answer', place: 'rule', found: type });
     return { ok: true, rule: { text, expression } };
   } catch (thrown) {
-    if (thrown instanceof Mistyped) return { ok: false, problem: thrown.problem };
+    if (thrown instanceof Refused) return { ok: false, problem: thrown.problem };
     throw thrown;
   }
 }
@@ -115,16 +115,6 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
   return null;
 }
 
-/** This unwinds the check, and never leaves this file. */
-class Mistyped extends Error {
-  readonly problem: ExpressionProblem;
-
-  constructor({ from, to }: Place, mistake: Mistake) {
-    super(mistake.type);
-    this.problem = { from, to, mistake };
-  }
-}
-
 const isNumeric = (type: RuleType): boolean => type === 'number' || type === 'number or null';
 
 function typeOf(node: Expression, types: FactTypes): RuleType {
@@ -147,13 +137,13 @@ function typeOf(node: Expression, types: FactTypes): RuleType {
     case 'method': {
       const [wanted] = node.args;
       if (node.of.type !== 'list' || wanted === undefined || wanted.type === 'arrow')
-        throw new Mistyped(node, NOT_FLAT);
+        throw new Refused(node, NOT_FLAT);
       const type = typeOf(wanted, types);
       for (const item of node.of.items) commonType(node, typeOf(item, types), type);
       return 'boolean';
     }
     default:
-      throw new Mistyped(node, NOT_FLAT);
+      throw new Refused(node, NOT_FLAT);
   }
 }
 
@@ -186,25 +176,25 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
 /** A fact that may be null can stand for "is not null", as in `lockStart && lockStart == myStart`. */
 function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boolean' {
   if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
-  throw new Mistyped(node, { type: 'not-an-answer', place, found: type });
+  throw new Refused(node, { type: 'not-an-answer', place, found: type });
 }
 
 /** Here a number counts as true unless it is 0 or null, as in `!votedFor`. */
 function asCondition(node: Expression, types: FactTypes, place: AnswerPlace): 'boolean' {
   const type = typeOf(node, types);
   if (type === 'boolean' || isNumeric(type)) return 'boolean';
-  throw new Mistyped(node, { type: 'not-an-answer', place, found: type });
+  throw new Refused(node, { type: 'not-an-answer', place, found: type });
 }
 
 function asNumber(node: Expression, types: FactTypes, operator: string): RuleType {
   const type = typeOf(node, types);
   if (isNumeric(type)) return type;
   const isChain = node.type === 'binary' && /[<>]/.test(node.operator);
-  throw new Mistyped(node, { type: 'not-numeric', operator, found: type, isChain });
+  throw new Refused(node, { type: 'not-numeric', operator, found: type, isChain });
 }
 
 function commonType(node: Expression, a: RuleType, b: RuleType): RuleType {
   if (a === b) return a;
   if ([a, b].every((type) => type === 'null' || isNumeric(type))) return 'number or null';
-  throw new Mistyped(node, { type: 'mixed-types', left: a, right: b });
+  throw new Refused(node, { type: 'mixed-types', left: a, right: b });
 }

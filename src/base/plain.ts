@@ -61,3 +61,6 @@ export function equalPlain(a: unknown, b: unknown): boolean {
       equalPlain((a as Record<string, unknown>)[key], (b as Record<string, unknown>)[key]),
   );
 }
+
+export const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
+  typeof data === 'object' && data !== null && !Array.isArray(data);

@@ -28,10 +28,6 @@ export class SortedMap<V> {
     return this.#tree.get(key);
   }
 
-  has(key: string): boolean {
-    return this.#tree.has(key);
-  }
-
   set(key: string, value: V): void {
     this.#tree.set(key, value);
   }
@@ -67,12 +63,6 @@ export class SortedMap<V> {
       if (pair[0] < from) return;
       yield [pair[0], pair[1]];
     }
-  }
-
-  /** The first entry at or after `key`. */
-  seek(key: string): [string, V] | undefined {
-    for (const pair of this.#tree.entries(key)) return [pair[0], pair[1]];
-    return undefined;
   }
 
   /** Takes out `from` ≤ key < `to` (null: no end); returns how many went. */

@@ -14,17 +14,12 @@ import { equalRuns, listCsv, listedName, listedNote } from '../grading/hand-in-l
 import { handInQuery, writeHandIn, type HandIn } from '../grading/hand-in.ts';
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import { readScene } from '../scenes/scene-reader.ts';
-import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { challengesNamed, entriesOf, graded, markerOf } from '../testing/fixtures/graded.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const BUILD = __BUILD_ID__;
-const sceneOf = (source: SceneSource): Scene => {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
-};
 const scene = sceneOf(twoLeaders);
 
 /** A learner's run: these lines, and what the page would then hand in. */

@@ -2,12 +2,10 @@ import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/cluster/questions.ts';
 import { whoCanWin } from '../lessons/scenes/who-can-win.ts';
 import { handoutOf } from '../scenes/handout.ts';
-import { readScene } from '../scenes/scene-reader.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 test('a handout has the narration, the cluster at each question, and the right answer', async () => {
-  const read = readScene(whoCanWin);
-  if (!read.ok) throw new Error(read.problem.message);
-  const made = await handoutOf(read.scene);
+  const made = await handoutOf(sceneOf(whoCanWin));
   if (!made.ok) throw new Error(made.reason);
   const [, next] = made.handout.questions;
   expect(next?.narration).toEqual(['S1 has lost power. S3 missed the last write, joe = 30.']);
@@ -26,9 +24,9 @@ test('a handout’s trace is of the newest operation before the question', async
     { id: 'second', ask, do: 'put bob 5', until: 'op(2).ended', say: 'So is this.' },
   ];
   const { format, id, title, minutes, seed, cluster } = whoCanWin;
-  const read = readScene({ format, id, title, minutes, seed, cluster, picture: 'trace', script });
-  if (!read.ok) throw new Error(read.problem.message);
-  const made = await handoutOf(read.scene);
+  const made = await handoutOf(
+    sceneOf({ format, id, title, minutes, seed, cluster, picture: 'trace', script }),
+  );
   if (!made.ok) throw new Error(made.reason);
   expect(made.handout.questions[0]?.trace).toMatchObject({ op: 1, end: 'ended' });
 });

@@ -8,8 +8,8 @@ import { stopWrites } from '../lessons/challenges/stop-writes.ts';
 import { writeHandIn } from '../grading/hand-in.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import { readScene } from '../scenes/scene-reader.ts';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-lab-'));
 const file = (name: string) => join(folder, name);
@@ -312,9 +312,7 @@ test('an oversized file is refused', async () => {
 });
 
 test('a folder of hand-ins becomes a table', async () => {
-  const read = readScene(stopWrites);
-  if (!read.ok) throw new Error(read.problem.message);
-  const { lab: played } = await playScene(read.scene);
+  const { lab: played } = await playScene(sceneOf(stopWrites));
   for (const line of stopWrites.challenge?.solution[0] ?? []) await played.run(line);
   const recording = played.conductor.recording();
   const moment = { recording, hash: played.hash(), build: __BUILD_ID__ };

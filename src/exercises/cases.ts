@@ -48,12 +48,7 @@ const sorted = new WeakMap<Exercise, Sorted>();
 function sortedCases(exercise: Exercise): Sorted {
   const known = sorted.get(exercise);
   if (known !== undefined) return known;
-  const distance = (facts: Facts): number =>
-    exercise.facts.reduce((sum, { name }) => {
-      const a = facts[name];
-      const b = exercise.example[name];
-      return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
-    }, 0);
+  const distance = (facts: Facts): number => distanceBetween(exercise, facts, exercise.example);
   const all = combinations(exercise, exercise.facts)
     .map((facts) => ({ facts, far: distance(facts) }))
     .toSorted((a, b) => a.far - b.far)
@@ -183,3 +178,11 @@ export function mistakeAt(exercise: Exercise, facts: Facts): Mistake | null {
     return mistakes[mistakeIn(exercise.facts, outcomes, facts) ?? -1] ?? null;
   return mistakes.find(({ when }) => ruleSays(ownRule(exercise, when), facts)) ?? null;
 }
+
+/** Numbers count by their difference, and any other fact that differs counts as 1. */
+export const distanceBetween = (exercise: Exercise, one: Facts, other: Facts): number =>
+  exercise.facts.reduce((sum, { name }) => {
+    const a = one[name];
+    const b = other[name];
+    return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
+  }, 0);

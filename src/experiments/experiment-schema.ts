@@ -16,9 +16,7 @@ import {
 import { STEPS_MAX } from '../scenes/scene-reader.ts';
 import { EXPERIMENT_FORMAT } from './experiment.ts';
 import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
-
-const isRecord = (given: unknown): boolean =>
-  typeof given === 'object' && given !== null && !Array.isArray(given);
+import { isRecord } from '../base/plain.ts';
 
 /** Rewrites a short form as the long one before the schema sees it. */
 const after = <Schema extends v.GenericSchema>(

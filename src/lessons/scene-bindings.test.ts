@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { CHALLENGES, SCENES } from './catalogue.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Scene } from '../scenes/scene-format.ts';
-import { readScene, writeScene } from '../scenes/scene-reader.ts';
+import { writeScene } from '../scenes/scene-reader.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const source = (...binds: Record<string, string>[]) => ({
   format: 'loom/1',
@@ -14,12 +14,6 @@ const source = (...binds: Record<string, string>[]) => ({
   start: 'empty',
   script: binds.map((bind, i) => ({ id: `s${i}`, bind, say: 'Done.' })),
 });
-
-function sceneOf(data: unknown): Scene {
-  const read = readScene(data);
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
-}
 
 const boundBy = async (json: string) => (await playScene(sceneOf(JSON.parse(json)))).steps.at(-1);
 

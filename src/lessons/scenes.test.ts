@@ -4,25 +4,18 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { Scene, SceneSource } from '../scenes/scene-format.ts';
-import { readScene } from '../scenes/scene-reader.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
-import { problemWords } from '../lab/syntax/field-path.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
 import { mainText } from '../language/authored.ts';
 import { SCENES, SCRIPTED } from './catalogue.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),
 ) as Golden;
-
-function read(source: SceneSource): Scene {
-  const answer = readScene(source);
-  if (!answer.ok) throw new Error(problemWords(answer.problem, source));
-  return answer.scene;
-}
 
 /** A question stands beside the picture before its step. The step's own texts stand beside the picture after it. */
 async function playAndRead(scene: Scene) {
@@ -51,7 +44,7 @@ async function playAndRead(scene: Scene) {
 test.each(SCRIPTED.map((source) => [source.id, source] as const))(
   '%s comes about, to its golden values',
   async (_, source) => {
-    const scene = read(source);
+    const scene = sceneOf(source);
     const { played, contradictions } = await playAndRead(scene);
     expect(contradictions).toEqual([]);
     const failed = played.steps.flatMap((step) => (step.ok ? [] : [failureWords(step)]));
@@ -73,7 +66,7 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
   (_, source) => {
     expect(source.script.length).toBeGreaterThanOrEqual(4);
     expect(source.script.length).toBeLessThanOrEqual(8);
-    for (const { id, say } of read(source).script) {
+    for (const { id, say } of sceneOf(source).script) {
       expect(mainText(say).split(/\s+/).length, id).toBeLessThanOrEqual(40);
       // Numbers of a run are bound: a literal term or index would be wrong with the next engine.
       expect(mainText(say), id).not.toMatch(/(term|entry|index|timestamp) \d/);
@@ -83,5 +76,5 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
 );
 
 test('each linked term is explained in the sense that its sentence means', () => {
-  expect(SCRIPTED.map(read).flatMap(misreadTerms)).toEqual([]);
+  expect(SCRIPTED.map(sceneOf).flatMap(misreadTerms)).toEqual([]);
 });

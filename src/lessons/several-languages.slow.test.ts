@@ -24,7 +24,6 @@ import { inLanguage, retyped, trimmed } from '../language/authored.ts';
 import { ENGLISH, setLanguage, type Language } from '../language/translate.ts';
 import { forStudents } from '../scenes/for-students.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { Scene } from '../scenes/scene-format.ts';
 import { readSceneLink, sceneFragment } from '../scenes/scene-link.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
 import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
@@ -37,6 +36,7 @@ import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExperiment } from './experiments/all.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 /** It translates only two messages and the texts of two built-ins. */
 const CHINESE: Language = {
@@ -112,12 +112,6 @@ const EXERCISE = {
     { title: 'Idle', script: [{ caption: { en: 'Wait', zh: '等待\nkill s1' } }, 'wait 1s'] },
   ],
 };
-
-function sceneOf(data: unknown): Scene {
-  const read = readScene(data);
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
-}
 
 const weekOf = () =>
   assignmentWith(

@@ -10,7 +10,8 @@ import { playScene } from './play-scene.ts';
 import { refereeIn } from './referee.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
 import { readScene } from './scene-reader.ts';
-import type { ChallengeSource, Scene, SceneSource } from './scene-format.ts';
+import type { ChallengeSource, SceneSource } from './scene-format.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const READY = { id: 'ready', until: "leader('r1') != null && quiet()", say: 'Ready.' } as const;
 const SOURCE: SceneSource = {
@@ -34,12 +35,6 @@ const SOURCE: SceneSource = {
     solution: [['put a 1', 'wait 1s']],
   },
 };
-
-function sceneOf(source: SceneSource): Scene {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
-}
 
 test('a goal for the end counts only while it holds', async () => {
   const says = (await checkScene(sceneOf(SOURCE))).map((finding) => finding.says);

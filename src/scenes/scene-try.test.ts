@@ -9,6 +9,7 @@ import { readScene, writeScene } from './scene-reader.ts';
 import { playMoves, tryOf, withMove } from './scene-try.ts';
 import { markedText, sayText } from './scene-words.ts';
 import { startTry } from './try-player.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 const WAIT = { name: '$wait', values: [1, 1.2, 1.8], start: 1.2, label: '{{$wait}} s' };
 const REPLAYS: TrySource = {
@@ -39,9 +40,7 @@ const source = (last: Partial<StepSource>): SceneSource => ({
 });
 
 function read(last: Partial<StepSource>): Scene {
-  const answer = readScene(source(last));
-  if (!answer.ok) throw new Error(answer.problem.message);
-  return answer.scene;
+  return sceneOf(source(last));
 }
 
 test('a move from the checkpoint gives the journal of a run from the start', async () => {

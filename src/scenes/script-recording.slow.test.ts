@@ -1,11 +1,9 @@
 // Each hash here was printed by the release of its edition, which also wrote testing/testdata/d10de5c5. Never regenerate them.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Lab } from '../lab/lab.ts';
-import { readRecording } from '../lab/recording/recording-format.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import { replay } from '../sim/replay.ts';
+import type { Lab } from '../lab/lab.ts';
 import { recordingOfScript } from './script-recording.ts';
+import { labOfRecording } from '../testing/harness/lab-of.ts';
 
 const released = (name: string): string =>
   readFileSync(new URL(`../testing/testdata/d10de5c5/${name}`, import.meta.url), 'utf8');
@@ -14,15 +12,6 @@ async function recorded(script: string) {
   const made = await recordingOfScript(script);
   if (!made.ok) throw new Error(made.reason);
   return made;
-}
-
-async function replayed(text: string): Promise<Lab> {
-  const read = readRecording(text);
-  if (!read.ok) throw new Error(read.reason);
-  const lab = new Lab({ loom: 'test', build: '' });
-  const onRecords: Lab['take'] = (records) => lab.take(records);
-  lab.attach(await replay(read.recording, { hosts: memoryHosts(), onRecords }));
-  return lab;
 }
 
 const REPLICA_READ = 'seed 5\nwait 3s\nbegin\nget ann --path replica --store s2\nwait 1s';
@@ -48,14 +37,14 @@ test('edition 2 deletes a merge source that the survivor holds in full, and the 
   const deleted = "seen('raftstore/peer-destroyed', e => e.node == 's2' && e.region == 1001)";
   const script = released('deleted-source.loom');
 
-  const then = await replayed(released('deleted-source.json'));
+  const then = await labOfRecording(released('deleted-source.json'));
   expect(then.hash()).toBe(HASH);
   expect(then.evaluate(deleted)).toMatchObject({ value: true });
   expect(reads(then)).toMatchObject([{ value: null }, { value: null }, { value: '9' }]);
   const named = await recorded(`edition 2\n${script}`);
   expect(JSON.parse(named.recording)).toMatchObject({ edition: 2, hash: HASH });
 
-  const now = await replayed((await recorded(script)).recording);
+  const now = await labOfRecording((await recorded(script)).recording);
   expect(now.evaluate(deleted)).toMatchObject({ value: false });
   expect(reads(now)).toMatchObject([{ value: '7' }, { value: '8' }, { value: '9' }]);
 });

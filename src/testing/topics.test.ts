@@ -21,25 +21,11 @@ import { clientCard } from '../projections/picture/client-card.ts';
 import { overviewOf } from '../projections/picture/overview.ts';
 import { topicOf } from '../projections/picture/topics/all.ts';
 import { overviewOn, rowsOn } from '../projections/picture/topics/topic.ts';
-import { playScene } from '../scenes/play-scene.ts';
-import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { askOf, partsOf } from '../scenes/scene-picture.ts';
-import { readScene } from '../scenes/scene-reader.ts';
+import { pictures } from './harness/figure-runs.ts';
 
 const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
-
-/** The lesson's picture after each of its steps. */
-async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  const drawn = new Map<string | null, T>();
-  let lab: Lab | null = null;
-  await playScene(read.scene, {
-    onRecord: (each) => void (lab = each),
-    told: ({ id }) => void (lab && drawn.set(id, draw(lab, read.scene))),
-  });
-  return (step: string) => drawn.get(step) as T;
-}
 
 function cluster({ world }: Lab, { picture }: Scene) {
   const topic = must(topicOf(picture), 'a topic');

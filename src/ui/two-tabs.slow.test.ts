@@ -3,9 +3,9 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
-import { readScene } from '../scenes/scene-reader.ts';
 import { mainText } from '../language/authored.ts';
 import type { Progress } from './state/library/progress.ts';
+import { sceneOf } from '../testing/harness/figure-runs.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
@@ -121,9 +121,7 @@ function reset(stored: Record<string, string> = {}): void {
 
 function lesson(id: string, title = id): Scene {
   const script = [{ id: 'one', say: 'Hello.' }];
-  const read = readScene({ format: 'loom/1', id, title, seed: 1, cluster: { stores: 3 }, script });
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
+  return sceneOf({ format: 'loom/1', id, title, seed: 1, cluster: { stores: 3 }, script });
 }
 
 const titles = ({ page }: Tab) =>

@@ -4,7 +4,7 @@ import { justAfter, startOf, type InputKey } from '../../sim/key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import { cutPoint, findDisks, type FoundDisk } from './disks.ts';
 import { diskName, IdbDisk } from './idb-disk.ts';
-import type { Locks } from './locks.ts';
+import { noLocks as locks } from './locks.ts';
 
 const key = (at: number, n = 0): InputKey => [at, 3, 1, n];
 const to = (at: number): InputKey => startOf(at);
@@ -55,11 +55,6 @@ test('a cluster that never ran is cut at its beginning', () => {
   });
 });
 
-const locks: Locks = {
-  exclusive: false,
-  hold: () => Promise.resolve(() => undefined),
-  held: () => Promise.resolve(new Set()),
-};
 let clusters = 0;
 
 test('a window of an earlier life is left out, and so is what a destroyed life left behind', async () => {

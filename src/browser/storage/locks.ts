@@ -44,7 +44,7 @@ function webLocks(manager: LockManager): Locks {
   };
 }
 
-const noLocks: Locks = {
+export const noLocks: Locks = {
   exclusive: false,
   hold: () => Promise.resolve(() => undefined),
   held: () => Promise.resolve(new Set()),

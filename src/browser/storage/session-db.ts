@@ -10,6 +10,7 @@ import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { isInputKey } from './idb-disk.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, openWithFormat } from '../protocol/stored.ts';
+import { isRecord } from '../../base/plain.ts';
 
 /** How a recording begins. `build` is the version of Loom that began it; any version may go on with it. */
 export interface Head {
@@ -160,9 +161,6 @@ const commandsOf = (generation: number, from = 0): IDBKeyRange =>
   IDBKeyRange.bound([generation, from], [generation, []]);
 
 // The lab validates the recording's content, as for any recording. These checks only reject garbage.
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function isHead(value: unknown): value is Head {
   if (!isRecord(value) || typeof value['build'] !== 'string') return false;

@@ -23,6 +23,7 @@ import {
 import { disksOf, startAgain } from './start-again.ts';
 import { DisksDiffer } from '../storage/lost-disks.ts';
 import { SessionDb } from '../storage/session-db.ts';
+import { noLocks } from '../storage/locks.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
@@ -35,11 +36,7 @@ async function home(): Promise<Home> {
 
 function surroundings(records: JournalRecord[] = []): Surroundings {
   return {
-    locks: {
-      exclusive: false,
-      hold: () => Promise.resolve(() => undefined),
-      held: () => Promise.resolve(new Set()),
-    },
+    locks: noLocks,
     spawn: null,
     mayGather: false,
     build: 'b1',

@@ -2,16 +2,14 @@
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { refused, type Answer } from './answer.ts';
+import { isRecord } from '../../base/plain.ts';
 
 /** The `typeof` of each option's value. */
 type OptionTypes = Readonly<Record<string, 'boolean' | 'number' | 'string'>>;
 
-const isOptions = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Null if the method can obey all of these options. */
 export function refusal(method: string, given: unknown, known: OptionTypes): Answer<never> | null {
-  if (!isOptions(given)) return refused('misuse', `The options of ${method} must be an object.`);
+  if (!isRecord(given)) return refused('misuse', `The options of ${method} must be an object.`);
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined) continue;
     if (!Object.hasOwn(known, name)) {
@@ -61,7 +59,7 @@ export function argumentRefusal(
     if (!fits(args[i]))
       return refused('misuse', `The argument \`${name}\` of ${method} must be ${expected}.`);
   }
-  const extra = args.slice(signature.length).find(isOptions);
+  const extra = args.slice(signature.length).find(isRecord);
   return extra === undefined ? null : refusal(method, extra, {});
 }
 

@@ -3,16 +3,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { playScene } from '../../scenes/play-scene.ts';
-import { readScene } from '../../scenes/scene-reader.ts';
 import { runAll } from '../../testing/harness/lab-of.ts';
 import { CHALLENGES } from '../catalogue.ts';
 import { mainText } from '../../language/authored.ts';
+import { sceneOf } from '../../testing/harness/figure-runs.ts';
 
 /** The reason that is given for the win; null if these lines do not win. */
 async function outcomeOf(id: string, lines: string): Promise<string | null> {
-  const read = readScene(CHALLENGES.find((scene) => scene.id === id));
-  if (!read.ok) throw new Error(read.problem.message);
-  const { lab, referee } = await playScene(read.scene);
+  const { lab, referee } = await playScene(sceneOf(CHALLENGES.find((scene) => scene.id === id)));
   // Once the attempt is over, the referee refuses the remaining lines.
   for (const line of lines.split(' / '))
     if (referee?.attempt.failed === null) await runAll(lab, [line]);

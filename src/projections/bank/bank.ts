@@ -23,7 +23,6 @@ export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone
 
 export interface Account {
   readonly key: Bytes;
-  readonly region: RegionId | null;
   /** The newest committed value, as the leader has it; null: there is none. */
   readonly stored: Bytes | null;
   /** What any new read returns, under the rules that are in force; null: nothing, or it gets no answer. */
@@ -35,8 +34,7 @@ export interface Account {
   readonly txn: Transaction | null;
   /** The value that waits in the lock, that was there before the commit, or that never came. */
   readonly other: Bytes | null;
-  /** The key that the lock points to, and from when on others may remove it; null: it is free. */
-  readonly primary: Bytes | null;
+  /** From then on others may remove the lock. Null if there is none. */
   readonly expiresAt: Micros | null;
 }
 
@@ -66,8 +64,6 @@ export interface Teller {
   readonly client: NodeId;
   /** Since when it is dead; null: it lives. */
   readonly deadSince: Micros | null;
-  /** Its newest transfer of those that are of interest. */
-  readonly txn: Transaction | null;
   /** What it works on. */
   readonly op: Operation | null;
 }
@@ -122,13 +118,7 @@ function accountOf(
   transfers: readonly Transaction[],
 ): Account {
   const versions = versionsOfKey(world, key);
-  const base = {
-    key,
-    region: regionOfKey(world, key),
-    primary: null,
-    expiresAt: null,
-    isMisread: false,
-  };
+  const base = { key, expiresAt: null, isMisread: false };
   if (versions === null)
     return { ...base, stored: null, read: null, state: 'free', txn: null, other: null };
   const { lock } = versions;
@@ -143,7 +133,6 @@ function accountOf(
       state: now >= expiryOf(world, lock) ? 'expired' : 'locked',
       txn: txnOf(world, lock.startTs),
       other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, newest, 'committed'),
-      primary: lock.primary,
       expiresAt: expiryOf(world, lock),
     };
   return { ...base, stored, read: stored, ...lastChange(versions, transfers) };
@@ -226,7 +215,6 @@ function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
     return {
       client,
       deadSince: dead ? node.since : null,
-      txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
     };
   });

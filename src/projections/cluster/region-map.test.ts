@@ -10,7 +10,6 @@ import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import {
-  countsOf,
   groupsOf,
   holdsUnsplit,
   mapRegions,
@@ -54,12 +53,6 @@ describe('the map of Regions', () => {
       [1025, 's', 'v'],
       [1, 'v', null],
     ]);
-  });
-
-  test('counts leaders and replicas of each store; one that is down leads nothing', () => {
-    const counts = ['s1', 's2', 's3', 's4', 's5'].map((store) => countsOf(world, store));
-    expect(counts.map(({ leads }) => leads)).toEqual([2, 2, 2, 0, 1]);
-    expect(counts.map(({ replicas }) => replicas)).toEqual([5, 5, 5, 5, 4]);
   });
 
   test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {

@@ -86,13 +86,6 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
   return found !== undefined && regionHolds(found, key) ? found.id : null;
 }
 
-/** How many replicas a store has, and how many of them lead. */
-export function countsOf(world: StableWorld, store: NodeId) {
-  const replicas = Object.values(world.replicas[store] ?? {});
-  const leads = replicas.filter((replica) => replica.role === 'leader').length;
-  return { leads: isAlive(world, store) ? leads : 0, replicas: replicas.length };
-}
-
 const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
@@ -164,8 +157,6 @@ export interface SplitUnderWay {
   readonly right: MappedRegion;
   readonly applied: readonly NodeId[];
   readonly late: readonly NodeId[];
-  /** The version before it. */
-  readonly before: number;
 }
 
 export function splitsUnderWay(
@@ -179,11 +170,9 @@ export function splitsUnderWay(
     const late = right.stores.filter((store) =>
       holdsUnsplit(world.replicas[store]?.[right.id], left),
     );
-    const [first] = late;
-    if (first === undefined) continue;
-    const before = world.replicas[first]?.[right.id]?.described?.epoch.version ?? 0;
+    if (late.length === 0) continue;
     const applied = right.stores.filter((store) => !late.includes(store));
-    found.push({ left, right, applied, late, before });
+    found.push({ left, right, applied, late });
   }
   return found;
 }

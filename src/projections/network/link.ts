@@ -17,7 +17,6 @@ export interface LinkSquare {
   readonly lossy: boolean;
   /** Messages in the last whole virtual second. */
   readonly rate: number;
-  readonly latency: Micros;
   /** The end that is down, if there is one. */
   readonly gone: NodeId | null;
   readonly properties: LinkProperties;
@@ -37,7 +36,7 @@ function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSq
   const rate = rateOf(link, now);
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
   const properties = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
-  return { from, to, state, slow, lossy, rate, latency, gone: gone ?? null, properties };
+  return { from, to, state, slow, lossy, rate, gone: gone ?? null, properties };
 }
 
 function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): number {

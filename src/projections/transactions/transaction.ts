@@ -95,8 +95,6 @@ export interface HeldKey {
   readonly lock: LockRow;
   /** Who holds it; null where that is too old to be known. */
   readonly txn: Transaction | null;
-  /** From then on whoever meets the lock may remove it. */
-  readonly expiresAt: Micros;
   readonly isExpired: boolean;
   /** Who waits for it, the longest first. */
   readonly waiting: readonly Transaction[];
@@ -111,8 +109,7 @@ export function heldLocks(world: World): HeldKey[] {
     const waiting = waits
       .filter((each) => each.waits?.key === key)
       .toSorted((a, b) => (a.waits?.since ?? 0) - (b.waits?.since ?? 0));
-    const expiresAt = expiryOf(world, lock);
-    return [{ key, region, lock, txn, expiresAt, isExpired: expiresAt <= world.at, waiting }];
+    return [{ key, region, lock, txn, isExpired: expiryOf(world, lock) <= world.at, waiting }];
   });
 }
 

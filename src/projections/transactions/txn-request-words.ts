@@ -10,30 +10,12 @@ export interface RequestAction {
   /** `lock ann`. The keys are empty if the request names none, which leaves a space at one end. */
   readonly label: (keys: string) => string;
   readonly tone: ActionTone;
-  /** It locks, commits or rolls back keys. */
-  readonly changesKeys: boolean;
 }
 
-const READ: RequestAction = {
-  label: (keys) => t('read {keys}', { keys }),
-  tone: 'muted',
-  changesKeys: false,
-};
-const LOCK: RequestAction = {
-  label: (keys) => t('lock {keys}', { keys }),
-  tone: 'lock',
-  changesKeys: true,
-};
-const COMMIT: RequestAction = {
-  label: (keys) => t('commit {keys}', { keys }),
-  tone: 'commit',
-  changesKeys: true,
-};
-const UNDO: RequestAction = {
-  label: (keys) => t('undo {keys}', { keys }),
-  tone: 'fault',
-  changesKeys: true,
-};
+const READ: RequestAction = { label: (keys) => t('read {keys}', { keys }), tone: 'muted' };
+const LOCK: RequestAction = { label: (keys) => t('lock {keys}', { keys }), tone: 'lock' };
+const COMMIT: RequestAction = { label: (keys) => t('commit {keys}', { keys }), tone: 'commit' };
+const UNDO: RequestAction = { label: (keys) => t('undo {keys}', { keys }), tone: 'fault' };
 
 const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
   get: READ,
@@ -44,11 +26,7 @@ const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
   rollback: UNDO,
   'pessimistic-rollback': { ...UNDO, label: (keys) => t('unlock {keys}', { keys }) },
   'check-txn-status': { ...READ, label: (keys) => t('ask {keys}', { keys }) },
-  'txn-heart-beat': {
-    label: (keys) => t('keep {keys}', { keys }),
-    tone: 'lock',
-    changesKeys: false,
-  },
+  'txn-heart-beat': { label: (keys) => t('keep {keys}', { keys }), tone: 'lock' },
 };
 
 export function requestAction(request: TxnRequest): RequestAction {

@@ -7,7 +7,7 @@ import { SCRIPTED } from '../../lessons/catalogue.ts';
 import type { FigureAsk } from '../../projections/figures/kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../../projections/figures/kit/run.ts';
 import { playScene } from '../../scenes/play-scene.ts';
-import type { Scene, SceneSource, Try } from '../../scenes/scene-format.ts';
+import { type SceneSource, type Scene, type Try } from '../../scenes/scene-format.ts';
 import { askOf, partsOf, pictureOf } from '../../scenes/scene-picture.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { withMove, withRecordsBefore, type Move } from '../../scenes/scene-try.ts';
@@ -29,7 +29,7 @@ export interface Shown {
   readonly lab: Lab;
 }
 
-export function sceneOf(source: SceneSource): Scene {
+export function sceneOf(source: unknown): Scene {
   const read = readScene(source);
   if (!read.ok) throw new Error(problemWords(read.problem, source));
   return read.scene;
@@ -128,4 +128,16 @@ export async function atEachMove(
       await look({ where, run, ask, journal, lab, moves, refused: tried.refused });
     }
   }
+}
+
+/** Plays a scene, and returns a function that gives what `draw` made of each step. */
+export async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
+  const scene = sceneOf(source);
+  const drawn = new Map<string | null, T>();
+  let lab: Lab | null = null;
+  await playScene(scene, {
+    onRecord: (each) => void (lab = each),
+    told: ({ id }) => void (lab && drawn.set(id, draw(lab, scene))),
+  });
+  return (step: string) => drawn.get(step) as T;
 }

@@ -278,11 +278,6 @@ export class Bench {
     return node;
   }
 
-  add(node: BenchNode): BenchNode {
-    this.nodes.set(node.id, node);
-    return node;
-  }
-
   cut(a: number, b: number): void {
     this.#cuts.add(`${a}>${b}`).add(`${b}>${a}`);
   }

@@ -2,6 +2,7 @@
 
 import { RunningCluster, type EngineOptions } from '../../browser/worker/running-cluster.ts';
 import type { News } from '../../browser/protocol/protocol.ts';
+import { noLocks } from '../../browser/storage/locks.ts';
 
 /** `news`: all that the page would hear, cloned as it is posted. */
 export function roomOf(options: Partial<EngineOptions> = {}): {
@@ -11,11 +12,7 @@ export function roomOf(options: Partial<EngineOptions> = {}): {
   const news: News[] = [];
   const room = new RunningCluster({
     post: (each) => void news.push(structuredClone(each)),
-    locks: {
-      exclusive: false,
-      hold: () => Promise.resolve(() => undefined),
-      held: () => Promise.resolve(new Set()),
-    },
+    locks: noLocks,
     loom: '0',
     build: 'same',
     engine: 'same',

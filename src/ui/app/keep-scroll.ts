@@ -2,7 +2,8 @@
 // scroll in elements of their own.
 
 import { useLayoutEffect } from 'react';
-import { isRecord, recall, remember } from '../platform/memory.ts';
+import { recall, remember } from '../platform/memory.ts';
+import { isRecord } from '../../base/plain.ts';
 
 const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */

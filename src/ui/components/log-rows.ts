@@ -59,11 +59,10 @@ export function rowsInView(
   scroll: { readonly top: number; readonly height: number },
   rowHeight: number,
   count: number,
-  around = AROUND,
 ): { readonly from: number; readonly to: number } {
   const fit = Math.ceil(scroll.height / rowHeight);
   const first = Math.min(Math.floor(scroll.top / rowHeight), Math.max(0, count - fit));
-  return { from: Math.max(0, first - around), to: Math.min(count, first + fit + around) };
+  return { from: Math.max(0, first - AROUND), to: Math.min(count, first + fit + AROUND) };
 }
 
 const AROUND = 8;

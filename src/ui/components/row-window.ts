@@ -9,13 +9,11 @@ interface Options {
   readonly row: number;
   /** Where the list opens. With `newest` it also follows new rows, for as long as you stay at the end. */
   readonly anchor: 'top' | 'newest';
-  /** How many rows to render beyond each edge. */
-  readonly around?: number;
 }
 
 /** Give `box` and `onScroll` to the scrolling element, and render the rows from `from` up to `to`. */
 export function useRowWindow<Box extends HTMLElement>(count: number, options: Options) {
-  const { anchor, around } = options;
+  const { anchor } = options;
   const rowHeight = options.row * typeScale();
   const box = useRef<Box>(null);
   const sticks = useRef(anchor !== 'top');
@@ -45,6 +43,6 @@ export function useRowWindow<Box extends HTMLElement>(count: number, options: Op
     const least = start + rowHeight - box.current.clientHeight;
     box.current.scrollTop = Math.max(least, Math.min(box.current.scrollTop, start));
   };
-  const rows = rowsInView(scroll, rowHeight, count, around);
+  const rows = rowsInView(scroll, rowHeight, count);
   return { ...rows, ...scroll, box, onScroll, reveal, rowHeight };
 }

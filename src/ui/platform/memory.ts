@@ -5,6 +5,7 @@
 
 import { t } from '../../language/translate.ts';
 import { showNotice } from './notices.ts';
+import { isRecord } from '../../base/plain.ts';
 
 type Where = 'localStorage' | 'sessionStorage';
 
@@ -43,9 +44,6 @@ export function parseJson(text: string): unknown {
     return undefined;
   }
 }
-
-export const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
-  typeof data === 'object' && data !== null && !Array.isArray(data);
 
 /** Null if nothing readable is stored. The caller checks the fields. */
 export function recall(where: Where, key: string): Readonly<Record<string, unknown>> | null {

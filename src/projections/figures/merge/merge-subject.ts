@@ -36,7 +36,6 @@ export interface SplitSubject {
   readonly kind: 'split';
   readonly region: RegionId;
   /** These are null until the first store has split. */
-  readonly made: RegionId | null;
   readonly key: string | null;
   readonly endedAt: Micros | null;
 }
@@ -76,10 +75,10 @@ export function focusOf(run: FigureRun, ask: SplitAsk | undefined): Focus | null
   if (ask !== undefined && ask.at > mergeEnd + AFTERMATH) {
     const split = timeline.splits.find(({ at, region }) => region === ask.region && at >= ask.at);
     const range = split?.before ?? regions[ask.region]?.region;
-    const { made = null, key = null, at: endedAt = null } = split ?? {};
+    const { key = null, at: endedAt = null } = split ?? {};
     if (range !== undefined)
       return {
-        subject: { kind: 'split', region: ask.region, made, key, endedAt },
+        subject: { kind: 'split', region: ask.region, key, endedAt },
         at: ask.at,
         range,
       };

@@ -1,6 +1,6 @@
 // Where a thing's bar stands: at the thing's outer edge if that is free, and never on data.
 
-import type { Box } from '../../drawing/geometry.ts';
+import { overlaps, within, type Box } from '../../drawing/geometry.ts';
 import type { Size } from '../../components/use-size.ts';
 
 export interface Surroundings {
@@ -30,17 +30,8 @@ const REACH = 96;
 const COLUMN_REACH = 24;
 const STEP = 12;
 
-const overlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-
-const isWithin = (inner: Box, outer: Box): boolean =>
-  inner.x >= outer.x &&
-  inner.y >= outer.y &&
-  inner.x + inner.width <= outer.x + outer.width &&
-  inner.y + inner.height <= outer.y + outer.height;
-
 export const isFree = (box: Box, { area, taken }: Pick<Surroundings, 'area' | 'taken'>): boolean =>
-  isWithin(box, area) && !taken.some((each) => overlap(box, each));
+  within(box, area) && !taken.some((each) => overlaps(box, each));
 
 /** Null if no place near the thing is free. */
 export function placeBar(around: Surroundings): BarPlace | null {

@@ -10,8 +10,6 @@ import { useNarration } from '../../state/view/use-narration.ts';
 
 interface JobFrameProps {
   readonly title: string;
-  /** The job's name for those who hear it, if its title changes. */
-  readonly name?: string;
   /** They stand beside the title. */
   readonly controls?: ReactNode;
   /** It stays below the body, which scrolls. */
@@ -19,9 +17,9 @@ interface JobFrameProps {
   readonly children: ReactNode;
 }
 
-export function JobFrame({ title, name = title, controls, foot, children }: JobFrameProps) {
+export function JobFrame({ title, controls, foot, children }: JobFrameProps) {
   return (
-    <section className="job" aria-label={name}>
+    <section className="job" aria-label={title}>
       <JobHead title={title}>{controls}</JobHead>
       <WholeLines className="job-body">{children}</WholeLines>
       {foot && <footer className="job-foot">{foot}</footer>}

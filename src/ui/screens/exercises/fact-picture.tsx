@@ -1,7 +1,7 @@
 // The picture of an exercise's facts, with what the learner's rule says to them.
 
 import { ruleSays, type Facts } from '../../../base/flat-rule.ts';
-import { canOccur, smallCases } from '../../../exercises/cases.ts';
+import { distanceBetween, canOccur, smallCases } from '../../../exercises/cases.ts';
 import type { Exercise, Picture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { sentence } from '../../components/sentence.tsx';
@@ -42,12 +42,7 @@ const captions = (): Readonly<Record<Kind, readonly [head: string, how: string]>
 function settled(exercise: Exercise, facts: Facts, changed: Facts): Facts {
   const wanted = { ...facts, ...changed };
   if (canOccur(exercise, wanted)) return wanted;
-  const distance = (other: Facts): number =>
-    exercise.facts.reduce((sum, { name }) => {
-      const a = wanted[name];
-      const b = other[name];
-      return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
-    }, 0);
+  const distance = (other: Facts): number => distanceBetween(exercise, other, wanted);
   const fitting = smallCases(exercise).filter((other) =>
     Object.keys(changed).every((name) => other[name] === changed[name]),
   );

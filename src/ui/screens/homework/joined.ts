@@ -1,9 +1,10 @@
 // The assignments that a student has opened in this browser, each with the name that was given last.
 
 import { t } from '../../../language/translate.ts';
-import { isRecord, parseJson } from '../../platform/memory.ts';
+import { parseJson } from '../../platform/memory.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
 import { isText, type Text } from '../../../language/authored.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 interface Joined {
   readonly title: Text;

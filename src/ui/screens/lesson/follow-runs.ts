@@ -2,10 +2,11 @@
 // neither forgets a wrong answer nor loses a right one. Opening the lesson again starts a new run.
 
 import { useNavigation } from '../../navigation/navigate.ts';
-import { isRecord, recall, remember } from '../../platform/memory.ts';
+import { recall, remember } from '../../platform/memory.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
 import { noteAnswer, noteDone, noteMissed } from '../../state/library/progress.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 const KEY = 'runs';
 /** A browser keeps about this many entries in a tab's history. */

@@ -5,7 +5,7 @@ import { languageNow } from '../../../language/translate.ts';
 import { tabOf } from '../../../projections/views/names.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
-import { isRecord, recall, remember } from '../../platform/memory.ts';
+import { recall, remember } from '../../platform/memory.ts';
 import {
   CALM,
   DRAWER_PARTS,
@@ -17,6 +17,7 @@ import {
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 /** The other jobs answer a question of the moment, so they are not stored, and stay when the view changes. */
 const LASTING_JOBS: readonly SideJob[] = ['now', 'activity', 'events', 'pd', 'legend'];

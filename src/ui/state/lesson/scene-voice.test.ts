@@ -15,17 +15,11 @@ import { lineText, withoutStop } from '../../../projections/wording/line.ts';
 import { brokenWords } from '../../../projections/rules/mutation-words.ts';
 import { secretRuleWords } from '../../../projections/wording/voice.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
 import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
-
-function sceneOf(source: typeof forgottenPromise.scene) {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  return read.scene;
-}
+import { sceneOf } from '../../../testing/harness/figure-runs.ts';
 
 const scene = sceneOf(forgottenPromise.scene);
 const RULE = 'raftstore/vote-after-start';

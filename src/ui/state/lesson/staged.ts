@@ -3,8 +3,9 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Recording } from '../../../sim/recording.ts';
-import { isRecord, recall, remember } from '../../platform/memory.ts';
+import { recall, remember } from '../../platform/memory.ts';
 import { setScene, useScene, type Staged } from './scene-store.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 /** The oldest clusters are forgotten beyond this number. */
 const CLUSTERS_KEPT = 50;

@@ -9,7 +9,6 @@ import { onLanguageChange, t } from '../../../language/translate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
 import {
   forget,
-  isRecord,
   noRoomWords,
   parseJson,
   readText,
@@ -19,6 +18,7 @@ import {
 } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 export interface Progress {
   /** By lesson: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */

@@ -6,10 +6,11 @@ import {
   type Contents,
   type ItemRead,
 } from '../../platform/stored-collection.ts';
-import { isRecord, noRoomWords, parseJson } from '../../platform/memory.ts';
+import { noRoomWords, parseJson } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { t } from '../../../language/translate.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 export interface RuleWork {
   /** What is in the editor, right or wrong. */

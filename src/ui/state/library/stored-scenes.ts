@@ -9,17 +9,10 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
 import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
 import { storedCollection, type ItemRead } from '../../platform/stored-collection.ts';
-import {
-  forget,
-  isRecord,
-  parseJson,
-  readText,
-  recall,
-  remember,
-  type Item,
-} from '../../platform/memory.ts';
+import { forget, parseJson, readText, recall, remember, type Item } from '../../platform/memory.ts';
 import { inLanguage, isText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
+import { isRecord } from '../../../base/plain.ts';
 
 const LIST = 'scenes';
 /** Stands in for the key of an entry in the list, which has none. */

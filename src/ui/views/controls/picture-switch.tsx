@@ -7,16 +7,14 @@ import { useLive } from '../../state/cluster/live.ts';
 interface Props {
   readonly name: string;
   readonly choices: readonly Action[];
-  /** The key that goes from one choice to the next. */
-  readonly shortcut?: string;
 }
 
-export function PictureSwitch({ name, choices, shortcut }: Props) {
+export function PictureSwitch({ name, choices }: Props) {
   const live = useLive();
   return (
     <div className="picture-switch" role="group" aria-label={name}>
       {choices.map(({ id, label, title = label, isOn, run }) => (
-        <Hint key={id} words={title} shortcut={shortcut}>
+        <Hint key={id} words={title}>
           <button type="button" aria-pressed={isOn} onClick={() => run(live)}>
             {label}
           </button>

@@ -1,28 +1,12 @@
 // The picture of a client's map, against real clusters.
 
 import { describe, expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
-import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
 import { splitUnderAWrite } from '../../../lessons/scenes/split-under-a-write.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { playScene } from '../../../scenes/play-scene.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { clientMapOf } from './client-map-model.ts';
-
-/** The lesson's picture after each of its steps. */
-async function pictures<T>(source: SceneSource, draw: (world: World) => T) {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  const drawn = new Map<string | null, T>();
-  let lab: Lab | null = null;
-  await playScene(read.scene, {
-    onRecord: (each) => void (lab = each),
-    told: ({ id }) => void (lab && drawn.set(id, draw(lab.world))),
-  });
-  return (step: string) => drawn.get(step) as T;
-}
+import { pictures } from '../../../testing/harness/figure-runs.ts';
 
 const ofC1 = (world: World) => clientMapOf(world, 'c1');
 const heads = ({ calls }: ReturnType<typeof ofC1>) => calls.map(({ head }) => head);
@@ -30,7 +14,7 @@ const states = ({ cache }: ReturnType<typeof ofC1>) => cache.map(({ state }) => 
 
 describe('a client’s map', () => {
   test('fills from PD, goes stale, and is corrected by a store', async () => {
-    const after = await pictures(clientMap, ofC1);
+    const after = await pictures(clientMap, ({ world }) => ofC1(world));
     expect(after('regions')).toMatchObject({ cache: [], calls: [], sought: null });
     expect(after('lookup').calls.at(-1)?.detail).toBe('On the first try, after asking PD');
     expect(after('cached').calls.at(-1)?.detail).toBe('On the first try, without asking PD');
@@ -49,7 +33,7 @@ describe('a client’s map', () => {
 
   test('shows the write that a split overtakes', async () => {
     expect(splitUnderAWrite.picture).toBe('client-map');
-    const after = await pictures(splitUnderAWrite, ofC1);
+    const after = await pictures(splitUnderAWrite, ({ world }) => ofC1(world));
     expect(after('cut').calls[0]?.detail).toBe('held on its way to S1: Region 1, epoch 1');
     expect(heads(after('refused'))).toEqual(['Write ann = 2', 'S1 rejects it: wrong epoch']);
     expect(states(after('refused'))).toEqual(['out of date']);

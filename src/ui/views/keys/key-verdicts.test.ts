@@ -9,20 +9,19 @@ import { orderedMap } from '../../../projections/pd/ordered-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { clientMapOf } from './client-map-model.ts';
 import { clientMapVerdict, mapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
+import { sceneOf } from '../../../testing/harness/figure-runs.ts';
 
 const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
 
 /** The verdict after each step of a lesson, by the step's id. */
 async function verdictsOf(source: SceneSource, verdict: (world: World) => Verdict) {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
+  const scene = sceneOf(source);
   const said: Record<string, string> = {};
   let world: World | null = null;
-  await playScene(read.scene, {
+  await playScene(scene, {
     onRecord: (lab) => void (world = lab.world),
     told: (step) => {
       if (step.ok) said[step.id] = textOf(verdict(must(world, 'a world')));

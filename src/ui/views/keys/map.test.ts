@@ -14,7 +14,6 @@ import { endedOperations, orderedMap, rangeWords } from '../../../projections/pd
 import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
 import {
   landingOf,
@@ -23,11 +22,10 @@ import {
   rowsOnDiskModel,
   withSought,
 } from './rows-on-disk-model.ts';
+import { sceneOf } from '../../../testing/harness/figure-runs.ts';
 
 async function played(source: SceneSource, steps = source.script.length): Promise<Lab> {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(read.problem.message);
-  return (await playScene(read.scene, { steps })).lab;
+  return (await playScene(sceneOf(source), { steps })).lab;
 }
 
 /** Runs the lines to their end, and gives the outcome of the last. */
