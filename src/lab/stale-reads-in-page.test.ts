@@ -81,6 +81,33 @@ test('without CheckLeader, a follower is not ready and the read falls back', asy
   expect(held()).toEqual([]);
 });
 
+test('a fallback is told step by step', async () => {
+  const lab = await after(ON);
+  await runAll(lab, ['read ann --stale 100ms &']);
+  const headlines = new Set<string>();
+  for (let i = 0; i < 40; i++) {
+    await runAll(lab, ['wait 10ms']);
+    headlines.add(narrate(lab.world, lab.world.at).what);
+  }
+  expect([...headlines].join(' ')).toMatch(
+    /^c1 asks (S\d) to answer alone\. \1 is not ready for this read\. The stale read fell back/,
+  );
+});
+
+test('a store that is cut off from the others is not said to hold up a stale read', async () => {
+  const lab = await after(`${ON}; wait 3s`);
+  await runAll(lab, [
+    'cut s1 s2',
+    'cut s1 s3',
+    'cut s2 s3',
+    'read ann --stale 3s --store leader &',
+    'wait 5ms',
+  ]);
+  expect(card(lab).waits).toEqual([]);
+  await runAll(lab, ['wait 200ms']);
+  expect(card(lab).waits).toMatchObject([{ kind: 'served' }]);
+});
+
 test('the line that was probably meant keeps its options', async () => {
   const lab = await after('put own 1');
   const meant = (line: string) => meantBy(lab.world, readLine(line, namesOf(lab.world)))?.line;

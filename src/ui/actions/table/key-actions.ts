@@ -180,6 +180,7 @@ export function staleReadActions(world: World, thing: KeyThing): Action[] {
       title: t('Stale read of {name}…', { name }),
       icon: 'filter',
       run: () =>
+        // Untranslated: a verb is a word of the console.
         openForm(client, 'read --stale', {
           key,
           value: valueIn(world, space ?? 'txn', key) ?? '',

@@ -67,7 +67,7 @@ function newsOf(world: World, op: number): Pick<Notice, 'text' | 'icon' | 'tone'
 }
 
 /** A stale read that failed only because resolved-ts is off can be repeated with one click. */
-function useRemedy(op = -1): Pick<Notice, 'buttons'> | null {
+function useRemedy(op = -1): Pick<Notice, 'head' | 'text' | 'buttons'> | null {
   const { session } = useLive();
   const line = useLiveModel(
     (world) => {
@@ -80,7 +80,11 @@ function useRemedy(op = -1): Pick<Notice, 'buttons'> | null {
   );
   if (line === null) return null;
   const run = () => void runLine(session, line);
-  return { buttons: [{ label: t('Switch on and read'), isMain: true, run }] };
+  return {
+    head: t('Stale reads are off.'),
+    text: '',
+    buttons: [{ label: t('Switch on and read'), isMain: true, run }],
+  };
 }
 
 function useToolNotice(): Notice | null {

@@ -60,16 +60,23 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
       if (link === null || door === undefined) return [];
       // In a narrow picture, this line would cross the rows' names.
       if (kind === 'left' && isNarrow(plan.width)) return [];
-      const mark = kind === 'served' ? kind : 'wait';
-      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark, words } as const;
+      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
+      const store = boxIn(boxes, node);
+      if (kind === 'served') {
+        // Across PD's card, the line would suggest that the read went through PD.
+        if (card.y + 2 * card.height < plan.laneY) return [];
+        // The link to the top of a ring is too short to be noticed.
+        const isOnTop = plan.stores.every((each) => boxIn(boxes, each).y >= store.y);
+        const lane = isOnTop ? across(from, plan.laneY, topOf(store)) : link;
+        return { ...look, mark: kind, lane, isDashed: false };
+      }
       if (tile === undefined) {
         const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
-        return { ...look, lane, isDashed: mark === 'wait' };
+        return { ...look, lane, isDashed: true };
       }
       // The owner's line and the waiter's end side by side.
       const side = kind === 'waits' ? 1 : -1;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
-      const store = boxIn(boxes, node);
       // A line to a lower row runs down the store's edge, where it crosses no other key.
       const isBelow = tile.y > store.y + plan.storeHead + plan.card.height;
       const x = isBelow ? store.x + store.width - 2 + 2 * side : end.x;
