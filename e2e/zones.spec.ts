@@ -7,12 +7,18 @@ import { axeFindings } from './support/screen-page.ts';
 import { sweep } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { labOfRecording } from '../src/testing/harness/lab-of.ts';
-import { defineScene } from '../src/scenes/scene-format.ts';
+import { readScene } from '../src/scenes/scene-reader.ts';
 import { sceneFragment } from '../src/scenes/scene-link.ts';
 
 const ocean = (page: Page) =>
   page.getByRole('button', { name: /^Links between zones west and east/ });
 const item = (page: Page, name: RegExp) => page.getByRole('menuitem', { name });
+
+async function complete(page: Page, rest: string): Promise<void> {
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+  await page.keyboard.type(`${rest}\n`);
+  await expect(page.getByRole('dialog')).toBeHidden();
+}
 
 test('a new cluster has three zones, which menus change and a reload keeps', async ({ page }) => {
   await openStopped(page, '?seed=7&host=workers');
@@ -33,17 +39,19 @@ test('a new cluster has three zones, which menus change and a reload keeps', asy
     await ocean(page).click();
     await item(page, name).click();
   }
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  await page.keyboard.type('90ms\n');
-  await expect(page.getByRole('dialog')).toBeHidden();
+  await complete(page, '90ms');
   await nodeOf(page, 'c2').click({ button: 'right' });
-  await item(page, /zone east/i).click();
-  expect(await linesSince(page, before, 5)).toEqual([
+  await item(page, /another zone/i).click();
+  await complete(page, 'east');
+  await nodeOf(page, 's2').click({ button: 'right' });
+  await item(page, /zone west/i).click();
+  expect(await linesSince(page, before, 6)).toEqual([
     'partition s1,pd1,c1|s3,c3',
     'heal',
     'latency zone=west zone=east 150ms',
     'latency zone=west zone=east 90ms',
     'store label c2 zone=east',
+    'store label s2 zone=west',
   ]);
   await run(page, 'c2: put ann 1');
   await run(page, 'wait 2s');
@@ -64,7 +72,7 @@ test('in a lesson, the latency between two zones is a handle', async ({ page }) 
     label: ['Cut', 'Open'],
     do: ['{{$ocean}}'],
   };
-  const scene = defineScene({
+  const read = readScene({
     format: 'loom/1',
     id: 'ocean',
     title: 'The ocean',
@@ -81,7 +89,8 @@ test('in a lesson, the latency between two zones is a handle', async ({ page }) 
       },
     ],
   });
-  await page.goto(`./?host=one&storage=memory&step=1${sceneFragment(scene)}`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  await page.goto(`./?host=one&storage=memory&step=1${sceneFragment(read.scene)}`);
   for (const words of ['cut', '80 ms each way']) {
     await ocean(page).click();
     await expect(ocean(page)).toHaveText(words);

@@ -146,5 +146,7 @@ test('a cluster can start in three zones, and PD keeps one replica in each', asy
       .join(),
   );
   expect(zones).toEqual(['central,east,west', 'central,east,west']);
+  await runAll(lab, ['try store']);
+  expect(zoneOf(lab.world, 's7')).toBe('east');
   expect(await lab.run('config set network.zones 1')).toMatchObject({ ok: false });
 });

@@ -131,8 +131,9 @@ function storeOffer(world: World): Offer {
       t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
     );
   const node = nextStore(stores);
+  const working = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
   const sizeOf = (zone: string): number =>
-    storesOf(world).filter((store) => zoneOf(world, store) === zone).length;
+    working.filter((store) => zoneOf(world, store.node) === zone).length;
   const zones = world.geography.distances.length > 0 ? zoneNames(world) : [];
   const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
   return plain(t('Starts {store} with an empty disk.', { store: nodeName(node) }), {

@@ -21,6 +21,11 @@ export const Menu = ({ opener, root, ...content }: MenuProps) => (
         sideOffset={6}
         collisionPadding={8}
         {...content}
+        onCloseAutoFocus={(event) => {
+          // An entry may have opened a field, such as the palette's, which has to keep the focus.
+          if (document.activeElement instanceof HTMLInputElement) event.preventDefault();
+          else content.onCloseAutoFocus?.(event);
+        }}
       />
     </DropdownMenu.Portal>
   </DropdownMenu.Root>
