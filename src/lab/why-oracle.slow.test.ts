@@ -37,6 +37,10 @@ const RARE = process.env['LOOM_WHY_RUNS']
       21_213,
       21_270,
       21_283,
+      100_019,
+      100_075,
+      100_077,
+      100_087,
       ...Array.from({ length: 8 }, (_, i) => FIRST_STALE_SEED + i),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];

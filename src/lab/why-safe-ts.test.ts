@@ -6,6 +6,7 @@ import { runAll } from '../testing/harness/lab-of.ts';
 import { plainSpaces, whyOf } from '../testing/harness/why-of.ts';
 import { Truth } from '../testing/harness/why-oracle-truth.ts';
 import { flawsOfClaim } from '../testing/harness/why-oracle.ts';
+import { completions } from './console/completions.ts';
 import { askedOf } from './why-asked.ts';
 
 const ON = 'config set resolved-ts.enable true';
@@ -69,6 +70,12 @@ test.each([
   [`${DIES}; c2: read ann --stale 0s; wait 4s`, 's3', /healthy follower/],
   [`${OFF}; wait 3s`, 's3', /^You set resolved-ts.enable to false.*Switch it on/],
   ['kill s2; latency s1 s3 400ms; wait 5s', 's1', /^You .*wait for a majority to confirm/],
+  [
+    'config set replication.max-replicas 2; isolate s3; operator add remove-peer r1 s3; wait 4s',
+    's3',
+    /S3 had been removed from Region 1/,
+  ],
+  [`disk s3 full; wait 1s; ${WRITE}; wait 4s; disk s3 ok`, 's3', /^You filled.*had not applied/],
   ['kill s3', 's3', /^You killed S3, and it has been down/],
   [
     'hold MsgAppend to s3; hold check-leader to s2; split m --txn; wait 4s',
@@ -171,4 +178,11 @@ test.each([
     for (const store of ['s1', 's2', 's3'])
       expect((await whyOf(lab, `why safe-ts ${store}`)).text).toMatch(/^You |^.*even a healthy/);
   }
+});
+
+test('the console completes the question, and `why safe-ts` alone still means a key', async () => {
+  const lab = await after('put safe-ts 1; wait 1s');
+  expect(JSON.stringify(completions('why sa', 6, lab.world))).toContain('safe-ts');
+  expect(JSON.stringify(completions('why safe-ts ', 12, lab.world))).toContain('s3');
+  expect((await whyOf(lab, 'why safe-ts')).claims[0]?.type).toBe('wrote');
 });

@@ -7,7 +7,8 @@ import type { Wait } from '../trace/trace.ts';
 import type { Stall } from '../../tikv/resolved-ts/event.ts';
 
 /** What holds a safe-ts back, at the leader, on the way, or at the replica. */
-export type HoldKind = Stall['type'] | AtLeader | 'link' | 'unapplied' | 'snapshot' | 'fresh';
+export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
+type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
 export type Claim =

@@ -3,7 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import { deathsIn, during, having, instantAt, isOf, last, latest } from '../journal/search.ts';
 import type { Asked, Member, Span } from '../journal/search.ts';
@@ -87,6 +87,19 @@ function holdOf(asked: Asked, lag: Lag): Hold | null {
     );
     return held('snapshot', empty, effect, whyLagging(asked, lag));
   }
+  const change = last(
+    asked,
+    'raftstore/region-changed',
+    to,
+    having({ region }, lastRound(asked, region, to)?.id.node),
+  );
+  if (
+    change?.event.to.peers.every(({ storeId }) => storeNode(storeId) !== store) &&
+    change.n > (lag.started?.n ?? -1)
+  ) {
+    const effect = t('{store} had been removed from Region {region}', { store: name, region });
+    return held('removed', change, effect, whyOrdered(asked, region, change));
+  }
   const isFor = (sent: Sent): boolean => sent.event.to === store && !!claimIn(sent, region);
   const life = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
   const checks = during(asked, 'network/sent', life, isFor);
@@ -113,11 +126,11 @@ function holdOf(asked: Asked, lag: Lag): Hold | null {
 
 const offWords = (): string => t('resolved-ts was switched off');
 
-function whyLagging(asked: Asked, lag: Lag) {
+function whyLagging(asked: Asked, lag: Lag, from = lag.to) {
   const { store, region, to } = lag;
   const disk = [
     ...diskWaits(asked, lag, instantAt(to)),
-    ...diskTroubles(asked, store, instantAt(to), FULL_DISK),
+    ...diskTroubles(asked, store, { from, to }, FULL_DISK),
   ];
   const leader = lastRound(asked, region, to)?.id.node ?? null;
   return disk.length > 0 ? disk : whyBehind(asked, lag, leader, to);
@@ -137,7 +150,7 @@ function unapplied(asked: Asked, lag: Lag, heard: readonly Sent[]): Hold | null 
     store: nodeName(lag.store),
     index: newsIn(sent, lag)?.index ?? 0,
   });
-  return held('unapplied', sent, effect, whyLagging(asked, lag));
+  return held('unapplied', sent, effect, whyLagging(asked, lag, sent.at));
 }
 
 function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | null {

@@ -23,7 +23,11 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
   const hasArrived = hop?.isDelivered === true && hop.to <= at;
   const stamps = [...truth.hops.values()].filter(
     ({ sent: { to, message }, isDelivered }) =>
-      isDelivered && to === record?.id.node && 'id' in message && isRoutineCall(message.id),
+      isDelivered &&
+      to === record?.id.node &&
+      message.type === 'pd-response' &&
+      message.answer.type === 'tso' &&
+      isRoutineCall(message.id),
   );
   const isSo: Partial<Record<typeof hold, boolean>> = {
     ordinary: safeTs > 0 && at - issued < 2.5 * ROUND,
@@ -36,12 +40,18 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
     pd:
       stamps.filter(({ from, to }) => since < to && to <= at && to - from < ROUND / 8).length <
       (at - since) / ROUND,
-    majority: [...truth.hops.values()].some(
-      ({ from, to, isDelivered, sent }) =>
-        sent.message.type.startsWith('check-leader') &&
-        from >= since &&
-        (!isDelivered || to - from > ROUND / 20),
-    ),
+    majority:
+      !truth
+        .all('resolved-ts/resolved')
+        .some(
+          (each) => each.event.region === region && each.at > since && each.at < since + ROUND / 10,
+        ) ||
+      [...truth.hops.values()].some(
+        ({ from, to, isDelivered, sent }) =>
+          sent.message.type.startsWith('check-leader') &&
+          from >= since &&
+          (!isDelivered || to - from > ROUND / 20),
+      ),
     snapshot: safeTs === 0,
     fresh: at - since < 2.5 * ROUND,
   };
