@@ -41,7 +41,9 @@ const RARE = process.env['LOOM_WHY_RUNS']
       100_075,
       100_077,
       100_087,
-      ...Array.from({ length: 8 }, (_, i) => FIRST_STALE_SEED + i),
+      100_111,
+      100_115,
+      ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 

@@ -184,5 +184,5 @@ test('the console completes the question, and `why safe-ts` alone still means a 
   const lab = await after('put safe-ts 1; wait 1s');
   expect(JSON.stringify(completions('why sa', 6, lab.world))).toContain('safe-ts');
   expect(JSON.stringify(completions('why safe-ts ', 12, lab.world))).toContain('s3');
-  expect((await whyOf(lab, 'why safe-ts')).claims[0]?.type).toBe('wrote');
+  expect((await whyOf(lab, 'why safe-ts')).claims.map(({ type }) => type)).toContain('wrote');
 });

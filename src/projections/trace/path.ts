@@ -130,7 +130,9 @@ function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue
 
 /** Whether a request can be a step of a transaction. */
 export const isSessionRequest = (request: ClientRequest): boolean =>
-  !isRaw(request) && request.type !== 'gc' && (request.type !== 'read' || request.at === null);
+  !isRaw(request) &&
+  request.type !== 'gc' &&
+  (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
 
 /** Whether the client that made this record had a transaction open, apart from what the `later` operations did. */
 function isInTransaction(asked: Asked, record: JournalRecord, later: ReadonlySet<number>): boolean {

@@ -200,6 +200,7 @@ export class Truth {
     op.began = at;
     if (isRaw(request) || request.type === 'gc') return;
     if (request.type === 'read' && (request.at !== null || session.startTs === null)) return;
+    if (request.type === 'read' && request.read?.type === 'stale') return;
     session.running = op;
   }
 
