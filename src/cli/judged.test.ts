@@ -19,3 +19,16 @@ test.each([
   expect(broken).toBe(isBroken);
   expect(lines.join('\n').includes('Your program can be the cause')).toBe(isBroken);
 });
+
+test('a program that commits below a safe-ts is told that it can be the cause', async () => {
+  const program = await OutsideProgram.start({ settings: { 'resolved-ts.enable': true } });
+  const startTs = await program.tso();
+  const commitTs = await program.tso();
+  await program.run('wait 2s');
+  await program.ask('s1', prewriteOf(startTs, { a: '1' }));
+  await program.ask('s1', { type: 'commit', keys: ['a'], startTs, commitTs });
+  const judged = new Judged();
+  judged.take(program.records);
+  const { lines } = finishSteps(judged.words(true));
+  expect(lines.join('\n')).toMatch(/inv:safe-ts[^]*Your program can be the cause/);
+});

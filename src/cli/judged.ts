@@ -46,7 +46,9 @@ export class Judged {
       lines.push(`${id} ${name} was broken at ${clock(at)}, record ${record}: ${text}`);
       lines.push(`  seen in ${shown}`);
     }
-    const isAboutTransactions = verdicts.some(({ id, holds }) => !holds && id.startsWith('inv:M'));
+    const isAboutTransactions = verdicts.some(
+      ({ id, holds }) => !holds && /^inv:(?:M|safe-ts)/.test(id),
+    );
     if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
