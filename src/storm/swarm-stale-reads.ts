@@ -76,6 +76,6 @@ function behind({ regions, replicas, pd }: World, target: Ts): Breach[] {
       .filter(({ storeId }) => (replicas[storeNode(storeId)]?.[id]?.safeTs ?? 0) < target)
       .map(({ storeId }) => `Region ${id} on S${storeId}`),
   );
-  if (pd.resolvedTs.min < target) names.push('PD’s minimum');
+  if (pd.minResolvedTs < target) names.push('PD’s minimum');
   return names.map((name) => `progress:safe-ts: ${name} has not reached ${target}`);
 }

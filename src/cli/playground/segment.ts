@@ -73,7 +73,7 @@ export async function getReady({ lab: { conductor, world } }: Segment): Promise<
   // A program's first stale read should find a safe-ts at any replica.
   const isResolved = (): boolean =>
     !world.settings['resolved-ts.enable'] ||
-    (world.pd.resolvedTs.min > 0 && replicasOf(world, 1).every(({ safeTs }) => safeTs > 0));
+    (world.pd.minResolvedTs > 0 && replicasOf(world, 1).every(({ safeTs }) => safeTs > 0));
   if (!(await conductor.advance(conductor.now + FIRST_ELECTIONS, isReady, 'window'))) return false;
   await conductor.advance(conductor.now + FIRST_ROUNDS, isResolved, 'window');
   return true;

@@ -67,10 +67,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       if (!event.isRoutine) pd.given += event.count;
       return;
     case 'pd/resolved-ts-reported':
-      pd.resolvedTs = {
-        min: Math.max(pd.resolvedTs.min, event.min),
-        stores: { ...pd.resolvedTs.stores, [event.store]: event.ts },
-      };
+      pd.minResolvedTs = Math.max(pd.minResolvedTs, event.min);
       return;
     case 'pd/safe-point-moved':
       pd.safePoint = event.txnSafePoint;

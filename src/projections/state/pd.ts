@@ -50,8 +50,8 @@ export interface PdState {
   readonly given: number;
   /** Reads before this timestamp are refused, because garbage collection may delete what they would see; 0: none are. */
   readonly safePoint: number;
-  /** The highest `min-resolved-ts` so far, and what each store reported last. */
-  readonly resolvedTs: { readonly min: number; readonly stores: Readonly<Record<number, number>> };
+  /** The highest `min-resolved-ts` so far. */
+  readonly minResolvedTs: number;
 }
 
 /** Who leads a PD of several members. It is replaced, never changed in place. */
@@ -117,7 +117,7 @@ export const newPdState = (): PdState => ({
   timestamp: 0,
   given: 0,
   safePoint: 0,
-  resolvedTs: { min: 0, stores: {} },
+  minResolvedTs: 0,
 });
 
 export const isPaused = ({ pausedUntil }: SchedulerInfo, now: Micros): boolean =>

@@ -309,7 +309,7 @@ export function inspectPd(world: World, node: NodeState): Inspected {
   const heartbeat = 'raftstore.pd-store-heartbeat-tick-interval';
   const resolved = field(
     'min-resolved-ts',
-    ageWords(world, pd.resolvedTs.min),
+    ageWords(world, pd.minResolvedTs),
     t(
       'The oldest timestamp that the stores with leaders have reported. Nothing more can commit up to it.',
     ),

@@ -220,7 +220,7 @@ export function pdCard(world: World, now: Micros) {
           });
     }),
     timestamps:
-      world.settings['resolved-ts.enable'] || pd.resolvedTs.min > 0
+      world.settings['resolved-ts.enable'] || pd.minResolvedTs > 0
         ? t(
             'Besides the routine ones for stale reads, PD has issued {count, plural, =0 {no timestamps} one {# timestamp} other {# timestamps}}.',
             { count: pd.given },
