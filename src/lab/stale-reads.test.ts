@@ -243,6 +243,13 @@ describe('a stale read', () => {
     expect(await read('read ann --stale 0s')).toBe('1 from s2');
   });
 
+  test('names the safe-ts as its reason, although the replica that refused is gone by then', async () => {
+    await run('config set replica-schedule-limit 0', 'hold kv-batch-get to s1');
+    await run('read ann --stale 0s --store s3', 'wait 200ms', 'operator add remove-peer 1 3');
+    await run("wait until {peer('s3') == null}", 'release all', DONE);
+    expect(lab.world.clients.c1?.ended.at(-1)?.fallback?.why).toBe('not-ready');
+  });
+
   test('asks the replica in its client’s zone, also after a split', async () => {
     await run('store label s3 zone=east', 'store label c1 zone=east');
     const left = await split();
@@ -270,6 +277,7 @@ describe('a stale read', () => {
       return endedWords('c1', { ...op, outcome: must(op.outcome, line) });
     };
     expect(await said('read ann --stale 3s')).toMatch(/^c1 read ann = 1 as of 3.*s ago$/);
+    expect(await said('read ann --stale 0s')).toMatch('c1 read ann = 1 as of now');
     const future = now() + composeTs(60_000, 0);
     expect(await said(`read ann at ${future} --path stale --store s1`)).toMatch('not issued');
     await run(`gc to ${now()}`, DONE);

@@ -150,6 +150,7 @@ export function loadWords({ kind, rate, duration: time }: Load): string {
 /** Adds how old a stale read may be to its keys or pairs: `ann = 100 as of 3 s ago`. */
 export function withAge(what: string, request: ClientRequest): string {
   if (request.type !== 'read' || request.read?.type !== 'stale' || request.at !== null) return what;
+  if (request.read.agoMs === 0) return t('{what} as of now', { what });
   const age = duration(request.read.agoMs * 1000);
   return request.read.isBound
     ? t('{what} as of at most {age} ago', { what, age })

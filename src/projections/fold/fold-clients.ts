@@ -337,10 +337,11 @@ function fallbackOf(world: World, operation: Operation, call: number): Fallback 
   const asked = read.store === null ? first?.store : storeNode(read.store);
   if (asked === undefined) return null;
   const because = (why: Fallback['why']): Fallback => ({ store, region, asked, why });
-  if (world.replicas[asked]?.[region] === undefined) return because('no-replica');
-  if (read.type === 'replica') return asked === store ? null : because('unavailable');
+  const absent = because(world.replicas[asked]?.[region] ? 'unavailable' : 'no-replica');
+  if (read.type === 'replica') return asked === store ? null : absent;
   // Later attempts have reasons of their own, such as a lock at the leader.
-  if (first === undefined || operation.fallback !== undefined) return null;
+  if (operation.fallback !== undefined) return null;
+  if (first === undefined) return absent.why === 'no-replica' ? absent : null;
   if (first.call === call || first.failure?.type === 'DataIsNotReady') return because('not-ready');
-  return because(first.isAnswered && !first.failure ? 'locked' : 'unavailable');
+  return first.isAnswered && !first.failure ? because('locked') : absent;
 }

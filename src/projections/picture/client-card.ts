@@ -10,7 +10,7 @@ import { moveOf } from '../bank/transfer.ts';
 import { backOffShort } from '../clients/failure-words.ts';
 import { operationStatus } from '../clients/operation-status.ts';
 import { answerWords } from '../clients/outcome-words.ts';
-import { loadName, requestWords, withAge } from '../clients/request-words.ts';
+import { loadName, requestWords } from '../clients/request-words.ts';
 import { cutWords } from '../cluster/reach-words.ts';
 import { isWrite } from '../fold/fold-clients.ts';
 import { answerWords as programAnswerWords } from '../programs/wire-words.ts';
@@ -201,7 +201,8 @@ function requestDoing({ request, endedAt, outcome }: Operation): string {
         : t('wrote {key} = {value}', { key, value });
     }
     if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
-      const keys = withAge(fewKeys(keysNamed(request)), request);
+      const keys = fewKeys(keysNamed(request));
+      if (isStaleRead(request)) return t('stale read: {keys}', { keys });
       return isOpen ? t('reads {keys}', { keys }) : t('has read {keys}', { keys });
     }
   }

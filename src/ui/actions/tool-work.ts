@@ -25,7 +25,10 @@ interface ToolKind {
   readonly means: string;
 }
 
-export const SLOW_LINK: Micros = 400_000;
+const SLOW_LINK: Micros = 400_000;
+/** The latency of a slowed link. Between distant zones, the usual one may already exceed `SLOW_LINK`. */
+export const slowed = (usual: Micros): Micros =>
+  usual < SLOW_LINK ? SLOW_LINK : usual + SLOW_LINK;
 const LOSS = 200_000;
 const SLOW_DISK: Micros = 200_000;
 export const SKEW: Micros = 250_000;
@@ -212,10 +215,10 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
     case 'cut':
       return cutCommands(world, target);
     case 'slow': {
-      const isSlow = link.latency >= SLOW_LINK;
+      const isSlow = link.latency >= slowed(usual.latency);
       const timing = isSlow
         ? { latency: usual.latency, jitter: usual.jitter }
-        : { latency: SLOW_LINK, jitter: usual.jitter };
+        : { latency: slowed(usual.latency), jitter: usual.jitter };
       return [
         both ? { type: 'latency', a: from, b: to, ...timing } : wholeLink({ ...link, ...timing }),
       ];

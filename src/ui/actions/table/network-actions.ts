@@ -11,7 +11,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { setViewer, type Target } from '../../state/selection/viewer-store.ts';
 import { isCut } from '../../state/cluster/readings.ts';
-import { cutCommands, DELAY, SLOW_LINK } from '../tool-work.ts';
+import { cutCommands, DELAY, slowed } from '../tool-work.ts';
 import type { Action } from './action.ts';
 import { thingName } from './thing-name.ts';
 import {
@@ -28,6 +28,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
   const { from, to, both } = thing;
   const name = thingName(world, thing);
   const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
+  const slow = slowed(newLink(world, from, to).latency);
   const isSevered = link.cut && (!both || isCut(world, to, from));
   const way = (a: NodeId, b: NodeId): Entry => {
     const commands = cutCommands(world, { type: 'link', from: a, to: b, both: false });
@@ -68,9 +69,13 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         world,
         'slow',
         thing,
-        link.latency >= SLOW_LINK
+        link.latency >= slow
           ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
-          : { label: t('Slow (context: verb)'), title: t('Slow {name}', { name }) },
+          : {
+              label: t('Slow (context: verb)'),
+              title: t('Slow {name}', { name }),
+              hint: t('Each message takes {time}.', { time: duration(slow) }),
+            },
       ),
       lossy: byTool(
         world,
