@@ -136,3 +136,9 @@ test('an idle cluster with resolved-ts adds nothing to Messages or to the figure
     oracleOf({ world, records: records.filter(isDrawnFrom), now: world.at }, since).stamps,
   ).toEqual([]);
 });
+
+test('a client’s first read says that it also asked PD', async () => {
+  const first = `${ON}; join c2; wait 1s; c2: read ann --stale 3s`;
+  expect(told(await after(first))).toMatch('c2 also asked PD');
+  expect(told(await after(`${first}; wait 1s; c2: read ann --stale 3s`))).not.toMatch('PD');
+});

@@ -25,6 +25,8 @@ export function staleReadStory(world: World, asked: Operation): Story | null {
   const changed = request.keys.find(
     (key) => Number(versionsOfKey(world, key)?.writes.find(isVersion)?.commitTs) > readTs,
   );
+  const lookedUpAt = world.clients[client]?.askedPdAt ?? -Infinity;
+  const hasLookedUp = lookedUpAt > startedAt && lookedUpAt < endedAt;
   const told = telling('answered', 'rest')(
     alone.length > 0
       ? t('{stores} answered alone, in {time}.', { stores: nodeNames(alone), time })
@@ -36,7 +38,10 @@ export function staleReadStory(world: World, asked: Operation): Story | null {
         : t('{key} was written after that moment, so the read misses that write.', {
             key: shown(changed),
           }),
-      alone.length > 0 && world.broken.length === 0 ? safeTsReason() : null,
+      hasLookedUp
+        ? t('In that time, {client} also asked PD for a Region that its cache lacked.', { client })
+        : null,
+      alone.length > 0 && !hasLookedUp && world.broken.length === 0 ? safeTsReason() : null,
     ]),
   );
   return { told, until: endedAt };

@@ -7,7 +7,7 @@ import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import { deathsIn, during, having, instantAt, isOf, last, latest } from '../journal/search.ts';
 import type { Asked, Member, Span } from '../journal/search.ts';
-import { duration, nodeName, shown } from '../state/format.ts';
+import { duration, nodeName } from '../state/format.ts';
 import type { Sent } from '../trace/calls.ts';
 import { blameAmong } from './blame.ts';
 import { chosenSteps, stepAt, stepNow, stepOf } from './brief-steps.ts';
@@ -42,6 +42,10 @@ import { changeOf, mergeCause, whyOrdered } from './scheduling.ts';
 import { settingAt } from './settings.ts';
 import { causedBy } from './suspects.ts';
 import { asSentence } from '../wording/line.ts';
+import { wordOf } from '../wording/line-word.ts';
+
+/** A remedy reads at most this many keys of a transaction. */
+const KEYS_NAMED = 8;
 
 /** A replica's safe-ts at the end of a time, which begins when PD issued that timestamp. */
 interface Lag extends Member, Span {
@@ -209,14 +213,22 @@ function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
     '{client} took that lock{isDead, select, true {, and died afterward} other {}}.',
     { client: nodeName(begun?.id.node ?? id.node), isDead },
   );
-  // A plain read of one key passes over a primary's lock without resolving it.
+  const { clients, nodes } = asked.world;
+  const running = Object.keys(clients).filter((node) => nodes[node]?.status === 'up');
+  const client = running.find((node) => node !== begun?.id.node) ?? running[0];
+  const keys = [...new Set([key, ...(begun?.event.keys ?? [])])]
+    .slice(0, KEYS_NAMED)
+    .map(wordOf)
+    .join(' ');
+  // Untranslated: this is a console line. A plain read of one key would pass over a primary's lock.
+  const line = `${client ?? 'c1'}: read ${keys} --stale 0s`;
   const outlook = isInMemory
     ? t('Until its prewrite is applied, such a lock holds back every Region that its store leads.')
     : removals.length > 0
       ? t('The lock is gone by now.')
       : t(
-          'If its transaction does not remove the lock, a reader does once it has expired. Try this on a running client: read {key} --stale 0s',
-          { key: shown(key) },
+          'If its transaction does not remove the lock, a reader does once it has expired. {isDown, select, true {Bring c1 back, and try} other {Try}}: {line}',
+          { isDown: client === undefined, line },
         );
   return begun === null ? [outlook] : [owner, outlook];
 }

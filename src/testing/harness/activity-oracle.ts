@@ -109,6 +109,11 @@ const became =
 
 const PAST: Claims = [
   [
+    /^You set (\S+) to (true|false)\.$/,
+    (f, [name, value], at) =>
+      given(f, at, (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value),
+  ],
+  [
     /^You (killed|paused|resumed|restarted|added|cut(?! the link between)|healed the links of) (\w+)/,
     (f, [verb = '', who], at) =>
       given(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),

@@ -130,7 +130,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     .filter(isHeldBack)
     .toSorted((a, b) => tsOf(a.lock?.startTs ?? 0) - tsOf(b.lock?.startTs ?? 0));
   return {
-    isOn: world.settings['resolved-ts.enable'] === true,
+    isOn: world.settings['resolved-ts.enable'],
     now: held?.startedAt ?? now,
     read,
     showsTimes,

@@ -35,6 +35,8 @@ const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Fi
 
 const AT_FIRST = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob', age: '3s' };
 
+const isStale = (verb: Verb): boolean => verb.startsWith('read');
+
 const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 
 const blank = (draft: Draft): Filled => ({
@@ -87,8 +89,8 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
-    // A request that began at a key is there to be watched, and the form would cover the cards. On a phone it always does.
-    if (phone || pair !== undefined || (verb === 'move' && draft?.asks)) {
+    // A stale read, or a request that began at a key, is there to be watched, and the form would cover the cards. On a phone it always does.
+    if (phone || pair !== undefined || isStale(verb) || (verb === 'move' && draft?.asks)) {
       useFormWanted.setState({ pair: undefined });
       select(null);
     }
@@ -99,6 +101,11 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       words['key'] === fieldText(pair.key) &&
       valueIn(source.world, 'raw', pair.key) !== null;
     return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)));
+  };
+  const choose = (chosen: Verb): void => {
+    // The first key is one to write, so it has no past to read.
+    const isNew = isStale(chosen) && words['key'] === AT_FIRST.key;
+    fill({ verb: chosen, words: isNew ? { ...words, key: AT_FIRST.payer } : words });
   };
   const stores = useStores();
   const clients = useModel(clientsOf);
@@ -114,7 +121,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
         label={t('Operation')}
         value={verb}
         options={all.map((each) => [each.verb, each.verb, each.means])}
-        onChoose={(chosen) => fill({ verb: chosen })}
+        onChoose={choose}
       />
       {all
         .find((each) => each.verb === verb)
@@ -137,7 +144,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       {(verb === 'get' || verb === 'scan') && (
         <PathSelect path={path} onChoose={(chosen) => fill({ path: chosen })} />
       )}
-      {verb.startsWith('read') && (
+      {isStale(verb) && (
         <>
           <Choice
             label={t('Client')}
