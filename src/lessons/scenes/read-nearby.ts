@@ -181,7 +181,7 @@ export const readNearby = defineScene({
       ],
       highlight: ['lock:ann'],
       title: 'The leader. One lock holds back the whole Region.',
-      say: 'The commit behind [the lock](lock:ann) may land at any timestamp after its transaction’s start. So the [safe timestamp](mark:safe) stops there, for bob too.',
+      say: 'Until a reader removes [the expired lock](lock:ann), its commit may land at any timestamp after its transaction’s start. So the [safe timestamp](mark:safe) stops there, for bob too.',
     },
     {
       id: 'cut',
