@@ -250,6 +250,17 @@ describe('a stale read', () => {
     expect(lab.world.clients.c1?.ended.at(-1)?.fallback?.why).toBe('not-ready');
   });
 
+  test('finds a named replica that is newer than its client’s cache', async () => {
+    await run('join s4', 'wait 2s', 'operator add transfer-peer r1 s3 s4', 'wait 8s');
+    expect(await read('read ann --stale 3s --store s4')).toBe('1 from s4 alone');
+  });
+
+  test('with a bound stays at or above the safe point', async () => {
+    await run('hold check-leader to s3', 'wait 2s');
+    await run(`gc to ${now()}`, DONE);
+    expect(await read('read ann --max-stale 60s --store s3')).toBe('1 from s1');
+  });
+
   test('asks the replica in its client’s zone, also after a split', async () => {
     await run('store label s3 zone=east', 'store label c1 zone=east');
     const left = await split();
@@ -305,6 +316,7 @@ describe('a stale read', () => {
       {},
       { stale: -1 },
       { stale: 1, store: 'c1' },
+      { stale: 1, store: 's9' },
       { stale: 1, client: 'c9' },
     ])
       expect(await client.staleRead(['ann'], options)).toMatchObject({ error: { type: 'misuse' } });

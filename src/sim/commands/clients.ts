@@ -3,7 +3,7 @@
 import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
+import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { tellNode } from '../ask-node.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
@@ -19,7 +19,10 @@ export type ClientsCommand =
 
 export const clients: CommandTable<ClientsCommand> = {
   request: {
-    nodes: ({ client }) => [client],
+    nodes: ({ client, request }) =>
+      request.type === 'read' && request.read?.type === 'stale' && request.read.store !== null
+        ? [client, storeNode(request.read.store)]
+        : [client],
     refusal: ({ client, request }, world) =>
       request.type === 'move' && request.from === request.to
         ? { kind: 'same-account' }

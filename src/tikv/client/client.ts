@@ -360,7 +360,7 @@ export class Client {
 
   #locate(asker: Asker, wait: Extract<Wait, { type: 'locate' }>): Answer | null {
     const cached = this.#cache.locate(wait.key);
-    if (cached !== null)
+    if (cached !== null && !wait.reloads)
       return { type: 'located', region: cached.region, leader: cached.leader, cached: true };
     return this.#callPd(asker, { type: 'get-region', key: wait.key });
   }

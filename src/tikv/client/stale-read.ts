@@ -2,8 +2,10 @@
 // (client-go: oracle/oracles/pd.go GetStaleTimestamp; TiDB: expression/builtin_time.go, tidb_bounded_staleness)
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { StoreId } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { composeTs, physicalOf, tsOf } from '../mvcc/timestamp.ts';
+import { peerOn } from '../raftstore/region.ts';
 import { batchesOf } from './batches.ts';
 import type { Calls } from './region-request.ts';
 import type { ClientResult, StalePath } from './request.ts';
@@ -14,19 +16,34 @@ import { clock, Ended, failed, recall, together, type Part } from './wait.ts';
 export function* staleRead(
   calls: Calls,
   { keys, at }: { readonly keys: readonly Bytes[]; readonly at: number | null },
-  { agoMs, isBound }: StalePath,
+  { agoMs, isBound, store }: StalePath,
 ): Part<ClientResult> {
   if ((yield* recall()).heard.refreshedSince === null) throw failed({ type: 'stale-reads-off' });
+  if (store !== null) yield* lookForReplicas(calls, keys, store);
   if (at !== null) return yield* readAt(calls, keys, at);
   const oldest = timestampAt((yield* estimateNow(calls)) - agoMs);
-  const safeTs = isBound ? yield* nearbySafeTs(calls, keys) : 0;
+  // A safe-ts that is stuck may have fallen behind the GC safe point.
+  const freshest = isBound
+    ? Math.max(yield* nearbySafeTs(calls, keys), (yield* recall()).heard.safePoint)
+    : 0;
   try {
-    return yield* readAt(calls, keys, Math.max(oldest, safeTs));
+    return yield* readAt(calls, keys, Math.max(oldest, freshest));
   } catch (end) {
     const why = end instanceof Ended && end.outcome.status === 'failed' ? end.outcome.why : null;
     if (why?.type !== 'future-timestamp') throw end;
     // The caller asked for the past, so only the estimate was wrong: this client's clock has outrun PD's.
     return yield* readAt(calls, keys, timestampAt(physicalOf(why.now) - agoMs));
+  }
+}
+
+/** No refusal would tell the client that the named store has gained a replica, so it asks PD once for each Region. */
+function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId): Part<void> {
+  const seen = new Set<number>();
+  for (const key of keys.map(encodeKey)) {
+    const { region, cached } = yield* calls.locate(key);
+    if (cached && !seen.has(region.id) && peerOn(region, store) === undefined)
+      yield { type: 'locate', key, reloads: true };
+    seen.add(region.id);
   }
 }
 

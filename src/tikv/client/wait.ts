@@ -40,8 +40,8 @@ export interface Fate {
 
 /** What an operation waits for. All from `invalidate` on are answered at once. */
 export type Wait =
-  /** `key` is an encoded one. */
-  | { readonly type: 'locate'; readonly key: Bytes }
+  /** `key` is an encoded one. With `reloads`, PD is asked even if the Region is cached. */
+  | { readonly type: 'locate'; readonly key: Bytes; readonly reloads?: true }
   | {
       readonly type: 'call';
       readonly region: Region;
