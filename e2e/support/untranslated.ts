@@ -58,7 +58,7 @@ export const readTexts = (page: Page): Promise<TextReader> => page.evaluateHandl
 /** What stays as it is in every language. */
 const ALLOWED: readonly RegExp[] = [
   // Expressions and the names of settings.
-  /\{\{.*?\}\}|\b\w+\(.*\)|\b[a-z]+(?:\.[a-z][\w-]*)+/g,
+  /\{\{.*?\}\}|\b\w+\(.*\)|\b[a-z-]+(?:\.[a-z][\w-]*)+/g,
   // A client's console lines.
   /\b(?:txn-)?(?:put|get|delete|scan|move|lock|limit|as) (?=\S)|(?<!-)\b(?:begin|commit|rollback)\b/g,
   // Addresses, TiKV's issues, and the names of PD's schedulers and of messages.
@@ -88,7 +88,9 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   // The keyboard's shortcuts.
   [/\[title\]$|^what-if-names$/, /^(?:(?:Shift|Alt|Ctrl) \S+|End)$/],
   // The sections of the settings, as in `raftstore.prevote`.
-  [/^settings-group$|^dialog\[aria-label\]$/, /^[a-z]+$/],
+  [/^settings-group$|^dialog\[aria-label\]$/, /^[a-z-]+$/],
+  // The suggested zones, which become the values of a label.
+  [/^menu-item$/, /^[^a-z]+(?:west|east)$/i],
   // The console line that What if changes.
   [/^what-if-form$/, /^\d+\. /],
   // The title of an English page of the manual, and the hash of the build.
