@@ -2,6 +2,7 @@
 // what stores read, so they would miss a client that mixes timestamps or overlooks a garbage collection.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
+import { isStaleRead } from '../projections/transactions/staleness.ts';
 import type { Bytes } from '../base/bytes.ts';
 import { isLostKey, type Loss } from '../sim/judges/losses.ts';
 import { RaftPast } from '../sim/judges/raft-past.ts';
@@ -56,7 +57,7 @@ export class StaleReadOracle {
         return;
       }
       case 'client/op-started':
-        if (event.request.type === 'read' && event.request.read?.type === 'stale')
+        if (isStaleRead(event.request))
           this.#open.set(event.op, { ...event.request, began: n, way: 'staleAtFollowers' });
         return;
       case 'client/routed':

@@ -1,6 +1,7 @@
 // How a mixed storm carries out each fault and each act of an administrator. All of them aim at a target, so that several hit the
 // same node, Region or client at the same moment.
 
+import { switchStaleReads } from '../projections/actions/offer.ts';
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import { pdNode } from '../projections/cluster/pd-group.ts';
 import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
@@ -127,7 +128,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
   'late-rounds': ({ rng, store }) =>
     hold(pick(rng, ['check-leader', 'check-leader-response']), pick(rng, [store, null])),
   'switched-rounds': ({ rng }) =>
-    luck(rng, 400_000) ? [[switchResolvedTs(false)], [switchResolvedTs(true)]] : NOTHING,
+    luck(rng, 400_000) ? [[switchStaleReads(false)], [switchStaleReads(true)]] : NOTHING,
   'slow-disks': ({ world, rng, store }) =>
     disk(
       luck(rng, 800_000) ? store : somePd({ world, rng }),
@@ -245,12 +246,6 @@ const canSpare = ({ world, rng }: FaultContext): boolean =>
 
 /** A leader serves a stale read above its safe-ts from its lease. */
 const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
-
-export const switchResolvedTs = (value: boolean): Command => ({
-  type: 'config-set',
-  name: 'resolved-ts.enable',
-  value,
-});
 
 const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
 

@@ -1,6 +1,7 @@
 // The stale reads of a mixed storm that has resolved-ts on. In the calm, every safe-ts must catch up.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
+import { switchStaleReads } from '../projections/actions/offer.ts';
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
@@ -10,7 +11,6 @@ import { storeNode } from '../tikv/ids.ts';
 import type { Ts } from '../tikv/mvcc/timestamp.ts';
 import { StaleReadOracle } from './stale-read-oracle.ts';
 import type { Breach, Storm } from './storm-run.ts';
-import { switchResolvedTs } from './swarm-actions.ts';
 import { demand } from './swarm-calm.ts';
 
 const OPEN_READS_MAX = 6;
@@ -63,7 +63,7 @@ export class StaleReads {
   /** The locks must be gone by now, because one holds its Region's safe-ts back for good. */
   async afterwards(storm: Storm): Promise<readonly Breach[]> {
     Object.assign(storm.counts, this.#oracle.counts);
-    await storm.conductor.give(switchResolvedTs(true));
+    await storm.conductor.give(switchStaleReads(true));
     const target = this.#issued;
     await demand(storm, () => behind(storm.world, target));
     return this.#oracle.wrongReads();

@@ -12,6 +12,7 @@ import { isVersion, valueOf, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { regionOfKey, versionsNow, versionsOfKey } from '../../transactions/key-home.ts';
+import { isStaleRead } from '../../transactions/staleness.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 
@@ -28,13 +29,13 @@ const momentOf = (world: World, ts: PlainTs): Micros =>
   instantOn(world, pdNode(world), physicalOf(tsOf(ts)) * 1000);
 
 function kindOf({ request, served }: Operation): ReadKind {
-  if ('read' in request && request.read?.type === 'stale') return 'stale';
+  if (isStaleRead(request)) return 'stale';
   return served?.path === 'replica' ? 'follower' : 'leader';
 }
 
 function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
   const { client, request, startedAt, endedAt, readTs, tries, served, fallback } = operation;
-  const first = tries?.findLast(({ isStaleRead }) => isStaleRead);
+  const first = tries?.findLast((each) => each.isStaleRead);
   const end = endedAt ?? now;
   const [lock = null] = world.transactions.list.flatMap(({ startTs, met }) =>
     met
