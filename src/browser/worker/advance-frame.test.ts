@@ -69,43 +69,48 @@ test('as fast as it goes runs until its time is over, and is the same journal', 
   expect(pumped.conductor.hash()).toBe(plain.conductor.hash());
 });
 
-test('what time is moved towards stops it directly after the input that meets it, at any pace', async () => {
-  const reachedBy = async (pump: (pumped: Pumped) => Promise<boolean>) => {
-    const lab = new Lab({ loom: 'test', build: '' });
-    const underWay = new Activity();
-    const conductor = await Conductor.start({
-      seed: 3,
-      cluster,
-      hosts: memoryHosts(),
-      onRecords: (records) => {
-        lab.take(records);
-        for (const record of records) underWay.add(record);
-      },
-    });
-    lab.attach(conductor);
-    const goal = lab.goal("leader('r1') != null", '10s');
-    if (typeof goal === 'string') throw new Error(goal);
-    const pumped = {
-      conductor,
-      playback: null,
-      underWay,
-      judging: new Judging(() => new InvariantMonitor()),
-      goal,
+test.each(["leader('r1') != null", 'now > 1234'])(
+  'what time is moved towards stops it directly after the input that meets it, at any pace: %s',
+  async (condition) => {
+    const reachedBy = async (pump: (pumped: Pumped) => Promise<boolean>) => {
+      const lab = new Lab({ loom: 'test', build: '' });
+      const underWay = new Activity();
+      const conductor = await Conductor.start({
+        seed: 3,
+        cluster,
+        hosts: memoryHosts(),
+        onRecords: (records) => {
+          lab.take(records);
+          for (const record of records) underWay.add(record);
+        },
+      });
+      lab.attach(conductor);
+      const goal = lab.goal(condition, '10s');
+      if (typeof goal === 'string') throw new Error(goal);
+      const pumped = {
+        conductor,
+        playback: null,
+        underWay,
+        judging: new Judging(() => new InvariantMonitor()),
+        goal,
+      };
+      while (!(await pump(pumped)));
+      const answer = goal.answer(0);
+      return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
     };
-    while (!(await pump(pumped)));
-    const answer = goal.answer(0);
-    return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
-  };
-  let wall = 0;
-  const atOnce = new Lab({ loom: 'test', build: '' });
-  const onRecords = (records: readonly JournalRecord[]) => atOnce.take(records);
-  atOnce.attach(await Conductor.start({ seed: 3, cluster, hosts: memoryHosts(), onRecords }));
-  const { at } = await atOnce.until("leader('r1') != null", { within: '10s' });
-  const expected = [null, Math.round(at * 1000), atOnce.hash()];
-  expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 4167 }))).toEqual(expected);
-  expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 41_670 }))).toEqual(expected);
-  expect(await reachedBy((of) => pumpMax(of, () => (wall += 1)))).toEqual(expected);
-});
+    let wall = 0;
+    const atOnce = new Lab({ loom: 'test', build: '' });
+    const onRecords = (records: readonly JournalRecord[]) => atOnce.take(records);
+    atOnce.attach(await Conductor.start({ seed: 3, cluster, hosts: memoryHosts(), onRecords }));
+    const { at } = await atOnce.until(condition, { within: '10s' });
+    const expected = [null, Math.round(at * 1000), atOnce.hash()];
+    expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 4167 }))).toEqual(expected);
+    expect(await reachedBy((of) => pumpStretch(of, { by: 4167, idleBy: 41_670 }))).toEqual(
+      expected,
+    );
+    expect(await reachedBy((of) => pumpMax(of, () => (wall += 1)))).toEqual(expected);
+  },
+);
 
 test('as fast as it goes, time stands still while every node is down: nothing will ever happen', async () => {
   const pumped = await setUp(2);

@@ -32,10 +32,10 @@ export async function pumpStretch(pumped: Pumped, { by, idleBy }: Stretch): Prom
   const limit = goal?.limit ?? Infinity;
   const far = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
   const known = judging.violations.length;
-  const busy = () =>
-    goal?.look() === true || underWay.at(conductor.now) || judging.violations.length > known;
-  if (far > conductor.now && !busy()) await conductor.advance(far, busy);
-  return goal?.lookAt(conductor.now) ?? false;
+  const busy = () => underWay.at(conductor.now) || judging.violations.length > known;
+  if (far > conductor.now && !busy())
+    await conductor.advance(far, () => goal?.look() === true || busy());
+  return goal?.isOverAt(conductor.now) ?? false;
 }
 
 const BUDGET_MS = 14;
@@ -69,7 +69,7 @@ async function advance(pumped: Pumped, to: Micros): Promise<End> {
   const broken = () => judging.violations.length > known;
   if (goal !== null) {
     await conductor.advance(Math.min(to, goal.limit), () => goal.look() || broken());
-    if (goal.lookAt(conductor.now)) return 'there';
+    if (goal.isOverAt(conductor.now)) return 'there';
     return broken() ? 'promise-broken' : 'went';
   }
   if (playback === null) {

@@ -16,6 +16,7 @@ export class WatchedCondition {
   constructor(lab: LabCore, goal: Goal) {
     this.#lab = lab;
     this.goal = goal;
+    goal.look();
     this.answer = new Promise((resolve) => {
       this.#resolve = resolve;
     });
@@ -24,7 +25,7 @@ export class WatchedCondition {
   /** After time has moved, or might have. True once the goal is settled. */
   settle(): boolean {
     const at = this.#lab.now();
-    if (!this.goal.lookAt(this.#lab.conductor.now)) return false;
+    if (!this.goal.isOverAt(this.#lab.conductor.now)) return false;
     must(this.#resolve, 'a waiting caller')(this.goal.answer(at));
     return true;
   }

@@ -76,6 +76,11 @@ export class Goal {
     return this.#settled;
   }
 
+  /** The same after a frame. A condition on the clock is not checked there, because frames end at arbitrary instants. */
+  isOverAt(now: Micros): boolean {
+    return now >= this.limit ? this.lookAt(now) : this.#settled;
+  }
+
   /** Ends the wait, unless it is already over. */
   end(kind: UnmetKind, why: string): void {
     if (this.#settled) return;
