@@ -25,8 +25,16 @@ test('a subtitle ends at the next title, and a new take replaces only the pictur
       { at: 8000, words: 'a < b' },
     ],
     length: 9000,
+    isExact: false,
   };
-  expect(saveFilm(footage, join(folder, 'talk'), 'mp4')).toContain('Install ffmpeg');
+  const output = {
+    to: join(folder, 'talk'),
+    format: 'mp4',
+    size: { width: 640, height: 360 },
+    cropsBand: false,
+    keepsPictures: false,
+  } as const;
+  expect(saveFilm(footage, output)).toContain('Install ffmpeg');
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
   );

@@ -1,9 +1,11 @@
 // Writes a film: its pictures, chapters and subtitles, and a video or a GIF if ffmpeg is installed.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PICTURE_SIZE, type Demo } from '../package/demo.ts';
+import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
+import type { Demo } from '../package/demo.ts';
+import { PICTURE_SIZE } from '../package/stage.ts';
 
 /** All times are milliseconds from the film's start. */
 export interface Picture {
@@ -14,16 +16,31 @@ export interface Picture {
 export interface Footage extends Pick<Demo, 'chapters' | 'captions'> {
   readonly pictures: readonly Picture[];
   readonly length: number;
+  /** There is one picture for each frame. */
+  readonly isExact: boolean;
 }
 
-const PICTURE_NAME = /^\d{5,}\.jpg$/;
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
 
-/** `to` is an absolute path without an ending. Returns what to tell the user. */
-export function saveFilm(footage: Footage, to: string, format: 'mp4' | 'gif'): string {
-  const { pictures, length } = footage;
+export interface Output {
+  /** An absolute path without an ending. */
+  readonly to: string;
+  readonly format: 'mp4' | 'gif';
+  readonly size: Size;
+  readonly cropsBand: boolean;
+  readonly keepsPictures: boolean;
+}
+
+/** Returns what to tell the user. Without a video, the pictures stay in any case. */
+export function saveFilm(footage: Footage, output: Output): string {
+  const { pictures, length, isExact } = footage;
+  const { to, format } = output;
   const folder = `${to}-pictures`;
   mkdirSync(folder, { recursive: true });
-  for (const name of readdirSync(folder)) if (PICTURE_NAME.test(name)) rmSync(join(folder, name));
+  removeOwnFiles(folder);
   const list = pictures.flatMap(({ data, at }, i) => {
     const name = `${String(i + 1).padStart(5, '0')}.jpg`;
     writeFileSync(join(folder, name), data);
@@ -34,25 +51,40 @@ export function saveFilm(footage: Footage, to: string, format: 'mp4' | 'gif'): s
   writeFileSync(join(folder, 'list.txt'), `${list.join('\n')}\n`);
   writeFileSync(join(folder, 'chapters.txt'), chapterMarks(footage));
   writeFileSync(`${to}.vtt`, subtitles(footage));
-  const inputs = ['-f', 'concat', '-i', 'list.txt', '-i', 'chapters.txt', '-map_metadata', '1'];
-  const filters = format === 'gif' ? gifFilters(footage) : 'fps=30,format=yuv420p';
+  // ffmpeg rounds the list's times to a 25th of a second, which would make an exact film stutter.
+  const frames = isExact
+    ? ['-framerate', `${FRAMES_PER_SECOND}`, '-i', '%05d.jpg']
+    : ['-f', 'concat', '-i', 'list.txt'];
+  const inputs = [...frames, '-i', 'chapters.txt', '-map_metadata', '1'];
   const file = `${to}.${format}`;
-  const output = ['-vf', filters, '-t', `${length / 1000}`, file];
-  const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...output], {
+  const video = ['-vf', filtersOf(output, isExact), '-t', `${length / 1000}`];
+  if (format === 'mp4') video.push('-preset', 'veryfast', '-crf', '20');
+  const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...video, file], {
     cwd: folder,
     stdio: ['ignore', 'inherit', 'inherit'],
   });
-  if (made.status === 0) return file;
-  const why = made.error === undefined ? 'ffmpeg failed.' : 'Install ffmpeg to get a video.';
-  return `${folder}: ${pictures.length} pictures. ${why}`;
+  if (made.status !== 0) {
+    const why = made.error === undefined ? 'ffmpeg failed.' : 'Install ffmpeg to get a video.';
+    return `${folder}: ${pictures.length} pictures. ${why}`;
+  }
+  if (!output.keepsPictures) removeOwnFiles(folder);
+  if (readdirSync(folder).length === 0) rmdirSync(folder);
+  return file;
+}
+
+function removeOwnFiles(folder: string): void {
+  for (const name of readdirSync(folder))
+    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt)$/.test(name)) rmSync(join(folder, name));
 }
 
 /** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */
-function gifFilters({ captions }: Footage): string {
-  const withoutBand = `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`;
-  const picture = ['fps=20', ...(captions.length === 0 ? [withoutBand] : [])];
+function filtersOf({ format, size, cropsBand }: Output, isExact: boolean): string {
+  const picture = cropsBand
+    ? `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`
+    : `scale=${size.width}:${size.height},setsar=1`;
+  if (format === 'mp4') return `fps=${FRAMES_PER_SECOND},${picture},format=yuv420p`;
   return [
-    `${picture.join(',')},split[frames][sample]`,
+    `fps=${isExact ? FRAMES_PER_SECOND / 2 : 20},${picture},split[frames][sample]`,
     '[sample]palettegen=max_colors=64[palette]',
     '[frames][palette]paletteuse=dither=none',
   ].join(';');

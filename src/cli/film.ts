@@ -1,65 +1,155 @@
-// `loom film`: plays a demo script in a browser, and records it.
+// `loom film`: plays a demo script or a lesson in a browser, and records it.
 
 import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright';
+import { inLanguage } from '../language/authored.ts';
+import { BUILT_IN } from '../lessons/catalogue.ts';
 import { builtPage } from '../package/built-page.ts';
-import { Demo, STAGE_SIZE } from '../package/demo.ts';
+import { Demo } from '../package/demo.ts';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
+import { STAGE_SIZE } from '../package/stage.ts';
+import { Camera } from './camera.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
-import { saveFilm, type Footage, type Picture } from './film-files.ts';
+import { saveFilm, type Output, type Size } from './film-files.ts';
+import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
 import { say } from './program.ts';
+import { Progress } from './progress.ts';
+import { sceneNamed } from './scenes.ts';
 
 type Script = (demo: Demo) => Promise<void>;
 
 const FILMS = new Map<string, Script>([
+  ['four-acts', fourActs],
   ['kill-the-leader', killTheLeader],
   ['nothing-is-lost', nothingIsLost],
 ]);
 const NAMES = [...FILMS.keys()].join(', ');
 
-export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--gif] [--pace N] [--to FILE]
+export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--gif] [--no-pictures] [--pace N] [--size WxH] [--theme dark] [--to FILE]
 
-  NAME          a built-in film: ${NAMES}
-  FILE          a JavaScript module that exports async function film(demo)
-  --at ADDRESS  films a Loom that is on a server
-  --gif         writes a looping GIF instead of a video, for a README or a slide
-  --pace N      divides the time of captions, titles and rests by N (1)
-  --to FILE     where to write the video, without its ending (films/NAME)`;
+  NAME           a built-in lesson, or a built-in film: ${NAMES}
+  FILE           a lesson file, or a JavaScript module that exports async function film(demo)
+  --at ADDRESS   films a Loom that is on a server
+  --gif          writes a looping GIF instead of a video, for a README or a slide
+  --no-pictures  deletes the single frames once the video is written
+  --pace N       divides the time of captions, titles and rests by N (1)
+  --size WxH     the film’s size in pixels, such as 1920x1080 (${STAGE_SIZE.width}x${STAGE_SIZE.height})
+  --theme NAME   light or dark (light)
+  --to FILE      where to write the video, without its ending (films/NAME)`;
 
 const text = { type: 'string' } as const;
+const flag = { type: 'boolean' } as const;
+const OPTIONS = {
+  at: text,
+  gif: flag,
+  'no-pictures': flag,
+  pace: text,
+  size: text,
+  theme: text,
+  to: text,
+};
+const WHICH = `Name a film (${NAMES}), a lesson, or the file of either.`;
 
 export async function makeFilm(args: string[]): Promise<void> {
-  const which = `Name a film (${NAMES}) or the file of one.`;
-  const options = { at: text, gif: { type: 'boolean' }, pace: text, to: text } as const;
-  const { name, at, gif, to, ...given } = readOptions(args, options, { usage: FILM_USAGE, which });
+  const given = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: WHICH });
+  const { name, at, theme = 'light' } = given;
   const pace = Number(given.pace ?? 1);
   if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${given.pace}.`);
   if (at !== undefined && !(/^https?:/i.test(at) && URL.canParse(at)))
     throw new ExitError(2, `--at must be an address such as http://localhost:4173/, not ${at}.`);
-  if (!FILMS.has(name) && !existsSync(name))
-    throw new ExitError(2, `There is no film or file ${name}. ${which}`);
-  const script = FILMS.get(name) ?? (await loadScript(name));
-  const target = resolve(to ?? join('films', basename(name).replace(/(\.film)?\.m?[jt]s$/, '')));
+  if (theme !== 'light' && theme !== 'dark')
+    throw new ExitError(2, `--theme must be light or dark, not ${theme}.`);
+  const fills = given.size !== undefined;
+  const size = given.size === undefined ? STAGE_SIZE : readSize(given.size);
+  const script = await scriptNamed(name);
+  const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json)$/i, '');
+  const to = resolve(given.to ?? join('films', stem));
 
   const browser = await launchChromium();
+  const progress = new Progress();
   let served = null;
   try {
     served = at === undefined ? await serveFolder(await orExit(builtPage)) : null;
-    const page = await browser.newPage({ viewport: STAGE_SIZE, serviceWorkers: 'block' });
-    const demo = new FilmedDemo(page, served?.address ?? at ?? '', pace);
+    const page = await browser.newPage({
+      ...(fills ? windowFor(size) : { viewport: size }),
+      colorScheme: theme,
+      serviceWorkers: 'block',
+    });
+    const take = new Camera(size, progress);
+    const demo = new Demo(page, served?.address ?? at ?? '', pace, {
+      take,
+      fills,
+      folder: dirname(name),
+    });
     await orExit(() => script(demo), name);
-    const footage = await demo.end();
-    const format = gif ? 'gif' : 'mp4';
-    say(await orExit(() => saveFilm(footage, target, format), `Cannot write ${target}`));
+    const { look } = await take.end();
+    const { chapters, captions } = demo;
+    const footage = {
+      chapters,
+      captions,
+      pictures: take.pictures,
+      length: take.now(),
+      isExact: look.exact,
+    };
+    const output: Output = {
+      to,
+      size,
+      format: given.gif ? 'gif' : 'mp4',
+      cropsBand: given.gif === true && look.captions && captions.length === 0 && !fills,
+      keepsPictures: !given['no-pictures'],
+    };
+    progress.clear();
+    console.error(
+      `Encoding ${(footage.length / 1000).toFixed(1)} s of film, from ${take.pictures.length} frames.`,
+    );
+    say(await orExit(() => saveFilm(footage, output), `Cannot write ${to}`));
   } finally {
+    progress.clear();
     served?.close();
     await browser.close();
   }
+}
+
+/** H.264 stores color for blocks of two by two pixels, so both sides must be even. */
+function readSize(given: string): Size {
+  const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(given)?.map(Number) ?? [];
+  if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
+    return { width, height };
+  throw new ExitError(
+    2,
+    `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${given}.`,
+  );
+}
+
+/** The stage fits into this height, at which a 16:9 window has a whole number of pixels. */
+const WINDOW_HEIGHT = 810;
+
+/** A larger film has the same layout with more pixels, so that its type can be read from as far away. */
+function windowFor({ width, height }: Size): { viewport: Size; deviceScaleFactor: number } {
+  const scale = Math.min(width / STAGE_SIZE.width, height / WINDOW_HEIGHT);
+  const viewport = { width: Math.round(width / scale), height: Math.round(height / scale) };
+  return { viewport, deviceScaleFactor: scale };
+}
+
+async function scriptNamed(name: string): Promise<Script> {
+  const builtIn = FILMS.get(name);
+  if (builtIn !== undefined) return builtIn;
+  const isBuiltIn = BUILT_IN.some(({ id }) => id === name);
+  if (!isBuiltIn && !existsSync(name))
+    throw new ExitError(2, `There is no film or file ${name}. ${WHICH}`);
+  if (!isBuiltIn && /^(\.[cm]?[jt]s)?$/.test(extname(name))) return loadScript(name);
+  const { title } = sceneNamed(name);
+  const query = new URLSearchParams({ scene: isBuiltIn ? name : resolve(name) });
+  return async (demo) => {
+    await demo.open(`?${query}`, { exact: true, captions: false });
+    await demo.chapter(inLanguage(title));
+    await demo.toTheEnd();
+  };
 }
 
 async function loadScript(file: string): Promise<Script> {
@@ -87,41 +177,4 @@ async function launchChromium(): Promise<Browser> {
     const remedy = 'Run `npx playwright install chromium`, or set LOOM_CHROMIUM to one you have.';
     throw new ExitError(1, `${problem}\n${remedy}`);
   });
-}
-
-/** A demo that keeps its pictures, from the first `open` on. */
-class FilmedDemo extends Demo {
-  readonly #pictures: Picture[] = [];
-  #began: number | null = null;
-
-  override async open(query?: string): Promise<void> {
-    await super.open(query);
-    if (this.#began !== null) return;
-    this.#began = Date.now();
-    const onFrame = ({ data }: { data: Buffer }) => this.#keep(data);
-    await this.page.screencast.start({ size: STAGE_SIZE, quality: 90, onFrame });
-  }
-
-  /** The browser drops pictures that follow each other closely, and a still page sends no later one. */
-  override async rest(seconds: number): Promise<void> {
-    await this.#shoot();
-    await super.rest(seconds);
-  }
-
-  async end(): Promise<Footage> {
-    if (this.#began === null)
-      throw new ExitError(1, "The film is empty. Begin it with: await demo.open('?seed=7')");
-    await this.#shoot();
-    await this.page.screencast.stop();
-    const { chapters, captions } = this;
-    return { chapters, captions, pictures: this.#pictures, length: Date.now() - this.#began };
-  }
-
-  async #shoot(): Promise<void> {
-    this.#keep(await this.page.screenshot({ type: 'jpeg', quality: 90 }));
-  }
-
-  #keep(data: Buffer): void {
-    if (this.#began !== null) this.#pictures.push({ data, at: Date.now() - this.#began });
-  }
 }

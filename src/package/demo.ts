@@ -1,231 +1,311 @@
 // The demo kit: a script drives Loom's page, and waits until viewers have seen each thing. Films and the fixture share it.
 
 import type { Frame, Locator, Page } from 'playwright';
-import type { Remote, ScenePlace } from '../browser/protocol/remote.ts';
-import type { RunAnswer } from '../lab/verbs/answers.ts';
+import type { ScenePlace } from '../browser/protocol/remote.ts';
+import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/views/names.ts';
+import { addressOf, serveOwnLesson } from './demo-address.ts';
+import { Cursor } from './cursor.ts';
 import './page.ts';
-
-const WIDTH = 1280;
-const PICTURE = 720;
-/** Captions have a band below the picture, so they cover nothing. */
-const BAND = 88;
-export const PICTURE_SIZE = { width: WIDTH, height: PICTURE };
-export const STAGE_SIZE = { width: WIDTH, height: PICTURE + BAND };
-
-const STAGE = `<!doctype html><meta charset="utf-8"><style>
-  html, body { height: 100%; margin: 0; background: #fbfaf7; color: #1b1f24 }
-  iframe { display: block; width: ${WIDTH}px; height: ${PICTURE}px; border: 0 }
-  p { display: grid; align-items: center; height: ${BAND}px; margin: 0; padding: 0 48px; background: #1b1f24; color: #fbfaf7;
-      font: 500 26px/32px 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
-  h1 { position: fixed; inset: 0; display: none; place-items: center; margin: 0; background: #fbfaf7;
-      font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center }
-</style><iframe></iframe><p></p><h1></h1>
-<script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
-
-/** Notices and offers to undo are for the person who acts, not for viewers. */
-const QUIET =
-  '.status-row, .status-line > *, .learn-parts, .present-buttons { display: none !important }';
+import { Stage } from './stage.ts';
+import { Take } from './take.ts';
 
 const POLL_MS = 60;
-/** How long a scene's question stays before the answer is played. */
+/** How long a lesson's question stays before the answer is played, unless the demo is exact. */
 const QUESTION_SECONDS = 3;
 
-/** Releases before the package have no remote. */
-type WithRemote = Window & { loomRemote?: () => Promise<Remote> };
+export interface OpenOptions {
+  /** Only the script moves time, so every take is the same run. */
+  readonly exact?: boolean;
+  /** False gives the band for captions to the picture. `say` then writes only subtitles. */
+  readonly captions?: boolean;
+}
+
+interface Setup {
+  /** Lesson files are looked for here first. */
+  readonly folder?: string;
+  /** The stage takes the window's size, even if the demo is not exact. */
+  readonly fills?: boolean;
+  readonly take?: Take;
+}
+
+/** Chinese has no spaces, and about two characters to a word. */
+function secondsToRead(text: string): number {
+  const words = text.split(/\s/).length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2;
+  return Math.max(2.5, words / 2.5);
+}
 
 export class Demo {
   /** The outer page: the picture, and the band with the caption. */
   readonly page: Page;
-  /** Loom's own frame. */
-  loom: Frame;
   /** `at` is in milliseconds since the first `open`. */
   readonly chapters: { at: number; title: string }[] = [];
   readonly captions: { at: number; words: string }[] = [];
   readonly #address: string;
   readonly #pace: number;
-  #began: number | null = null;
+  readonly #setup: Setup;
+  readonly #take: Take;
+  readonly #cursor: Cursor;
+  #opened: Stage | null = null;
+  #isUnseen = false;
+  #isPointing = false;
 
-  constructor(page: Page, address: string, pace: number) {
+  constructor(page: Page, address: string, pace: number, setup: Setup = {}) {
     this.page = page;
-    this.loom = page.mainFrame();
     this.#address = address;
     this.#pace = pace;
+    this.#setup = setup;
+    this.#take = setup.take ?? new Take();
+    this.#cursor = new Cursor(page, this.#take);
   }
 
-  /** Opens Loom in large type with this query, such as `?seed=7&stores=5` or `?scene=elect`, and waits until it runs. */
-  async open(query = ''): Promise<void> {
-    const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
-    const given = new URLSearchParams(search);
-    const address = new URL(hash, this.#address);
-    // A demo finds things by their words, so the machine's language must not decide.
-    const lang = address.searchParams.get('lang') ?? 'en';
-    const all = { storage: 'memory', present: '1', lang, ...Object.fromEntries(given) };
-    for (const [name, value] of Object.entries(all)) address.searchParams.set(name, value);
-    await this.#load(address);
+  /** Loom's own frame. */
+  get loom(): Frame {
+    return this.#opened?.loom ?? this.page.mainFrame();
+  }
+
+  /** Opens Loom in large type with this query, such as `?seed=7&stores=5`, `?scene=elect` or `?scene=mine.yaml`. */
+  async open(query = '', { exact = false, captions = true }: OpenOptions = {}): Promise<void> {
+    const { folder = '.', fills = false } = this.#setup;
+    const address = addressOf(this.#address, query, exact);
+    const given = address.searchParams;
+    await serveOwnLesson(this.page, address, folder);
+    if (this.#opened !== null) await this.#endCaption();
+    this.#opened = await Stage.open(this.page, address, { exact, captions, fills: fills || exact });
     // The bank is set up after the first picture, and the last client's read ends that.
-    if (given.has('bank'))
+    if (given.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
-      if (given.has('scene')) await this.#openScene();
-      else if (all.present !== '0') await this.view('auto');
+      if (given.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
+      else if (given.get('present') !== '0') await this.view('auto');
     }
-    this.#began ??= Date.now();
+    if (exact) {
+      await this.#stage.remote('begin');
+      throwIf(await this.#stage.remote('refusal'));
+    }
+    await this.#take.begin(this.#stage);
   }
 
   /** Runs a console line, such as `kill s1`. Throws if Loom refuses it. */
   async run(line: string): Promise<Extract<RunAnswer, { ok: true }>> {
-    const answer = await this.#opened().evaluate((text) => window.lab.run(text), line);
+    await this.#endCaption();
+    const answer = await this.loom.evaluate((text) => window.lab.run(text), line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
     return answer;
   }
 
-  /** Waits while the page plays until the condition is true, for at most so many real seconds. `lab.until` would jump there. */
+  /** Plays until the condition is true. An exact demo stops at that event, and counts `seconds` in virtual time. */
   async see(condition: string, { seconds = 60 }: { seconds?: number } = {}): Promise<void> {
-    const end = Date.now() + seconds * 1000;
-    for (;;) {
-      const answer = await this.#opened().evaluate(
-        (text) => window.lab.until(text, { within: 0 }),
-        condition,
-      );
-      if (answer.met) return;
-      if (answer.kind !== 'timed-out') throw new Error(`${condition}: ${answer.why}`);
-      if (Date.now() > end) throw new Error(`${condition} was not seen within ${seconds} s.`);
-      await this.page.waitForTimeout(POLL_MS);
-    }
+    const isVirtual = this.#isExact || this.#isUnseen;
+    const answer = await (isVirtual
+      ? this.#reach(condition, seconds * 1000)
+      : this.#poll(condition, seconds * 1000));
+    if (answer.met) return;
+    if (answer.kind !== 'timed-out') throw new Error(`${condition}: ${answer.why}`);
+    const clock = isVirtual ? ' of virtual time' : '';
+    throw new Error(`${condition} was not seen within ${seconds} s${clock}.`);
+  }
+
+  /** Plays so much virtual time, such as `'1.5s'`. Only an exact demo can. */
+  async wait(duration: string): Promise<void> {
+    if (!this.#isExact) throw new Error('wait needs open(query, { exact: true }). Use rest.');
+    const answer = typeof duration === 'string' ? await this.#reach('false', duration) : null;
+    if (answer?.met !== false || answer.kind !== 'timed-out')
+      throw new Error(`Cannot wait ${duration}. Give a duration of at most a day, such as '1.5s'.`);
   }
 
   /** Chooses what the picture shows. `keys` and `bank` take one to four keys. */
   async view(view: DemoView, ...keys: string[]): Promise<void> {
     if (!DEMO_VIEWS.includes(view))
       throw new Error(`Unknown view \`${view}\`. Use one of: ${DEMO_VIEWS.join(', ')}.`);
-    const problem = await this.#remote('view', view, keys);
-    if (problem !== null) throw new Error(problem);
+    throwIf(await this.#stage.remote('view', view, keys));
     await this.loom.locator(isLarge(view) ? '.present-words' : '.bench').waitFor();
     await this.loom.locator('[data-loading]').first().waitFor({ state: 'detached' });
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */
   async say(words: string): Promise<void> {
-    this.captions.push({ at: this.#now(), words });
-    await this.#write('p', words);
-    await this.rest(Math.max(2.5, words.split(' ').length / 2.5));
+    if (this.#isUnseen) return;
+    await this.#caption(words);
+    if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
   }
 
   /** Shows a title over the whole picture. In a film it starts a chapter. */
   async chapter(title: string): Promise<void> {
-    this.chapters.push({ at: this.#now(), title });
-    await this.#write('p', '');
-    await this.#write('h1', title);
+    if (this.#isUnseen) return;
+    await this.#endCaption();
+    await this.point();
+    this.chapters.push({ at: this.#take.now(), title });
+    await this.#stage.write('p', '');
+    await this.#stage.write('h1', title);
     await this.rest(1.8);
-    await this.#write('h1', '');
+    await this.#stage.write('h1', '');
   }
 
-  /** Lets the page play on. The pace shortens this. */
+  /** Holds the moment in an exact demo, and lets the page play on in any other. The pace shortens this. */
   async rest(seconds: number): Promise<void> {
-    await this.page.waitForTimeout((seconds * 1000) / this.#pace);
+    if (this.#isExact) await this.#stage.remote('settle');
+    if (!this.#isUnseen) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
   }
 
-  /** Plays the scene's next step. A question is shown, and then answered with "I don't know". */
+  /** Highlights things such as `store:s1` or `key:ann`, until the next `point`, chapter or step. */
+  async point(...things: string[]): Promise<void> {
+    if (things.length === 0 && !this.#isPointing) return;
+    this.#isPointing = things.length > 0;
+    throwIf(await this.#stage.remote('point', things));
+  }
+
+  /** Moves a cursor to a locator, to a thing such as `store:s1`, or to the button with this name, and clicks. */
+  async click(target: Locator | string): Promise<void> {
+    await this.#endCaption();
+    await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
+    // The click may have started a lesson's step.
+    if (this.#isExact) await this.#play();
+  }
+
+  /** Runs `setup` at full speed, and hides it from viewers. */
+  async unseen(setup: () => Promise<unknown>): Promise<void> {
+    if (this.#isUnseen) return void (await setup());
+    await this.#take.skip(async () => {
+      await this.#opened?.hide(true);
+      this.#isUnseen = true;
+      try {
+        await setup();
+      } finally {
+        this.#isUnseen = false;
+        await this.#opened?.hide(false);
+      }
+    });
+  }
+
+  /** Saves the picture without its caption, or only the part that `of` names. The file ends in `.png` or `.jpg`. */
+  async still(file: string, { of }: { of?: Locator } = {}): Promise<void> {
+    await this.#stage.remote('settle');
+    if (this.#isExact) await this.#take.finishMotion(this.#stage);
+    const style = 'body { opacity: 1 !important }';
+    await (of ?? this.page.locator('iframe')).screenshot({ path: file, style });
+  }
+
+  /** Plays the lesson's next step. A question is shown, and then answered with "I don't know". */
   async next(): Promise<void> {
     let place = await this.#standing();
     const { done, steps } = place;
     if (done === steps) throw new Error('The scene is at its last step.');
+    await this.point();
     while (place.done <= done) {
-      if (place.asking) await this.rest(QUESTION_SECONDS);
-      await this.#remote('onward');
+      if (place.asking) await (this.#isExact ? this.#read() : this.rest(QUESTION_SECONDS));
+      await this.#endCaption();
+      await this.#stage.remote('onward');
       place = await this.#standing();
     }
   }
 
-  /** Plays all remaining steps of the scene. */
+  /** Plays all remaining steps of the lesson. An exact demo leaves time to read each of them. */
   async toTheEnd(): Promise<void> {
-    const { done, steps } = await this.#standing();
-    for (let step = done; step < steps; step++) await this.next();
+    for (;;) {
+      const { done, steps, asking } = await this.#standing();
+      if (this.#isExact && !asking) await this.#read();
+      if (done === steps) return;
+      await this.next();
+    }
   }
 
-  /** What Loom itself says about the picture: the scene's sentence, or the headline in large type. */
+  /** What Loom itself says about the picture: the lesson's sentence, or the headline in large type. */
   get sentence(): Locator {
     return this.page.frameLocator('iframe').locator('.present-words, .lesson-words');
   }
 
   /** The journal's fingerprint. */
   async hash(): Promise<string> {
-    return this.#opened().evaluate(() => window.lab.hash());
+    return this.#stage.loom.evaluate(() => window.lab.hash());
   }
 
-  async #load(address: URL): Promise<void> {
-    // The stage has Loom's origin, so that it can reach into the frame.
-    const stage = new URL('film', this.#address).href;
-    await this.page.route(stage, (route) =>
-      route.fulfill({ contentType: 'text/html; charset=utf-8', body: STAGE }),
-    );
-    await this.page.goto(stage);
-    const [frame = this.loom] = this.page.mainFrame().childFrames();
-    const response = await frame.goto(address.href).catch(() => null);
-    if (response === null || !response.ok() || (await frame.locator('#root').count()) === 0)
-      throw new Error(`There is no Loom at ${this.#address}, or it may not be shown in a frame.`);
-    this.loom = frame;
-    await frame.waitForFunction(() => window.lab?.status().phase.name === 'running');
-    await frame.locator('.present-words, .bench, .learn').first().waitFor();
-    await frame.addStyleTag({ content: QUIET });
-    // The captions use Loom's fonts.
-    await this.page.evaluate(() => {
-      for (const link of frames[0]?.document.querySelectorAll('link[rel=stylesheet]') ?? [])
-        document.head.append(document.importNode(link, true));
-    });
+  get #stage(): Stage {
+    if (this.#opened === null)
+      throw new Error("Loom is not open yet. Begin with: await demo.open('?seed=7')");
+    return this.#opened;
+  }
+
+  get #isExact(): boolean {
+    return this.#stage.look.exact;
+  }
+
+  get #isHurried(): boolean {
+    return this.#isUnseen || this.#pace === Infinity;
+  }
+
+  /** Moves time to the very event that makes the condition true. */
+  async #reach(condition: string, within: number | string): Promise<UntilAnswer> {
+    await this.#endCaption();
+    await this.#stage.remote('aim', condition, within);
+    await this.#play();
+    return this.#stage.remote('outcome');
+  }
+
+  async #play(): Promise<void> {
+    const stage = this.#stage;
+    if (this.#isHurried) await stage.remote('hurry');
+    else while (await stage.remote('advance')) await this.#take.frame(stage);
+    await stage.remote('settle');
+  }
+
+  /** Watches for so many real milliseconds while the page plays by itself. */
+  async #poll(condition: string, ms: number): Promise<UntilAnswer> {
+    const end = Date.now() + ms;
+    const look = (text: string): Promise<UntilAnswer> => window.lab.until(text, { within: 0 });
+    for (;;) {
+      const answer = await this.loom.evaluate(look, condition);
+      if (answer.met || answer.kind !== 'timed-out' || Date.now() > end) return answer;
+      await this.page.waitForTimeout(POLL_MS);
+    }
+  }
+
+  async #caption(words: string): Promise<void> {
+    this.captions.push({ at: this.#take.now(), words });
+    await this.#stage.write('p', words);
+  }
+
+  /** In an exact demo, a caption describes one moment. It goes before anything can make it false. */
+  async #endCaption(): Promise<void> {
+    if (this.#isExact && this.captions.at(-1)?.words) await this.#caption('');
+  }
+
+  /** Leaves time to read the lesson's own words, which also become a subtitle. */
+  async #read(): Promise<void> {
+    if (this.#isHurried) return;
+    await this.#endCaption();
+    const words = (await this.sentence.allInnerTexts()).join(' ').replaceAll(/\s+/g, ' ');
+    this.captions.push({ at: this.#take.now(), words });
+    await this.rest(secondsToRead(words));
   }
 
   async #openScene(): Promise<void> {
     await this.#standing();
-    if (this.#pace !== Infinity) return;
+    if (this.#pace !== Infinity || this.#isExact) return;
     await this.loom.evaluate(async () => {
       await window.lab.play('max');
       await window.lab.stop();
     });
   }
 
-  /** Waits until the scene is between two steps. */
+  /** Plays until the lesson is between two steps. */
   async #standing(): Promise<ScenePlace> {
     for (;;) {
-      const place = await this.#remote('scene');
-      if (place === null)
-        throw new Error("No scene is open. Open one that exists, such as open('?scene=elect').");
-      if (place.failure !== null) throw new Error(place.failure);
+      const place = await this.#stage.remote('scene');
+      if (place === null) {
+        const why = await this.#stage.remote('refusal').catch(() => null);
+        const remedy = "Open one that exists, such as open('?scene=elect').";
+        throw new Error(`No scene is open. ${why ?? remedy}`);
+      }
+      throwIf(place.failure);
+      // A lesson gets to its first step by itself.
+      if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
       if (!place.busy) return place;
       await this.page.waitForTimeout(POLL_MS);
     }
   }
+}
 
-  async #remote<Name extends keyof Remote>(
-    name: Name,
-    ...args: Parameters<Remote[Name]>
-  ): Promise<ReturnType<Remote[Name]>> {
-    return this.#opened().evaluate(
-      async (call) => {
-        const remote = await (window as WithRemote).loomRemote?.();
-        if (remote === undefined) throw new Error('This Loom is too old for views and scenes.');
-        return Reflect.apply(remote[call.name], remote, call.args);
-      },
-      { name, args: args as unknown[] },
-    );
-  }
-
-  #opened(): Frame {
-    if (this.loom === this.page.mainFrame())
-      throw new Error("Loom is not open yet. Begin with: await demo.open('?seed=7')");
-    return this.loom;
-  }
-
-  #now(): number {
-    return Date.now() - (this.#began ?? Date.now());
-  }
-
-  async #write(tag: 'p' | 'h1', words: string): Promise<void> {
-    this.#opened();
-    await this.page.locator(tag).evaluate((element, text) => {
-      element.textContent = text;
-      if (element instanceof HTMLHeadingElement) element.style.display = text ? 'grid' : 'none';
-    }, words);
-  }
+function throwIf(problem: string | null): void {
+  if (problem !== null) throw new Error(problem);
 }

@@ -1,11 +1,13 @@
 // `tikv-loom/playwright`: Playwright's `test` with a `demo` fixture, which serves the page and drives it.
 
+import { dirname } from 'node:path';
 import { test as base } from 'playwright/test';
 import { builtPage } from './built-page.ts';
-import { Demo, STAGE_SIZE } from './demo.ts';
+import { Demo } from './demo.ts';
 import { findChromium } from './find-chromium.mjs';
 import './page.ts';
 import { serveFolder } from './server.ts';
+import { STAGE_SIZE } from './stage.ts';
 
 export { expect } from 'playwright/test';
 export type { Demo };
@@ -14,7 +16,7 @@ export type { Demo };
 export interface DemoOptions {
   /** The address of a Loom that is already running. Without it, the fixture serves the package's own page. */
   loomAddress: string | undefined;
-  /** 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays scenes at full speed. */
+  /** 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays lessons and exact demos at full speed. */
   pace: number;
 }
 
@@ -35,10 +37,11 @@ export const test = base.extend<DemoOptions & { demo: Demo }>({
   // The stage is served by a route, and routes do not see what a service worker handles.
   serviceWorkers: 'block',
   viewport: STAGE_SIZE,
-  demo: async ({ page, loomAddress, pace }, provide) => {
-    if (loomAddress !== undefined) return provide(new Demo(page, loomAddress, pace));
+  demo: async ({ page, loomAddress, pace }, provide, { file }) => {
+    const setup = { folder: dirname(file) };
+    if (loomAddress !== undefined) return provide(new Demo(page, loomAddress, pace, setup));
     const served = await serveFolder(builtPage());
-    await provide(new Demo(page, served.address, pace));
+    await provide(new Demo(page, served.address, pace, setup));
     served.close();
   },
 });

@@ -13,6 +13,7 @@ import {
   type News,
   type OpenRequest,
 } from '../protocol/protocol.ts';
+import { EXACT_FRAME } from '../protocol/remote.ts';
 import type { Caller, Port } from '../protocol/rpc.ts';
 import {
   isCatchingUp,
@@ -36,6 +37,7 @@ const REPORT_EVERY = 10_000;
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
 export class PageSession implements Session {
+  readonly isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
   readonly #caller: Caller<ConductorCalls>;
   readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
   readonly #journal = new PageJournal();
@@ -201,6 +203,8 @@ export class PageSession implements Session {
     return this.#drawn;
   }
 
+  /** The demo kit moves time through this. */
+  readonly conductor = (): Caller<ConductorCalls> => this.#caller;
   readonly state = (): SessionState => this.#state;
   readonly subscribe: Session['subscribe'] = (listener) => {
     this.#listeners.add(listener);
@@ -212,7 +216,7 @@ export class PageSession implements Session {
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
-    if (!runs) return this.#clock.stand();
+    if (!runs || this.isScripted) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // A playground has its own speed, and so has the narrator.

@@ -1,6 +1,11 @@
 // What the demo kit may ask of the screen, through `window.loomRemote`. Programs use the kit, never this.
 
+import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { DemoView } from '../../projections/views/names.ts';
+
+/** In a frame of this name, only a script moves time. A URL parameter would end up in shared links. */
+export const EXACT_FRAME = 'loom-exact';
+export const FRAMES_PER_SECOND = 30;
 
 export interface ScenePlace {
   /** How many steps have been played. */
@@ -20,4 +25,24 @@ export interface Remote {
   scene(): ScenePlace | null;
   /** What the Page Down key does in a talk. */
   onward(): void;
+  /** Returns why the address could not be opened, or null. */
+  refusal(): string | null;
+  /** Highlights these things and no others. Returns why one of them cannot be highlighted, or null. */
+  point(things: readonly string[]): Promise<string | null>;
+  /** Returns the CSS selector of a thing that can be highlighted, or null. */
+  selector(thing: string): Promise<string | null>;
+
+  /** Prepares a page that has just opened for an exact demo. */
+  begin(): Promise<void>;
+  /** Sets the condition toward which time moves, for at most so much virtual time. A lesson's step sets its own. */
+  aim(condition: string, within: number | string): void;
+  /** Moves time by one frame. Returns false if it is at its goal already. */
+  advance(): Promise<boolean>;
+  /** Moves time to its goal at once. */
+  hurry(): Promise<void>;
+  outcome(): Promise<UntilAnswer>;
+  /** Resolves once the cluster has answered every call, and the page has drawn the result. */
+  settle(): Promise<void>;
+  /** Draws the present moment for a film, in which animations have run for `ms` since the last frame. */
+  drawFrame(ms: number): Promise<void>;
 }

@@ -83,6 +83,8 @@ const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(r
 /** The calling end. */
 export interface Caller<Table> {
   readonly call: Calls<Table>;
+  /** The names of the calls that have no answer yet. */
+  unanswered(): string[];
   /** The other end is gone: every call under way, and every later one, fails with this. */
   fail(error: Error): void;
   /**
@@ -149,6 +151,7 @@ export function connect<Table>(first: Port): Caller<Table> {
         (...args: readonly unknown[]) =>
           send(String(name), args),
     }),
+    unanswered: () => [...waiting.values()].map(({ call }) => call),
     fail(error) {
       failed = error;
       end({}, error);

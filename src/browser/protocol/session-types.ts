@@ -295,6 +295,8 @@ export interface Clusters {
 }
 
 export interface Session {
+  /** In an exact demo, frames move no time. Only its script does. */
+  readonly isScripted?: boolean;
   readonly state: () => SessionState;
   /** Called after each change of `state()`; the answer unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;

@@ -2,7 +2,7 @@
 
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
-  await demo.open('?seed=7');
+  await demo.open('?seed=7', { exact: true });
 
   await demo.chapter('Three computers, one database');
   await demo.say('Every write is copied to all three stores.');
@@ -11,11 +11,12 @@ export async function film(demo) {
   await demo.say('joe = 55 has just arrived everywhere.');
 
   await demo.chapter('The leader loses its power');
-  // Timeouts that are far apart: a split vote is another subject.
+  // These timeouts are far apart, because a split vote is another subject.
   await demo.run('set-timer s1 1200ms s2 1900ms s3 1900ms');
   await demo.run("kill {leader('r1')}");
   await demo.say('Nobody takes writes now. The store whose timer ends first asks for votes.');
   await demo.see("leader('r1') != null");
+  await demo.point("store:{leader('r1')}");
   await demo.say('They have elected a new leader. It has every write.');
 
   await demo.chapter('Nothing is lost');

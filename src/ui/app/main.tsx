@@ -144,7 +144,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     followLinks(session, source);
     followPublicAddress();
     checkEmbedding();
-    window.loomRemote = async () => (await import('./demo-remote.ts')).remoteOf(live);
+    window.loomRemote = async () => (await import('./demo/remote.ts')).remoteOf(live);
     followStalls(session);
     listenToDrops(live);
     followRoute();

@@ -31,6 +31,13 @@ const wakers = new Set<() => void>();
 let stirred = false;
 let movedAt = 0;
 let coasts = false;
+let filmMs: number | null = null;
+
+/** From the first call on, whatever glides follows the film's clock, which only this advances. */
+export function advanceFilm(ms: number): void {
+  filmMs = (filmMs ?? performance.now()) + ms;
+  stir();
+}
 
 /** Draws again, although the world is the same: a component, the window or a font has changed. */
 export function stir(): void {
@@ -53,6 +60,8 @@ export function onFrame(listener: FrameListener): () => void {
   return () => listeners.delete(listener);
 }
 
+const runsByItself = (session: Session): boolean => session.state().playing && !session.isScripted;
+
 function stageKeepsUp(session: Session): boolean {
   const { speed } = session.state();
   return speed !== 'max' && speed <= STAGE_UP_TO;
@@ -61,8 +70,7 @@ function stageKeepsUp(session: Session): boolean {
 /** The time between two pictures. It is 0 while every frame is drawn. */
 function pauseOf(session: Session): number {
   if (session.rushes()) return RUSH_EVERY_MS;
-  const { playing, speed } = session.state();
-  return playing && speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
+  return runsByItself(session) && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
 /** In a rush, pictures are too far apart for one to glide into the next. An endless animation cannot be finished. */
@@ -118,7 +126,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);
-      } else if (coasts || !session.state().playing) world.announce();
+      } else if (coasts || !runsByItself(session)) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
           told = wallMs;
@@ -134,11 +142,11 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       stirred = false;
       drawn = picture;
       if (wallMs - changedAt <= REST_AFTER_MS)
-        for (const listener of listeners) listener(now, wallMs);
+        for (const listener of listeners) listener(now, filmMs ?? wallMs);
     } catch (error) {
       reportFailure(error);
     }
-    const isMoving = session.state().playing || world.looking?.replaying === true;
+    const isMoving = runsByItself(session) || world.looking?.replaying === true;
     if (isMoving || wallMs - changedAt <= REST_AFTER_MS) wake();
   };
   const seen = () => {

@@ -5,7 +5,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from './live.ts';
 
 /** Virtual time for a second of the wall above which a heartbeat, and any message, is too quick to see. */
-const HEARTBEATS_FROM: Micros = 40_000;
+export const HEARTBEATS_FROM: Micros = 40_000;
 export const TOO_FAST: Micros = 2_000_000;
 
 export function useTempo() {

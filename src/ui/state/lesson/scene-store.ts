@@ -79,6 +79,8 @@ export interface SceneState {
   readonly tried: Tried | null;
   /** Why the cluster refused the last move. */
   readonly refused: string | null;
+  /** A demo points at these, in place of the step's highlights. It needs no scene for that. */
+  readonly pointed: readonly string[];
 }
 
 export const NO_MOVES = { moves: NONE, drawnMoves: NONE, tried: null, refused: null } as const;
@@ -101,6 +103,7 @@ export const NO_SCENE: SceneState = {
   answers: {},
   world: null,
   shows: null,
+  pointed: NONE,
   ...NO_MOVES,
 };
 
@@ -186,7 +189,9 @@ export function highlightShown({
   world,
   asking,
   touched,
+  pointed,
 }: SceneState): readonly string[] {
+  if (pointed.length > 0) return pointed;
   const step = world === null ? steps.at(-1) : world.step;
   const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
   return (isShown ? step?.highlight : undefined) ?? NONE;

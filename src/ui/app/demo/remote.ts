@@ -1,22 +1,26 @@
 // The screen's end of the demo kit: chooses the view and steps through a scene, with no clicks for the camera to see.
 // Untranslated file: only programs get these answers.
 
-import { bytesOf, type Bytes } from '../../base/bytes.ts';
-import type { Remote, ScenePlace } from '../../browser/protocol/remote.ts';
-import { heldLocks } from '../../projections/transactions/transaction.ts';
-import type { World } from '../../projections/state/world.ts';
-import { failureWords } from '../../scenes/scene-run.ts';
-import { isRaw } from '../../tikv/client/request.ts';
-import type { JournalRecord } from '../../sim/record.ts';
-import { isLarge, named, rowOf, type DemoView } from '../../projections/views/names.ts';
-import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
-import { onward } from '../actions/lesson/talk-steps.ts';
-import type { Live } from '../state/cluster/live.ts';
-import { PINS_MAX } from '../state/view/pins.ts';
-import { pictureShown, useScene } from '../state/lesson/scene-store.ts';
-import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
-import { hasCalls } from '../state/cluster/program.ts';
+import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import type { Remote, ScenePlace } from '../../../browser/protocol/remote.ts';
+import { heldLocks } from '../../../projections/transactions/transaction.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { failureWords } from '../../../scenes/scene-run.ts';
+import { isRaw } from '../../../tikv/client/request.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { isLarge, named, rowOf, type DemoView } from '../../../projections/views/names.ts';
+import { replaceRoute, routeNow, setMode } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
+import { onward } from '../../actions/lesson/talk-steps.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { PINS_MAX } from '../../state/view/pins.ts';
+import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { hasCalls } from '../../state/cluster/program.ts';
+import { noticesNow } from '../../platform/notices.ts';
+import { drawFrame, settle } from './frames.ts';
+import { filledIn, placeOf, point } from './pointing.ts';
+import * as time from './scripted-time.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
@@ -26,11 +30,30 @@ const isInScene = (): boolean =>
 
 let stopFollowing: (() => void) | null = null;
 
-export const remoteOf = (live: Live): Remote => ({
-  view: (view, keys) => show(live, view, keys.map(bytesOf)),
-  scene: scenePlace,
-  onward: () => onward(useScene.getState().live ?? live),
-});
+export function remoteOf(home: Live): Remote {
+  const live = useScene.getState().live ?? home;
+  return {
+    view: (view, keys) => show(home, view, keys.map(bytesOf)),
+    scene: scenePlace,
+    onward: () => onward(live),
+    refusal: () => refusalOf(live),
+    point: (things) => point(live, things),
+    selector: async (thing) => placeOf(await filledIn(live, thing)),
+    begin: () => time.begin(live),
+    aim: (condition, within) => time.aim(live, condition, within),
+    advance: () => time.advance(live),
+    hurry: () => time.hurry(live),
+    outcome: time.outcome,
+    settle: () => settle(live),
+    drawFrame: (ms) => drawFrame(live, ms),
+  };
+}
+
+function refusalOf({ session }: Live): string | null {
+  const link = session.state().notices.find((notice) => notice.kind === 'link-refused');
+  const file = noticesNow().find(({ topic, tone }) => topic === 'file' && tone === 'fault');
+  return link?.reason ?? file?.text ?? null;
+}
 
 function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
   const { view, pins, isPlain } = named(name);

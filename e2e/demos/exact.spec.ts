@@ -1,0 +1,111 @@
+// Exact demos: only the script moves time, and a film's length depends on nothing else.
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { Camera } from '../../src/cli/camera.ts';
+import { Progress } from '../../src/cli/progress.ts';
+import { SCENES } from '../../src/lessons/catalogue.ts';
+import { Demo } from '../../src/package/demo.ts';
+import { STAGE_SIZE } from '../../src/package/stage.ts';
+import { Take } from '../../src/package/take.ts';
+
+import { expect, freshTest as test } from '../support/test.ts';
+
+const exact = true;
+
+/** It counts frames, and takes so many real milliseconds for each. */
+class Counter extends Take {
+  frames = 0;
+  ms = 0;
+
+  override async frame() {
+    this.frames++;
+    await new Promise((resolve) => setTimeout(resolve, this.ms));
+  }
+}
+
+test('takes have one hash at any pace, and as many frames on a slow computer', async ({
+  page,
+  baseURL = '',
+}) => {
+  const play = async (pace: number, ms: number) => {
+    const take = Object.assign(new Counter(), { ms });
+    const demo = new Demo(page, baseURL, pace, { take });
+    await demo.open('?stores=3', { exact });
+    await demo.run("kill {leader('r1')}");
+    await demo.run('speed 400ms');
+    await demo.see("leader('r1') != null");
+    await demo.run('try move 30 ann bob');
+    await demo.see('locks().length == 2');
+    await demo.say('Both keys are locked.');
+    await expect(demo.loom.locator('[data-mark=leader] [data-state=locked]')).toHaveCount(2);
+    await demo.wait('20s');
+    await expect(page.locator('p')).toBeEmpty();
+    return { hash: await demo.hash(), frames: take.frames };
+  };
+  const first = await play(5, 0);
+  // Unhurried, the idle 20 seconds alone would take 1,500 frames.
+  expect(first.frames).toBeLessThan(200);
+  expect(await play(5, 30)).toEqual(first);
+  expect(await play(Infinity, 0)).toEqual({ ...first, frames: 0 });
+});
+
+test('a film points, clicks, saves a still, and leaves out its setup', async ({
+  page,
+  baseURL = '',
+}, info) => {
+  await page.setViewportSize(STAGE_SIZE);
+  const take = new Camera(STAGE_SIZE, new Progress({ isTTY: false, write: () => true }));
+  const demo = new Demo(page, baseURL, 5, { take });
+  await demo.open('?seed=7&present=0', { exact });
+  await demo.unseen(async () => {
+    await demo.say('Nobody reads this.');
+    await demo.wait('2s');
+    await expect(demo.see('false', { seconds: 1 })).rejects.toThrow('1 s of virtual time');
+  });
+  expect([take.pictures, demo.captions]).toEqual([[], []]);
+  await expect(demo.wait('soon')).rejects.toThrow("such as '1.5s'");
+  await expect(demo.point('store:s9')).rejects.toThrow('There is no node s9');
+  await expect(demo.point('key:nobody')).rejects.toThrow('is not in the picture');
+
+  await demo.point("store:{leader('r1')}");
+  await expect(demo.loom.locator('[data-highlight]')).toHaveAttribute(
+    'data-highlight',
+    /^store:s\d$/,
+  );
+  await demo.say('It leads.');
+  await demo.click('Kill the leader');
+  expect(demo.captions).toEqual([
+    { at: 0, words: 'It leads.' },
+    { at: 500, words: '' },
+  ]);
+  // Only the cursor moves after the caption's 15 frames.
+  expect(new Set(take.pictures.slice(15).map(({ data }) => data)).size).toBe(6);
+  await demo.see("leader('r1') == null", { seconds: 0 });
+
+  await demo.still(info.outputPath('down.png'));
+  const png = readFileSync(info.outputPath('down.png'));
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
+});
+
+test('a lesson file beside the script plays to the hash that it has in Node', async ({
+  page,
+  baseURL = '',
+}, { outputDir: folder }) => {
+  const elect = SCENES.find(({ id }) => id === 'elect')!;
+  const golden = JSON.parse(readFileSync('src/lessons/scenes/golden.json', 'utf8'));
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(`${folder}/my lesson.yaml`, JSON.stringify({ ...elect, id: 'mine' }));
+  writeFileSync(`${folder}/broken.yaml`, 'id: [');
+  const play = async (ms: number) => {
+    const take = Object.assign(new Counter(), { ms });
+    const demo = new Demo(page, baseURL, 100, { folder, take });
+    await demo.open('?scene=my lesson.yaml', { exact });
+    await demo.toTheEnd();
+    expect(await demo.hash()).toBe(golden.elect.hash);
+    expect(demo.captions[0]?.words).toContain('no leader yet');
+    return take.frames;
+  };
+  expect(await play(0)).toBe(await play(20));
+  const broken = new Demo(page, baseURL, 1, { folder }).open('?scene=broken.yaml');
+  await expect(broken).rejects.toThrow(/broken\.yaml.*line/is);
+});

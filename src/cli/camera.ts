@@ -1,0 +1,120 @@
+// Takes a film's pictures: frame by frame if the demo is exact, and otherwise as the browser happens to draw them.
+
+import type { CDPSession } from 'playwright';
+import type { Stage } from '../package/stage.ts';
+import { FRAME_MS, MOTION_MS, Take } from '../package/take.ts';
+import { ExitError } from './exit-error.ts';
+import type { Picture, Size } from './film-files.ts';
+import type { Progress } from './progress.ts';
+
+const QUALITY = 90;
+
+export class Camera extends Take {
+  readonly pictures: Picture[] = [];
+  readonly #size: Size;
+  readonly #progress: Progress;
+  #stage: Stage | null = null;
+  /** Only an exact film has this. */
+  #devtools: CDPSession | null = null;
+  #isSkipping = false;
+  #skippedMs = 0;
+
+  constructor(size: Size, progress: Progress) {
+    super();
+    this.#size = size;
+    this.#progress = progress;
+  }
+
+  override now(): number {
+    if (this.#devtools === null) return super.now() - this.#skippedMs;
+    return Math.round(this.pictures.length * FRAME_MS);
+  }
+
+  override async begin(stage: Stage): Promise<void> {
+    const { page, look } = stage;
+    const before = this.#stage;
+    if (before !== null && before.look.exact !== look.exact)
+      throw new Error('Give { exact: true } to every open of a film, or to none.');
+    this.#stage = stage;
+    await super.begin(stage);
+    if (look.exact) {
+      this.#devtools ??= await page.context().newCDPSession(page);
+      await this.#devtools.send('Animation.setPlaybackRate', { playbackRate: 0 });
+      await this.finishMotion(stage);
+    } else if (before === null) {
+      const onFrame = ({ data }: { data: Buffer }): void => this.#keep(data);
+      await page.screencast.start({ size: this.#size, quality: QUALITY, onFrame });
+    }
+  }
+
+  override async frame(stage: Stage): Promise<void> {
+    if (this.#devtools === null) return super.frame(stage);
+    await stage.remote('drawFrame', FRAME_MS);
+    // Playwright's own screenshot prepares the page anew each time, which a thousand frames cannot afford.
+    const window = stage.page.viewportSize() ?? this.#size;
+    const { data } = await this.#devtools.send('Page.captureScreenshot', {
+      format: 'jpeg',
+      quality: QUALITY,
+      clip: { x: 0, y: 0, ...window, scale: this.#size.width / window.width },
+    });
+    return this.#keep(Buffer.from(data, 'base64'));
+  }
+
+  override async hold(stage: Stage, ms: number): Promise<void> {
+    if (!stage.look.exact) {
+      // The browser drops pictures that follow each other closely, and a still page sends no later one.
+      await this.#shoot(stage);
+      return super.hold(stage, ms);
+    }
+    for (let frame = 0; frame < Math.round(ms / FRAME_MS); frame++) {
+      // Once three frames in a row are equal, everything has come to rest.
+      const [first, ...others] = frame < 3 ? [] : this.pictures.slice(-3);
+      if (first && others.every(({ data }) => data === first.data)) this.#keep(first.data);
+      else await this.frame(stage);
+    }
+    return undefined;
+  }
+
+  /** A glide learns its start from its first frame, so it needs two. */
+  override async finishMotion(stage: Stage): Promise<void> {
+    await stage.remote('drawFrame', MOTION_MS);
+    await stage.remote('drawFrame', MOTION_MS);
+  }
+
+  override async skip(work: () => Promise<void>): Promise<void> {
+    const began = super.now();
+    this.#isSkipping = true;
+    try {
+      await work();
+      if (this.#stage?.look.exact) await this.finishMotion(this.#stage);
+    } finally {
+      this.#isSkipping = false;
+      this.#skippedMs += super.now() - began;
+    }
+  }
+
+  /** Takes the last picture, and returns the stage that it shows. */
+  async end(): Promise<Stage> {
+    const stage = this.#stage;
+    if (stage === null)
+      throw new ExitError(1, "The film is empty. Begin it with: await demo.open('?seed=7')");
+    if (stage.look.exact) await this.frame(stage);
+    else {
+      await this.#shoot(stage);
+      await stage.page.screencast.stop();
+    }
+    return stage;
+  }
+
+  async #shoot({ page }: Stage): Promise<void> {
+    this.#keep(await page.screenshot({ type: 'jpeg', quality: QUALITY }));
+  }
+
+  /** Equal pictures share their memory. */
+  #keep(data: Buffer): void {
+    if (this.#isSkipping) return;
+    const last = this.pictures.at(-1)?.data;
+    this.pictures.push({ data: last?.equals(data) ? last : data, at: this.now() });
+    this.#progress.show(() => `Filmed ${(this.now() / 1000).toFixed(1)} s so far.`);
+  }
+}

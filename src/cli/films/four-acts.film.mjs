@@ -1,0 +1,23 @@
+// The README's animation: a visitor follows the first screen's button through an election, a write, a split and a transfer.
+
+import { film as killTheLeader } from './kill-the-leader.film.mjs';
+
+const OUTCOMES = [
+  'ops().at(-1).ended && quiet()',
+  'regions().length == 2 && leader(regions()[0].id) != leader(regions()[1].id) && quiet()',
+  'locks().length == 2',
+  'txns().at(-1).ended && locks().length == 0 && quiet()',
+];
+
+/** @param {import('../../package/demo.ts').Demo} demo */
+export async function film(demo) {
+  await killTheLeader(demo);
+  await demo.run('speed 200ms');
+
+  const button = demo.loom.locator('.big-next');
+  for (const outcome of OUTCOMES) {
+    await demo.click(button);
+    await demo.see(outcome);
+    await demo.rest(2);
+  }
+}

@@ -1,0 +1,85 @@
+// A demo's cursor, which glides to its target and clicks it.
+
+import type { Locator, Page, Request } from 'playwright';
+import type { Point, Stage } from './stage.ts';
+import type { Take } from './take.ts';
+
+const GLIDE_FRAMES = 18;
+const PRESS_FRAMES = 8;
+const FIND_MS = 10_000;
+
+export class Cursor {
+  readonly #take: Take;
+  readonly #downloads = new Set<Request>();
+  #at: Point | null = null;
+
+  constructor(page: Page, take: Take) {
+    this.#take = take;
+    page.on('request', (request) => this.#downloads.add(request));
+    page.on('requestfinished', (request) => this.#downloads.delete(request));
+    page.on('requestfailed', (request) => this.#downloads.delete(request));
+  }
+
+  async click(stage: Stage, target: Locator | string, pace: number): Promise<void> {
+    await stage.remote('settle');
+    const locator = typeof target === 'string' ? await find(stage, target) : target;
+    await locator.scrollIntoViewIfNeeded();
+    await this.#approach(stage, locator, pace);
+    this.#downloads.clear();
+    await locator.click();
+    await stage.cursor(null);
+    // A pointer that stayed would open a tooltip.
+    await stage.page.mouse.move(0, 0);
+    // A button may load its code before it gives its command, and time must not move in between.
+    do await stage.remote('settle');
+    while (this.#downloads.size > 0);
+    await stage.remote('settle');
+  }
+
+  async #approach(stage: Stage, locator: Locator, pace: number): Promise<void> {
+    const from = this.#at ?? (await centerOf(stage.page.locator('iframe')));
+    for (const part of partsOf(GLIDE_FRAMES / pace)) {
+      // The target may be gliding too.
+      const to = await centerOf(locator);
+      const eased = part * part * (3 - 2 * part);
+      this.#at = { x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
+      await stage.cursor(this.#at);
+      await this.#take.frame(stage);
+    }
+    for (const part of partsOf(PRESS_FRAMES / pace)) {
+      await stage.cursor(this.#at, part);
+      await this.#take.frame(stage);
+    }
+  }
+}
+
+/** How far each of so many frames is, up to 1. */
+function partsOf(frames: number): number[] {
+  const length = Math.ceil(frames);
+  return Array.from({ length }, (_, i) => (i + 1) / length);
+}
+
+async function centerOf(locator: Locator): Promise<Point> {
+  const box = await locator.boundingBox();
+  if (box === null) throw new Error('What the demo should click has left the screen.');
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+async function find(stage: Stage, name: string): Promise<Locator> {
+  const { loom } = stage;
+  const selector = await stage.remote('selector', name);
+  const named = (exact: boolean): Locator =>
+    (['button', 'tab', 'menuitem', 'link'] as const)
+      .map((role) => loom.getByRole(role, { name, exact }))
+      .reduce((all, one) => all.or(one));
+  const found = selector === null ? named((await named(true).count()) > 0) : loom.locator(selector);
+  await found
+    .first()
+    .waitFor({ timeout: FIND_MS })
+    .catch(() => {
+      throw new Error(
+        `There is no “${name}” to click. Large type has no buttons: open with present=0 to get them.`,
+      );
+    });
+  return found.first();
+}

@@ -1,0 +1,47 @@
+// Turns the query of `demo.open` into an address, and serves the lesson file that it names.
+
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import type { Page } from 'playwright';
+
+export function addressOf(loom: string, query: string, exact: boolean): URL {
+  const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
+  const address = new URL(hash, loom);
+  const { searchParams } = address;
+  const all = {
+    storage: 'memory',
+    present: '1',
+    // A demo finds things by their words, so the machine's language must not decide.
+    lang: searchParams.get('lang') ?? 'en',
+    // Without a seed, the page would draw a new one for each take.
+    ...(exact && { seed: searchParams.get('seed') ?? '1' }),
+    ...Object.fromEntries(new URLSearchParams(search)),
+  };
+  for (const [name, value] of Object.entries(all)) searchParams.set(name, value);
+  if (exact && searchParams.has('playground'))
+    throw new Error('A playground follows the wall clock, so its demo cannot be exact.');
+  return address;
+}
+
+/** If `scene` names a file that the server lacks, this looks in `folder` and the working directory, and changes the address. */
+export async function serveOwnLesson(page: Page, address: URL, folder: string): Promise<void> {
+  const name = address.searchParams.get('scene') ?? '';
+  const path = [resolve(folder, name), resolve(name)].find((each) =>
+    statSync(each, { throwIfNoEntry: false })?.isFile(),
+  );
+  if (!/[/.]/.test(name) || path === undefined) return;
+  if (path !== name && (await isOnServer(page, new URL(name, address)))) return;
+  const served = `own/${encodeURIComponent(basename(path))}`;
+  const { href } = new URL(served, address);
+  await page.route(
+    (url) => url.href === href,
+    (route) => route.fulfill({ path }),
+  );
+  address.searchParams.set('scene', served);
+}
+
+/** Some servers answer every unknown path with their front page. */
+async function isOnServer(page: Page, { href }: URL): Promise<boolean> {
+  const response = await page.request.get(href).catch(() => null);
+  return response?.ok() === true && !response.headers()['content-type']?.includes('html');
+}

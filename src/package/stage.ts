@@ -1,0 +1,143 @@
+// The page around Loom in a demo: Loom's frame, a band for captions, a title card and a cursor.
+
+import type { Frame, Page } from 'playwright';
+import { EXACT_FRAME, type Remote } from '../browser/protocol/remote.ts';
+import './page.ts';
+
+/** Captions have a band below the picture, so they cover nothing. */
+const BAND = 88;
+export const PICTURE_SIZE = { width: 1280, height: 720 };
+export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAND };
+
+export interface StageLook {
+  readonly exact: boolean;
+  readonly captions: boolean;
+  /** The stage takes the window's size, instead of `STAGE_SIZE`. */
+  readonly fills: boolean;
+}
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** An exact demo has no caption while time moves, so its band has the page's color and does not flash. */
+const PLAIN_BAND = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
+const FIXED_SIZE = `body { width: ${STAGE_SIZE.width}px; height: ${STAGE_SIZE.height}px }`;
+
+const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype html>
+<meta charset="utf-8">
+<style>
+  html, body { height: 100%; margin: 0; background: var(--paper); color: var(--ink) }
+  iframe { display: block; width: 100%; height: calc(100% - ${captions ? BAND : 0}px); border: 0 }
+  p { display: ${captions ? 'grid' : 'none'}; align-items: center; height: ${BAND}px; margin: 0; padding: 0 48px;
+      background: #1b1f24; color: #fbfaf7; font: 500 26px/32px 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
+  h1 { position: fixed; inset: 0; display: grid; place-items: center; margin: 0; background: var(--paper);
+      font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center }
+  h1:empty, svg:not([style]) { display: none }
+  svg { position: fixed; top: 0; left: 0; width: 1px; height: 1px; overflow: visible; pointer-events: none }
+  ${exact ? PLAIN_BAND : ''}
+  ${fills ? '' : FIXED_SIZE}
+</style>
+<iframe name="${exact ? EXACT_FRAME : ''}"></iframe><p></p><h1></h1>
+<svg>
+  <circle r="28" fill="var(--replication)" opacity="0.45" style="scale: var(--press)" />
+  <path d="M0 0v28l7-6 5 11 5-2-5-11h9z" fill="#fff" stroke="#000" stroke-width="2" stroke-linejoin="round" />
+</svg>
+<script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
+
+/** Notices and offers to undo are for the person who acts, not for viewers. */
+const UNSEEN = '.status-row, .status-line > *, .learn-parts, .present-buttons';
+
+/** Releases before the package have no remote, and later ones may lack a call. */
+type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
+
+export class Stage {
+  readonly page: Page;
+  readonly loom: Frame;
+  readonly look: StageLook;
+
+  private constructor(page: Page, loom: Frame, look: StageLook) {
+    this.page = page;
+    this.loom = loom;
+    this.look = look;
+  }
+
+  /** Shows Loom at this address, and waits until it runs. */
+  static async open(page: Page, address: URL, look: StageLook): Promise<Stage> {
+    // The stage has Loom's origin, so that it can reach into the frame.
+    const stage = new URL('film', address).href;
+    await page.route(stage, (route) =>
+      route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(look) }),
+    );
+    await page.goto(stage);
+    const [loom = page.mainFrame()] = page.mainFrame().childFrames();
+    const response = await loom.goto(address.href).catch(() => null);
+    if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
+      throw new Error(
+        `There is no Loom at ${address.origin}${address.pathname}, or it may not be shown in a frame.`,
+      );
+    await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
+    await loom.locator('.present-words, .bench, .learn').first().waitFor();
+    const unseen = look.exact ? `${UNSEEN}, .present-foot` : UNSEEN;
+    await loom.addStyleTag({ content: `${unseen} { display: none !important }` });
+    await page.evaluate(borrowStyles);
+    return new Stage(page, loom, look);
+  }
+
+  async remote<Name extends keyof Remote>(
+    name: Name,
+    ...args: Parameters<Remote[Name]>
+  ): Promise<Awaited<ReturnType<Remote[Name]>>> {
+    return this.loom.evaluate(
+      async (call) => {
+        const answer = (await (window as WithRemote).loomRemote?.())?.[call.name];
+        if (answer === undefined) throw new Error('This Loom is too old for this demo. Update it.');
+        return Reflect.apply(answer, undefined, call.args);
+      },
+      { name, args: args as unknown[] },
+    );
+  }
+
+  /** `p` is the caption, and `h1` the title. */
+  async write(tag: 'p' | 'h1', words: string): Promise<void> {
+    await this.page.locator(tag).evaluate(async (element, text) => {
+      await document.fonts.load('1em "Inter Variable"', text);
+      element.textContent = text;
+    }, words);
+  }
+
+  /** Null hides the cursor. As `press` goes from 0 to 1, a disk grows under it. */
+  async cursor(at: Point | null, press = 0): Promise<void> {
+    const style = at && `translate: ${at.x}px ${at.y}px; --press: ${press}`;
+    await this.page.locator('svg').evaluate((cursor, text) => {
+      if (text === null) cursor.removeAttribute('style');
+      else cursor.setAttribute('style', text);
+    }, style);
+  }
+
+  /** A hidden Loom can still be clicked. */
+  async hide(isHidden: boolean): Promise<void> {
+    await this.page.evaluate(
+      (opacity) => void (document.body.style.opacity = opacity),
+      isHidden ? '0' : '',
+    );
+  }
+}
+
+/** The stage uses Loom's fonts and colors. This runs in the page. */
+async function borrowStyles(): Promise<void> {
+  const inner = frames[0]?.document ?? document;
+  document.documentElement.dataset['theme'] = inner.documentElement.dataset['theme'];
+  // The text font is declared in the HTML itself.
+  for (const style of inner.head.querySelectorAll('style'))
+    for (const rule of style.sheet?.cssRules ?? [])
+      if (rule.cssText.startsWith('@font-face')) document.styleSheets[0]?.insertRule(rule.cssText);
+  const loads = [...inner.querySelectorAll('link[rel=stylesheet]')].map((link) => {
+    const copy = document.head.appendChild(document.importNode(link));
+    return new Promise((resolve) => {
+      for (const type of ['load', 'error']) copy.addEventListener(type, resolve);
+    });
+  });
+  await Promise.all(loads);
+}

@@ -1,0 +1,38 @@
+// Lets a demo point at things in the picture, with the lessons' highlights.
+// Untranslated file: only programs get these answers.
+
+import { refProblem } from '../../../scenes/scene-refs.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { setScene } from '../../state/lesson/scene-store.ts';
+import { selectorOf } from '../../views/highlights/mark-places.ts';
+import { conductorOf, settle } from './frames.ts';
+
+/** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
+export async function filledIn(live: Live, thing: string): Promise<string> {
+  let ref = thing;
+  for (const [braces, expression = ''] of thing.matchAll(/\{(.*?)\}/g)) {
+    const found = await conductorOf(live).call.evaluate(expression);
+    if (found.ok && (typeof found.value === 'string' || typeof found.value === 'number'))
+      ref = ref.split(braces).join(`${found.value}`);
+  }
+  return ref;
+}
+
+export function placeOf(ref: string): string | null {
+  const selector = selectorOf(ref);
+  return selector && `${selector}, .stage [data-ref='${ref}']`;
+}
+
+export async function point(live: Live, things: readonly string[]): Promise<string | null> {
+  const refs = await Promise.all(things.map((thing) => filledIn(live, thing)));
+  for (const ref of refs) {
+    if (ref.includes('{')) return `${ref}: The expression has no name as its value right now.`;
+    const problem = refProblem(ref, Object.keys(live.source.live.nodes));
+    if (problem !== null) return `${ref}: ${problem}`;
+  }
+  setScene({ pointed: refs });
+  await settle(live);
+  const absent = refs.find((ref) => document.querySelector(placeOf(ref) ?? ':not(*)') === null);
+  if (absent === undefined) return null;
+  return `${absent} is not in the picture. Wait for it with see(), or choose another view().`;
+}

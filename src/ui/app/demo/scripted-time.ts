@@ -1,0 +1,107 @@
+// Moves time for an exact demo, one frame at a time. How far a frame goes depends only on the cluster and on the number of
+// frames before it, so a film is equally long on every computer. Where time stops does not depend on frames at all.
+// Untranslated file: only programs get these answers.
+
+import { must } from '../../../base/assert.ts';
+import { FRAMES_PER_SECOND } from '../../../browser/protocol/remote.ts';
+import type { UntilAnswer } from '../../../lab/verbs/answers.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { isRoutine } from '../../../projections/picture/message-look.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { isDefaultSpeed } from '../../actions/lesson/learn-time.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { HEARTBEATS_FROM } from '../../state/cluster/tempo.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { conductorOf, drawn, settle } from './frames.ts';
+
+/** In virtual time per second of film. A message then takes about a third of a second. */
+const DEMO_SPEED: Micros = 100_000;
+/** A wait keeps its speed for this many seconds of film, and then doubles it every two seconds. */
+const PATIENCE = 6;
+/** At a speed that shows heartbeats, they may be the subject. So a lull is watched for this many seconds. */
+const HEARTBEATS_WATCHED = 1.5;
+/** Each frame of a lull goes this much farther than the one before, so an election timeout takes about a second. */
+const LULL_GROWTH = 1.15;
+/** A lull is checked this often, so that the message which ends it still has most of its way before it. */
+const GLANCE: Micros = 10_000;
+
+let aimed: Promise<UntilAnswer> | null = null;
+let isAiming = false;
+/** These count the frames of the current wait, and of the lull that it is in. */
+let frames = 0;
+let lullFrames = 0;
+
+export async function begin(live: Live): Promise<void> {
+  // The bank pins its accounts when it starts to fill them, and `settle` waits for the rest.
+  while (routeNow().screen === 'bank' && useViewer.getState().pinned.length === 0) await drawn();
+  await settle(live);
+  // The page changes a default speed by the wall clock, but leaves a chosen one alone.
+  if (isDefaultSpeed(live.session.state().speed))
+    live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);
+}
+
+export function aim(live: Live, condition: string, within: number | string): void {
+  const { session, source } = live;
+  const { playing } = session.state();
+  source.lookBack.backToNow();
+  session.play();
+  isAiming = true;
+  aimed = conductorOf(live)
+    .call.reach(condition, { within })
+    .finally(() => {
+      isAiming = false;
+      if (!playing) session.stop();
+    });
+}
+
+export const outcome = (): Promise<UntilAnswer> => must(aimed, 'a condition');
+
+function hasGoal(): boolean {
+  const { failure } = useViewer.getState();
+  if (failure !== null) throw new Error(failure);
+  const { scene, phase } = useScene.getState();
+  return isAiming || (scene !== null && (phase === 'running' || phase === 'coming'));
+}
+
+export async function hurry(live: Live): Promise<void> {
+  while (hasGoal()) await conductorOf(live).call.hurry();
+}
+
+export async function advance(live: Live): Promise<boolean> {
+  const { speed } = live.session.state();
+  if (speed === 'max') await hurry(live);
+  else if (await advanceAt(live, speed)) return true;
+  frames = 0;
+  lullFrames = 0;
+  return false;
+}
+
+async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
+  const { session, source } = live;
+  const { pump } = conductorOf(live).call;
+  const haste = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - PATIENCE) / 2);
+  const by = Math.ceil((speed * haste) / FRAMES_PER_SECOND);
+  const start = session.shownAt();
+  let ended = false;
+  // Between two conditions of a lesson's step, time does not move. That takes real time, and must not take frames.
+  while (session.shownAt() === start) {
+    if (!hasGoal()) return false;
+    ({ ended } = await pump({ by, idleBy: by }, true));
+  }
+  const watched = speed <= HEARTBEATS_FROM ? HEARTBEATS_WATCHED * FRAMES_PER_SECOND : 0;
+  const end = start + Math.ceil(by * LULL_GROWTH ** Math.max(0, lullFrames++ - watched));
+  while (!ended && hasGoal() && isLull(source.live) && session.shownAt() < end) {
+    const idleBy = end - session.shownAt();
+    ({ ended } = await pump({ by: Math.min(Math.max(by, GLANCE), idleBy), idleBy }, true));
+  }
+  if (ended || !isLull(source.live)) lullFrames = 0;
+  return true;
+}
+
+const isLull = (world: World): boolean =>
+  world.flights.every(
+    (flight) => isRoutine(flight) || flight.heldAt !== null || !isAlive(world, flight.to),
+  );
