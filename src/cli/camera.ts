@@ -9,6 +9,27 @@ import type { Progress } from './progress.ts';
 
 const QUALITY = 90;
 
+/** Measures an exact film without taking pictures. */
+export class Stopwatch extends Take {
+  #frames = 0;
+
+  override now(): number {
+    return Math.round(this.#frames * FRAME_MS);
+  }
+
+  override async begin({ look }: Stage): Promise<void> {
+    if (!look.exact) throw new Error('--dry-run needs open(query, { exact: true }).');
+  }
+
+  override async frame(): Promise<void> {
+    this.#frames++;
+  }
+
+  override async hold(_stage: Stage, ms: number): Promise<void> {
+    this.#frames += Math.round(ms / FRAME_MS);
+  }
+}
+
 export class Camera extends Take {
   readonly pictures: Picture[] = [];
   readonly #size: Size;

@@ -11,7 +11,7 @@ import { Demo } from '../package/demo.ts';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
-import { Camera } from './camera.ts';
+import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
 import { saveFilm, type Output, type Size } from './film-files.ts';
 import { film as fourActs } from './films/four-acts.film.mjs';
@@ -30,11 +30,12 @@ const FILMS = new Map<string, Script>([
 ]);
 const NAMES = [...FILMS.keys()].join(', ');
 
-export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--gif] [--no-pictures] [--pace N] [--size WxH] [--theme dark] [--to FILE]
+export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif] [--no-pictures] [--pace N] [--size WxH] [--theme dark] [--to FILE]
 
   NAME           a built-in lesson, or a built-in film: ${NAMES}
   FILE           a lesson file, or a JavaScript module that exports async function film(demo)
   --at ADDRESS   films a Loom that is on a server
+  --dry-run      plays an exact film quickly, and only prints its captions’ times and its length
   --gif          writes a looping GIF instead of a video, for a README or a slide
   --no-pictures  deletes the single frames once the video is written
   --pace N       divides the time of captions, titles and rests by N (1)
@@ -46,6 +47,7 @@ const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
 const OPTIONS = {
   at: text,
+  'dry-run': flag,
   gif: flag,
   'no-pictures': flag,
   pace: text,
@@ -80,13 +82,14 @@ export async function makeFilm(args: string[]): Promise<void> {
       colorScheme: theme,
       serviceWorkers: 'block',
     });
-    const take = new Camera(size, progress);
+    const take = given['dry-run'] ? new Stopwatch() : new Camera(size, progress);
     const demo = new Demo(page, served?.address ?? at ?? '', pace, {
       take,
       fills,
       folder: dirname(name),
     });
     await orExit(() => script(demo), name);
+    if (take instanceof Stopwatch) return say(timetable(demo, take.now()));
     const { look } = await take.end();
     const { chapters, captions } = demo;
     const footage = {
@@ -113,6 +116,15 @@ export async function makeFilm(args: string[]): Promise<void> {
     served?.close();
     await browser.close();
   }
+}
+
+function timetable({ chapters, captions }: Demo, length: number): string {
+  const titles = chapters.map(({ at, title }) => ({ at, words: `# ${title}` }));
+  return [...titles, ...captions, { at: length, words: 'The end' }]
+    .filter(({ words }) => words !== '')
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ at, words }) => `${(at / 1000).toFixed(1).padStart(6)} s  ${words}`)
+    .join('\n');
 }
 
 /** H.264 stores color for blocks of two by two pixels, so both sides must be even. */

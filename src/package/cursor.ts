@@ -23,6 +23,8 @@ export class Cursor {
   async click(stage: Stage, target: Locator | string, pace: number): Promise<void> {
     await stage.remote('settle');
     const locator = typeof target === 'string' ? await find(stage, target) : target;
+    if (stage.look.exact && (await locator.isDisabled()))
+      throw new Error(`“${await locator.innerText()}” is disabled. Play on with see() first.`);
     await locator.scrollIntoViewIfNeeded();
     await this.#approach(stage, locator, pace);
     this.#downloads.clear();

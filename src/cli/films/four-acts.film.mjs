@@ -18,6 +18,8 @@ export async function film(demo) {
   for (const outcome of OUTCOMES) {
     await demo.click(button);
     await demo.see(outcome);
+    // The next step is offered once the followers have caught up.
+    while (await button.isDisabled()) await demo.wait('20ms');
     await demo.rest(2);
   }
 }
