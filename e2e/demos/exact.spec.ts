@@ -25,11 +25,11 @@ class Counter extends Take {
 
 test('takes have one hash at any pace, and as many frames on a slow computer', async ({
   page,
-  baseURL = '',
+  baseURL,
 }) => {
   const play = async (pace: number, ms: number) => {
     const take = Object.assign(new Counter(), { ms });
-    const demo = new Demo(page, baseURL, pace, { take });
+    const demo = new Demo(page, baseURL!, pace, { take });
     await demo.open('?stores=3', { exact });
     await demo.run("kill {leader('r1')}");
     await demo.run('speed 400ms');
@@ -51,11 +51,11 @@ test('takes have one hash at any pace, and as many frames on a slow computer', a
 
 test('a film points, clicks, saves a still, and leaves out its setup', async ({
   page,
-  baseURL = '',
+  baseURL,
 }, info) => {
   await page.setViewportSize(STAGE_SIZE);
   const take = new Camera(STAGE_SIZE, new Progress({ isTTY: false, write: () => true }));
-  const demo = new Demo(page, baseURL, 5, { take });
+  const demo = new Demo(page, baseURL!, 5, { take });
   await demo.open('?seed=7&present=0', { exact });
   await demo.unseen(async () => {
     await demo.say('Nobody reads this.');
@@ -89,7 +89,7 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
 
 test('a lesson file beside the script plays to the hash that it has in Node', async ({
   page,
-  baseURL = '',
+  baseURL,
 }, { outputDir: folder }) => {
   const elect = SCENES.find(({ id }) => id === 'elect')!;
   const golden = JSON.parse(readFileSync('src/lessons/scenes/golden.json', 'utf8'));
@@ -98,7 +98,7 @@ test('a lesson file beside the script plays to the hash that it has in Node', as
   writeFileSync(`${folder}/broken.yaml`, 'id: [');
   const play = async (ms: number) => {
     const take = Object.assign(new Counter(), { ms });
-    const demo = new Demo(page, baseURL, 100, { folder, take });
+    const demo = new Demo(page, baseURL!, 100, { folder, take });
     await demo.open('?scene=my lesson.yaml', { exact });
     await demo.toTheEnd();
     expect(await demo.hash()).toBe(golden.elect.hash);
@@ -106,6 +106,6 @@ test('a lesson file beside the script plays to the hash that it has in Node', as
     return take.frames;
   };
   expect(await play(0)).toBe(await play(20));
-  const broken = new Demo(page, baseURL, 1, { folder }).open('?scene=broken.yaml');
+  const broken = new Demo(page, baseURL!, 1, { folder }).open('?scene=broken.yaml');
   await expect(broken).rejects.toThrow(/broken\.yaml.*line/is);
 });
