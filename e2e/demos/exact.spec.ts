@@ -100,6 +100,7 @@ test('a lesson file beside the script plays to the hash that it has in Node', as
     const take = Object.assign(new Counter(), { ms });
     const demo = new Demo(page, baseURL!, 100, { folder, take });
     await demo.open('?scene=my lesson.yaml', { exact });
+    await demo.run('speed 300ms');
     await demo.toTheEnd();
     expect(await demo.hash()).toBe(golden.elect.hash);
     expect(demo.captions[0]?.words).toContain('no leader yet');

@@ -71,6 +71,7 @@ export class Stage {
       route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(look) }),
     );
     await page.goto(stage);
+    if (look.exact) await page.evaluate(forgetVisits);
     const [loom = page.mainFrame()] = page.mainFrame().childFrames();
     const response = await loom.goto(address.href).catch(() => null);
     if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
@@ -123,6 +124,12 @@ export class Stage {
       isHidden ? '0' : '',
     );
   }
+}
+
+/** A visitor who has been to the workbench would get an empty cluster, and the speed of that visit. This runs in the page. */
+function forgetVisits(): void {
+  localStorage.removeItem('loom.tools');
+  sessionStorage.clear();
 }
 
 /** The stage uses Loom's fonts and colors. This runs in the page. */
