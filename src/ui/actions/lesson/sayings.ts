@@ -20,11 +20,12 @@ const SHORT = 30;
 
 const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 
-/** The key of each answer: 2 for S2, and 0, 9, 8 for what is beside stores; else they are counted. */
+const isCounted = (options: Ask['options']): boolean =>
+  options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
+
+/** A store has its own number, and the one answer beside stores has 0. Any other options are counted. */
 export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
-  const others = options.filter(({ id }) => storeNumber(id) === undefined);
-  if (others.length === options.length) return options.map((_, i) => `${i + 1}`);
-  return options.map((option) => storeNumber(option.id) ?? '098'.charAt(others.indexOf(option)));
+  return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
 }
 
 /** `S2, S3 or neither?` where that is short and the cards show the choice, else each answer on a line with its key. */
@@ -40,7 +41,7 @@ export function optionLines(
   const last = others.pop() ?? '';
   const joined = t('{others} or {last}?', { others: series([first, ...others]), last });
   const keys = optionKeys({ options });
-  const onCards = storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
+  const onCards = !isCounted(options) && storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
   return onCards && lengthInLetters(joined) <= SHORT
     ? [joined]
     : texts.map((text, i) => `[${keys[i]}] ${text}`);

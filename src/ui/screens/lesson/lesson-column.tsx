@@ -16,6 +16,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from './page-keys.ts';
+import { optionKeys } from '../../actions/lesson/sayings.ts';
 import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { LinkNote } from './link-note.tsx';
@@ -142,7 +143,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
             <strong>{say(option.text)}</strong>
             {option.note !== null && <span>{say(option.note)}</span>}
             <kbd className="key" aria-hidden="true">
-              {keyOf(ask, option, i)}
+              {optionKeys(ask)[i]}
             </kbd>
           </button>
         ))}
@@ -169,21 +170,13 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
   );
 }
 
-const numberOf = ({ id }: Option): string | null => /^s(\d)$/.exec(id)?.[1] ?? null;
-
-/** A store has its own number, and the one answer beside stores has 0; else options are counted. */
-function keyOf({ options }: Ask, option: Option, i: number): string {
-  const others = options.filter((each) => numberOf(each) === null).length;
-  return others > 1 || others === options.length ? `${i + 1}` : (numberOf(option) ?? '0');
-}
-
 /** The keys beside the answers, before all others: 2 chooses S2. */
 function useAnswerKeys(ask: Ask, asking: boolean): void {
   useEffect(() => {
     if (!asking) return undefined;
     return listenToKeys('answers', (event) => {
       if (hasModifier(event) || isInside(event, FIELDS)) return null;
-      const option = ask.options.find((each, i) => keyOf(ask, each, i) === event.key);
+      const option = ask.options[optionKeys(ask).indexOf(event.key)];
       return option === undefined ? null : () => answer(option.id);
     });
   }, [ask, asking]);
