@@ -173,6 +173,43 @@ test('a lesson is written beside its cluster: completion, a mistake in its place
   expect(await axeFindings(page)).toEqual([]);
 });
 
+test('the editor marks all mistakes at once, and warns of right options in one place', async ({
+  page,
+}) => {
+  const options = '[{ id: s1, text: S1 }, { id: none, text: Nobody }]';
+  const lesson = `format: loom/1
+id: mine
+title: Who leads?
+seed: 1
+cluster: { stores: 1 }
+script:
+  - id: leads
+    until: leader('r1') != null
+    say: One store runs.
+  - id: now
+    ask: { question: Who leads?, options: ${options}, answer: s1 }
+    say: S1 does.
+  - id: later
+    ask: { question: And later?, options: ${options}, answer: leader('r1') }
+    say: S1 still does.`;
+  await page.goto(`/${fast}`);
+  await openDoor(page, 'teachers');
+  await page.getByRole('button', { name: 'Write a lesson' }).click();
+  const editor = page.getByRole('textbox', { name: 'Lesson' });
+  const messages = page.locator('.editor-message');
+  await editor.press('Control+a');
+  await page.keyboard.insertText(
+    lesson.replace('seed', 'sead').replace('One', 'Look: one').replace('answer: s1', 'answer: s2'),
+  );
+  await expect(messages).toHaveText([/`seed`/, /in quotes/, /option: s1, none/]);
+  await expect(page.getByText('3 mistakes, from line 4 on.')).toBeVisible();
+  await editor.press('Control+a');
+  await page.keyboard.insertText(lesson);
+  await expect(messages).toHaveCount(0);
+  await page.keyboard.press('Control+Enter');
+  await expect(messages).toHaveText([/option 1 gets 2 of 2/]);
+});
+
 test('a copy of a built-in lesson is changed and saved, and the earlier draft stays', async ({
   page,
 }) => {

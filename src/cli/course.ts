@@ -35,7 +35,7 @@ import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readLimited, type Decode } from './read-file.ts';
 import { givenRoster, prepareReturn, type GivenRoster } from './roster.ts';
-import { checkFiles, sceneNamed } from './scenes.ts';
+import { checkFiles, labelOf, sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './sources.ts';
 
 function textOf(file: string, max?: number, decode?: Decode): string {
@@ -100,7 +100,8 @@ export async function checkTasks(
       const says = needsFixedSeed
         ? `${finding.says}. Add \`seed: fixed\` to the task`
         : finding.says;
-      print?.(`  ${ok ? 'ok   ' : 'WRONG'} ${task.id}: ${says}`);
+      print?.(`  ${labelOf(finding)} ${task.id}: ${says}`);
+      if (finding.isAdvice && !print) process.stderr.write(`${task.id}: ${says}\n`);
       if (!ok) wrong.push(`${task.id}: ${withStop(says)}`);
     }
   }

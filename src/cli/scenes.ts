@@ -5,7 +5,8 @@ import { checkExercise, type Check } from '../exercises/check-exercise.ts';
 import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
 import { RETIRED } from '../lessons/challenges/retired.ts';
 import { clock } from '../projections/state/format.ts';
-import { checkScene } from '../scenes/check-scene.ts';
+import { checkScene, failuresOf } from '../scenes/check-scene.ts';
+import { examineDraft } from '../scenes/draft-mistakes.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../scenes/golden.ts';
 import { playScene, type Played } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
@@ -13,7 +14,8 @@ import { problemWords } from '../lab/syntax/field-path.ts';
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, type SceneTextRead } from '../scenes/scene-text.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
 import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
@@ -56,13 +58,18 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
     throw new ExitError(2, usage);
   let wrong = 0;
   for (const name of names) {
-    for (const { ok, says } of await checksOf(name)) {
-      if (!ok) wrong += 1;
-      say(`  ${ok ? 'ok   ' : 'WRONG'} ${says}`);
+    for (const finding of await checksOf(name)) {
+      if (!finding.ok) wrong += 1;
+      say(`  ${labelOf(finding)} ${finding.says}`);
     }
   }
   if (wrong > 0)
     throw new ExitError(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
+}
+
+export function labelOf({ ok, isAdvice }: Finding): string {
+  if (!ok) return 'WRONG';
+  return isAdvice ? 'NOTE ' : 'ok   ';
 }
 
 /** Prints the title first, because checking takes a while. */
@@ -74,7 +81,14 @@ async function checksOf(name: string): Promise<readonly Check[]> {
     say(`${file.exercise.title} (${file.exercise.name})`);
     return [...lostIn(file.cuts), ...(await checkExercise(file))];
   }
-  const { scene, cuts } = readNamed(name);
+  const { read, text } = readNamed(name);
+  if (!read.ok) {
+    const { mistakes, intact } = examineDraft(text, read);
+    const failures = intact === null ? [] : await failuresOf(intact);
+    const all = [...mistakes.map(({ reason }) => reason), ...failures];
+    throw new ExitError(2, all.map((reason) => `${name}: ${reason}`).join('\n'));
+  }
+  const { scene, cuts } = read;
   say(`${sceneTitle(scene)} (${scene.id})`);
   return [...lostIn(cuts), ...(await checkScene(scene))];
 }
@@ -85,16 +99,18 @@ const lostIn = (cuts: readonly Mistake[] = []): Check[] =>
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 
 /** A built-in scene, or one from a file. */
-export const sceneNamed = (name: string): Scene => readNamed(name).scene;
+export function sceneNamed(name: string): Scene {
+  const { read } = readNamed(name);
+  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
+  return read.scene;
+}
 
-function readNamed(name: string): { readonly scene: Scene; readonly cuts?: readonly Mistake[] } {
+function readNamed(name: string): { readonly read: SceneTextRead; readonly text: string } {
   const source = BUILT_IN.find(({ id }) => id === name);
-  if (source !== undefined) return { scene: sceneOf(source) };
+  if (source !== undefined) return { read: { ok: true, scene: sceneOf(source) }, text: '' };
   const file = readAuthored(name);
   if (file === null) throw new ExitError(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
-  const read = file.ok ? readSceneText(file.text) : file;
-  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
-  return read;
+  return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
 }
 
 /** The earlier revisions of a built-in challenge, oldest first. */

@@ -53,7 +53,8 @@ export async function checkSceneTask(
   task: ChallengeTask | LessonTask,
   roster: readonly string[],
 ): Promise<TaskFinding[]> {
-  const wrong = task.isOwn ? (await checkScene(task.scene)).filter(({ ok }) => !ok) : [];
+  const found = task.isOwn ? await checkScene(task.scene) : [];
+  const wrong = found.filter(({ ok }) => !ok);
   if (wrong.length > 0) return wrong;
   if (task.kind === 'lesson')
     return [
@@ -63,6 +64,7 @@ export async function checkSceneTask(
           count: questionCount(task.scene),
         }),
       },
+      ...found.filter(({ isAdvice }) => isAdvice),
     ];
   if (task.seed === 'fixed') return [{ ok: true, says: t('every student gets the same seed') }];
   if (task.needsFixedSeed === true && roster.length === 0)

@@ -4,13 +4,15 @@
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
+import { orderProblems } from './answer-order.ts';
 import { unmetOf, attemptFailureWords } from './attempt.ts';
 import { playScene, type Played } from './play-scene.ts';
 import type { Referee } from './referee.ts';
-import type { Scene } from './scene-format.ts';
+import type { HandleValue, Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
+import { withMove } from './scene-try.ts';
 import { startTry } from './try-player.ts';
 import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
@@ -22,24 +24,56 @@ const STRETCH = 100_000;
 /** `played`: the whole scene, if it was played already. */
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
   const { steps, lab } = played ?? (await playScene(scene));
-  const failed = steps.find((step) => !step.ok);
+  const failures = await failuresOf(scene, steps);
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
     says: problemWords(typo, scene),
   }));
-  if (failed !== undefined && !failed.ok)
-    return [...typos, { ok: false, says: failureWords(failed) }];
+  if (steps.some((step) => !step.ok))
+    return [...typos, ...failures.map((says) => ({ ok: false, says }))];
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   return [
     ...typos,
     { ok: true, says: summary(steps.length, questions) },
     ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
+    ...orderProblems(scene, steps).map((problem): Finding => ({
+      ok: true,
+      isAdvice: true,
+      says: problem.message,
+    })),
     ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
     ...(await checkTries(scene)),
     ...(await checkChallenge(scene)),
   ];
+}
+
+/** Each failure costs another play of the scene. */
+const FAILURES_MAX = 10;
+
+/** An expectation or an answer changes nothing in the run, so the scene plays on without one that fails. */
+export async function failuresOf(whole: Scene, played?: Played['steps']): Promise<string[]> {
+  const failures: string[] = [];
+  let { script } = whole;
+  let steps = played ?? (await playScene(whole)).steps;
+  for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
+    const { id, place, text } = last;
+    const field = place.split(/\W+/).filter(Boolean);
+    const path = ['script', steps.length - 1, ...field].join();
+    // A condition with a misspelled field is reported for that, and fails only because of it.
+    const isTypo = typosOf(whole).some((typo) => typo.path.join() === path);
+    if (!isTypo) failures.push(failureWords(last));
+    if (!/^(?:expect|ask)/.test(place) || failures.length === FAILURES_MAX) break;
+    script = script.map((step) => ({
+      ...step,
+      // Later steps that expect the same would only repeat the mistake.
+      expect: step.expect.map((each) => (each === text ? 'true' : each)),
+      ask: step.id === id && place === 'ask.answer' ? null : step.ask,
+    }));
+    ({ steps } = await playScene({ ...whole, script }));
+  }
+  return failures;
 }
 
 const summary = (steps: number, questions: number): string =>
@@ -96,28 +130,39 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
       else if (shown.answer !== option.id)
         findings.push({
           ok: false,
-          says: t('{world}: the right answer there is {found}, not {option}', {
-            world,
-            found: String(shown.answer),
-            option: option.id,
-          }),
+          says: t(
+            '{world}: the right answer there is {found}, not {option}. Change the world, or make `answer` an expression that asks the cluster',
+            {
+              world,
+              found: String(shown.answer),
+              option: option.id,
+            },
+          ),
         });
       else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
   return findings;
 }
 
-/** A cluster may refuse some positions, as it refuses to restart a running store. A handle needs one that it takes. */
+/** A handle needs a position that plays at once. Another may play only after it, as a store restarts only after a kill. */
 async function checkTries(scene: Scene): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const [i, { id: step, try: tried }] of scene.script.entries()) {
     if (tried === undefined) continue;
     const player = await startTry(scene, i);
     for (const { name, values } of tried.handles) {
+      const refused: HandleValue[] = [];
+      for (const value of values)
+        if ((await player.play([{ name, value }])).tried.refused !== null) refused.push(value);
+      const first = values.find((value) => !refused.includes(value));
       const refusals: string[] = [];
-      for (const value of values) {
-        const { refused } = (await player.play([{ name, value }])).tried;
-        if (refused !== null) refusals.push(refused);
+      for (const value of refused) {
+        const move = { name, value };
+        const moves =
+          first === undefined ? [move] : withMove(tried, [{ name, value: first }], move);
+        const reason = (await player.play(moves)).tried.refused;
+        if (reason !== null)
+          refusals.push(t('`{line}` is refused: {reason}', { line: String(value), reason }));
       }
       const plays = values.length - refusals.length;
       const says = t('step {step}: the handle {name} plays in {plays} of {all} positions.', {

@@ -34,7 +34,7 @@ test.each([
   ['do: [hold commit]', 'kv-commit'],
   ["do: ['c2: begin as u']\nuntil: op(5).ended", 'op(5) is `begin`'],
   ['until: locks() > 0', 'add `.length`'],
-  ["do: ['c2: get bob']\nuntil: client('c2').last.done\nwithin: 1s", 'a record with op, '],
+  ["do: ['c2: get bob']\nuntil: client('c2').last.done\nwithin: 1s", 'Its fields are op, '],
   ['until: op(9).ended\nwithin: 1s', 'op(9) is nothing'],
   ["do: ['c2: get bob']\nuntil: client('c2').last.ended", 'as a raw key'],
   [

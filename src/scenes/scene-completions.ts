@@ -2,25 +2,8 @@
 
 import type { World } from '../projections/state/world.ts';
 import { completions, type Completion, type Completions } from '../lab/console/completions.ts';
-import { SCENE_FIELDS } from './scene-fields.ts';
+import { fieldsUnder } from './scene-fields.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
-
-/** The part of the format that is nested under each field. The empty name is the top of the file. */
-const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
-  '': 'scene',
-  cluster: 'cluster',
-  script: 'step',
-  ask: 'ask',
-  options: 'option',
-  world: 'world',
-  challenge: 'challenge',
-  goals: 'goal',
-  never: 'goal',
-  because: 'reason',
-  rules: 'rule',
-  try: 'try',
-  handles: 'handle',
-};
 
 const LINES: readonly string[] = ['do', 'solution', 'wrong'];
 const CONDITIONS: readonly string[] = ['until', 'expect', 'answer', 'when', 'bind'];
@@ -40,9 +23,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
       cursor,
       HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
     );
-  const part = field === undefined ? PARTS[parent] : undefined;
-  const fields: Readonly<Record<string, () => string>> =
-    part === undefined ? {} : SCENE_FIELDS[part];
+  const fields = field === undefined ? fieldsUnder(parent) : {};
   const options = Object.entries(fields).map(([name, means]) => ({
     text: `${name}: `,
     means: means(),

@@ -106,7 +106,8 @@ const handle: Says<HandleSource> = {
 const ask: Says<AskSource> = {
   question: () => t('what the class decides before it sees the answer'),
   options: () => t('two to five answers'),
-  answer: () => t('an expression that gives the `id` of the right option once the step is played'),
+  answer: () =>
+    t('the `id` of the right option, or an expression that gives it once the step is played'),
   rule: () => t('the rule that decides, in one sentence'),
   tag: () => t('a word at the right store, such as `next leader`'),
 };
@@ -173,3 +174,25 @@ export const SCENE_FIELDS = {
   reason,
   rule,
 } as const;
+
+/** The part of the format that is nested under each field. The empty name is the top of the file. */
+const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
+  '': 'scene',
+  cluster: 'cluster',
+  script: 'step',
+  ask: 'ask',
+  options: 'option',
+  world: 'world',
+  challenge: 'challenge',
+  goals: 'goal',
+  never: 'goal',
+  because: 'reason',
+  rules: 'rule',
+  try: 'try',
+  handles: 'handle',
+};
+
+export function fieldsUnder(parent: string): Readonly<Record<string, () => string>> {
+  const part = Object.hasOwn(PARTS, parent) ? PARTS[parent] : undefined;
+  return part === undefined ? {} : SCENE_FIELDS[part];
+}

@@ -153,7 +153,7 @@ export interface HandleSource {
 export interface AskSource {
   readonly question: Text;
   readonly options: readonly OptionSource[];
-  /** An expression that gives the id of the right option, once the step is played. */
+  /** The id of the right option, or an expression that gives it once the step is played. */
   readonly answer: string;
   /** The rule that decides, in one sentence. */
   readonly rule?: Text;

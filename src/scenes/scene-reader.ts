@@ -23,6 +23,7 @@ import {
   words,
 } from './field-schemas.ts';
 import { figureProblem } from './figure-meaning.ts';
+import { answerExpression, answerProblem } from './scene-answer.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
 import { SCENE_FORMAT, type Scene } from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
@@ -174,42 +175,60 @@ const orOlder = <Step extends v.GenericSchema>(schema: Step) =>
 
 const worldStep = v.strictObject({ ...plain, ask: v.optional(v.null(), null) });
 
-const option = v.strictObject({
-  id: v.pipe(
-    v.string(() => t('must be a name')),
-    v.regex(/^[a-z0-9][a-z0-9-]{0,39}$/, () =>
-      t('must be a name of lowercase letters, such as s2 or nobody'),
+const option = v.strictObject(
+  {
+    id: v.pipe(
+      v.union([v.string(), v.number(), v.boolean()], () => t('must be a name')),
+      v.transform(String),
+      v.regex(/^[a-z0-9][a-z0-9-]{0,39}$/, () =>
+        t('must be a name of lowercase letters, such as s2 or nobody'),
+      ),
     ),
-  ),
-  text: words(60),
-  note: v.optional(v.nullable(words(120)), null),
-  why: v.optional(v.nullable(words(LONGEST_SAY)), null),
-  world: v.optional(
-    v.nullable(
-      v.strictObject({
-        name: words(80),
-        script: v.pipe(
-          v.array(orOlder(worldStep), () => t('must be a list of steps')),
-          v.minLength(1, () => t('is empty. A world needs at least one step')),
-          v.maxLength(8, () => t('has more than 8 steps')),
-        ),
-      }),
+    text: words(60),
+    note: v.optional(v.nullable(words(120)), null),
+    why: v.optional(v.nullable(words(LONGEST_SAY)), null),
+    world: v.optional(
+      v.nullable(
+        v.strictObject({
+          name: words(80),
+          script: v.pipe(
+            v.array(orOlder(worldStep), () => t('must be a list of steps')),
+            v.minLength(1, () => t('is empty. A world needs at least one step')),
+            v.maxLength(8, () => t('has more than 8 steps')),
+          ),
+        }),
+      ),
+      null,
     ),
-    null,
-  ),
-});
+  },
+  () => t("must have an id and a text, such as '{ id: yes, text: It does }'"),
+);
 
-const ask = v.strictObject({
+const writtenAsk = v.strictObject({
   question: words(160),
   options: v.pipe(
     v.array(option, () => t('must be a list of options')),
     v.minLength(2, () => t('needs at least two options')),
     v.maxLength(5, () => t('has more than 5 options')),
   ),
-  answer: line,
+  answer: v.union([line, v.number(), v.boolean()], () =>
+    t('must be the id of one option, or an expression in quotes'),
+  ),
   rule: v.optional(v.nullable(words(200)), null),
   tag: v.optional(v.nullable(words(30)), null),
 });
+
+const ask = v.pipe(
+  writtenAsk,
+  v.forward(
+    v.check(
+      (given) => answerProblem(given) === null,
+      ({ input }) => answerProblem(input) ?? '',
+    ),
+    ['answer'],
+  ),
+  v.transform((given) => ({ ...given, answer: answerExpression(given) })),
+);
 
 const step = v.strictObject({
   ...plain,
@@ -221,7 +240,9 @@ const goal = { text: words(120), when: line };
 const attempts = v.pipe(
   v.array(
     v.pipe(
-      v.array(line, () => t('must be a list of lines')),
+      v.array(line, () =>
+        t('must be a list of lines inside the list of attempts, such as [[kill s1, wait 3s]]'),
+      ),
       v.maxLength(LINES_MAX),
     ),
   ),
@@ -293,31 +314,34 @@ const SceneSchema = v.strictObject({
   title: words(80),
   minutes: v.optional(v.nullable(whole(1, 120)), null),
   seed: whole(0, SEED_MAX),
-  cluster: v.strictObject({
-    stores: whole(1, STORES_AT_START),
-    clients: v.optional(whole(1, CLIENTS_MAX), 1),
-    pds: v.exactOptional(v.picklist([1, 3, 5], () => t('must be 1, 3 or 5'))),
-    config: v.optional(
-      v.record(
-        v.string(),
-        v.union([v.number(), v.boolean()], () =>
-          t('must be a number, true or false: 1200, not 1200ms'),
+  cluster: v.strictObject(
+    {
+      stores: whole(1, STORES_AT_START),
+      clients: v.optional(whole(1, CLIENTS_MAX), 1),
+      pds: v.exactOptional(v.picklist([1, 3, 5], () => t('must be 1, 3 or 5'))),
+      config: v.optional(
+        v.record(
+          v.string(),
+          v.union([v.number(), v.boolean()], () =>
+            t('must be a number, true or false: 1200, not 1200ms'),
+          ),
         ),
+        {},
       ),
-      {},
-    ),
-    mutations: v.optional(
-      v.pipe(v.array(v.string(() => t('must name a rule'))), v.maxLength(40)),
-      [],
-    ),
-    accounts: v.optional(
-      v.pipe(
-        v.array(text(100), () => t('must be a list of keys')),
-        v.maxLength(100, () => t('has more than 100')),
+      mutations: v.optional(
+        v.pipe(v.array(v.string(() => t('must name a rule'))), v.maxLength(40)),
+        [],
       ),
-      [],
-    ),
-  }),
+      accounts: v.optional(
+        v.pipe(
+          v.array(text(100), () => t('must be a list of keys')),
+          v.maxLength(100, () => t('has more than 100')),
+        ),
+        [],
+      ),
+    },
+    () => t("must have fields, such as '{ stores: 3 }'"),
+  ),
   start: v.optional(
     v.nullable(anyCase(v.literal('empty', () => t('must be empty, or left out')))),
     null,
@@ -348,7 +372,7 @@ const LATER =
 /** What other formats have a field for. */
 const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
-function adviceFor(field: string): string | null {
+export function adviceFor(field: string): string | null {
   if (LATER.test(field)) return t('is not supported by this version of Loom yet. Remove it.');
   return REMARKS.test(field)
     ? t('is not a field here. Write it as a comment: # {field}: …', { field })

@@ -152,7 +152,8 @@ export class SceneRun {
     const found = await this.#lab.evaluate(text);
     if (!found.ok)
       return this.#failed(id, { place: 'ask.answer', values: [], text, reason: found.reason });
-    const right = options.find((option) => option.id === found.value);
+    const named = typeof found.value === 'object' ? null : String(found.value);
+    const right = options.find((option) => option.id === named);
     if (right !== undefined) return right.id;
     const ids = series(options.map((option) => option.id));
     const reason = t('This is {value}, and the options are {ids}.', {

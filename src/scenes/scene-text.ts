@@ -21,7 +21,7 @@ import {
 /** Ten times our longest scene. Some texts keep the parser busy for long, and the page waits for it. */
 export const LONGEST = 60_000;
 
-type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
+export type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
 
 /** Reads a scene's text. Never throws for what is in it. */
 export function readSceneText(text: string): SceneTextRead {
@@ -44,10 +44,14 @@ export function readSceneText(text: string): SceneTextRead {
 const tooDeepWords = (): string =>
   t('This is not a scene: it is nested too deeply. A scene has steps, and steps have fields.');
 
-function readDocument(text: string): SceneTextRead {
+export function parseScene(text: string): { document: Document.Parsed; lines: LineCounter } {
   const lines = new LineCounter();
   const options = { lineCounter: lines, prettyErrors: false, stringKeys: true };
-  const document = parseDocument(text, options);
+  return { document: parseDocument(text, options), lines };
+}
+
+function readDocument(text: string): SceneTextRead {
+  const { document, lines } = parseScene(text);
   const error = document.errors[0];
   if (error !== undefined)
     return /call stack/i.test(error.message)
@@ -83,13 +87,9 @@ function readDocument(text: string): SceneTextRead {
 /** Problems of a scene that was read from this text, each on its line. */
 export function onLines(problems: readonly FieldProblem[], text: string): Mistake[] {
   if (problems.length === 0) return [];
-  const lineCounter = new LineCounter();
-  const document = parseDocument(withPlainSpaces(plainLines(text)), {
-    lineCounter,
-    stringKeys: true,
-  });
+  const { document, lines } = parseScene(withPlainSpaces(plainLines(text)));
   return problems.map(({ path, message }) => ({
-    line: lineCounter.linePos(offsetOf(document, path) ?? 0).line,
+    line: lines.linePos(offsetOf(document, path) ?? 0).line,
     message,
   }));
 }
@@ -114,7 +114,7 @@ const isDefault = (name: string, field: unknown): boolean =>
   (name === 'within' && field === '30s') ||
   (name !== 'show' && typeof field === 'object' && Object.keys(field).length === 0);
 
-function aliasIn(document: Document.Parsed): number | null {
+export function aliasIn(document: Document.Parsed): number | null {
   let found: number | null = null;
   visit(document, (_, node) => {
     if (!isNode(node) || (!isAlias(node) && !('anchor' in node && node.anchor !== undefined)))

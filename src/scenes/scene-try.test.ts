@@ -81,7 +81,7 @@ test('moves without `from` add up, and a refusal ends them with its reason', asy
   expect(await refusalOf('kill', 'kill')).toMatch(/S1/);
   expect((await checkScene(scene)).at(-1)).toMatchObject({
     ok: true,
-    says: expect.stringContaining('$power plays in 1 of 2 positions'),
+    says: expect.stringMatching(/\$power plays in 2 of 2 positions\.$/),
   });
 });
 

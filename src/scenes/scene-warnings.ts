@@ -11,6 +11,8 @@ import type { Scene } from './scene-format.ts';
 export interface Finding {
   readonly ok: boolean;
   readonly says: string;
+  /** Nothing is wrong, but the author should act on it. */
+  readonly isAdvice?: true;
 }
 
 /** `world` is the end of the scene. What may well be meant is only noted. */

@@ -174,15 +174,11 @@ export function offsetOf(document: Document.Parsed, path: FieldPath): number | n
   return null;
 }
 
-export function refuseAt(
-  { line, col }: { line: number; col: number },
-  message: string,
-  withPath = message,
-): YamlRead<never> {
-  return {
-    ...refuse(
-      t('Line {line}, column {column}: {problem}', { line, column: col, problem: withPath }),
-    ),
-    mistake: { line, message },
-  };
+type Place = ReturnType<LineCounter['linePos']>;
+
+export const placedWords = ({ line, col }: Place, problem: string): string =>
+  t('Line {line}, column {column}: {problem}', { line, column: col, problem });
+
+export function refuseAt(place: Place, message: string, withPath = message): YamlRead<never> {
+  return { ...refuse(placedWords(place, withPath)), mistake: { line: place.line, message } };
 }

@@ -66,7 +66,7 @@ export function misspelled(
   return { path: [...path.slice(0, -1), typed], message: unknownField(wanted) };
 }
 
-const unknownField = (meant: string | null): string =>
+export const unknownField = (meant: string | null): string =>
   meant === null
     ? t('is not a field here. Remove it.')
     : t('is not a field here. Did you mean `{meant}`?', { meant });

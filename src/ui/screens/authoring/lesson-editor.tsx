@@ -3,6 +3,8 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { orderProblems } from '../../../scenes/answer-order.ts';
+import { examineDraft } from '../../../scenes/draft-mistakes.ts';
 import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
 import { typosOf } from '../../../scenes/scene-typos.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
@@ -84,6 +86,10 @@ function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): React
   useEffect(() => {
     if (place.current === null) return undefined;
     let timer = 0;
+    const checkSoon = (): void => {
+      clearTimeout(timer);
+      timer = window.setTimeout(() => setWrong(wrongIn(editor.state.doc.toString())), PATIENCE_MS);
+    };
     chooseDraft();
     const text = useEditor.getState().text ?? EXAMPLE;
     const editor = newYamlEditor(place.current, text, {
@@ -92,13 +98,17 @@ function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): React
       play,
       changed: (now) => {
         writeLesson(now);
-        clearTimeout(timer);
-        timer = window.setTimeout(() => setWrong(wrongIn(now)), PATIENCE_MS);
+        checkSoon();
       },
     });
     view.current = editor;
     setWrong(wrongIn(text));
+    // Playing a step shows which of its options is right.
+    const stop = useScene.subscribe(({ steps }, before) => {
+      if (steps !== before.steps) checkSoon();
+    });
     return () => {
+      stop();
       clearTimeout(timer);
       editor.destroy();
     };
@@ -144,13 +154,16 @@ function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): React
   );
 }
 
-/** The first mistake, with its line; without one, the warnings. */
+/** A lesson with mistakes gets those, and any other its warnings. */
 function wrongIn(text: string): Wrong[] {
   const read = readSceneText(text);
-  if (!read.ok) return [read.mistake ?? { line: 1, message: read.reason }];
+  if (!read.ok) return [...examineDraft(text, read).mistakes];
+  const { scene } = read;
+  const { scene: playing, steps } = useScene.getState();
+  const order = orderProblems(scene, playing?.id === scene.id ? steps : []);
   return [
     ...(read.cuts ?? []),
-    ...onLines([...typosOf(read.scene), ...translationProblems(read.scene)], text),
+    ...onLines([...typosOf(scene), ...translationProblems(scene), ...order], text),
   ]
     .toSorted((a, b) => a.line - b.line)
     .map((each) => ({ ...each, isWarning: true }));
@@ -161,7 +174,11 @@ const isMistake = ({ isWarning }: Wrong): boolean => isWarning !== true;
 function statusOf(wrong: readonly Wrong[]): string {
   const [first] = wrong;
   if (first === undefined) return t('No mistakes. Press Ctrl Enter to play.');
-  if (isMistake(first)) return t('Line {line} has a mistake.', { line: first.line });
+  if (isMistake(first))
+    return t(
+      '{count, plural, one {Line {line} has a mistake.} other {# mistakes, from line {line} on.}}',
+      { count: wrong.length, line: first.line },
+    );
   return t(
     '{count, plural, one {# warning} other {# warnings}}, from line {line} on. Press Ctrl Enter to play anyway.',
     { count: wrong.length, line: first.line },

@@ -1,0 +1,77 @@
+// Lists the independent mistakes of a draft that the reader refuses, so that its author can correct them all at once.
+
+import { isMap } from 'yaml';
+import { plainLines } from '../lab/files/decode.ts';
+import { straightened } from '../lab/syntax/curly-quotes.ts';
+import { t } from '../language/translate.ts';
+import { cutsIn } from './cut-text.ts';
+import { DraftFields } from './draft-fields.ts';
+import { repairSyntax } from './draft-syntax.ts';
+import type { Scene } from './scene-format.ts';
+import { aliasIn, LONGEST, parseScene } from './scene-text.ts';
+import { typosOf } from './scene-typos.ts';
+import { placedWords, withPlainSpaces, type Mistake, type YamlRead } from './yaml-text.ts';
+
+export interface Draft {
+  /** They are in the order of their lines. `reason` is the message with its place. */
+  readonly mistakes: readonly (Mistake & { readonly reason: string })[];
+  /** The beginning that can be played in spite of them. */
+  readonly intact: Scene | null;
+}
+
+const READINGS_MAX = 60;
+
+/** `refused` is what the reader said about this text. */
+export function examineDraft(saved: string, refused: YamlRead<object> & { ok: false }): Draft {
+  const { reason, mistake = { line: 1, message: reason } } = refused;
+  const first = { ...mistake, reason };
+  const text = withPlainSpaces(plainLines(saved));
+  const isOtherFormat = /^\W*format\W+loom(?:-[a-z]|\/(?!1\b)\d)/m.test(text);
+  const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat;
+  if (refused.mistake === undefined || !isLesson) return { mistakes: [first], intact: null };
+  const asTyped = examine(text);
+  // The reader straightens the quotes of a line that it refuses, so those are not mistakes.
+  const straight = text
+    .split('\n')
+    .map((typed, i) => (hasLine(asTyped.mistakes, i + 1) ? straightened(typed) : typed))
+    .join('\n');
+  const { mistakes, intact } = straight === text ? asTyped : examine(straight);
+  return {
+    mistakes: mistakes.length === 0 ? [first] : mistakes.toSorted((a, b) => a.line - b.line),
+    intact,
+  };
+}
+
+const hasLine = (mistakes: readonly Mistake[], line: number): boolean =>
+  mistakes.some((each) => each.line === line);
+
+const withReason = ({ line, message }: Mistake) => ({
+  line,
+  message,
+  reason: t('Line {line}: {problem}', { line, problem: message }),
+});
+
+function examine(draft: string): Draft {
+  // Each repair parses the text many times while the editor waits, so a long text gets fewer.
+  const { text, mistakes: syntax } = repairSyntax(draft, LONGEST / draft.length);
+  const { document, lines } = parseScene(text ?? '');
+  if (!isMap(document.contents) || aliasIn(document) !== null)
+    return { mistakes: syntax.map(withReason), intact: null };
+  const cuts = cutsIn(document, text ?? '').map(({ at, message }) => ({
+    line: lines.linePos(at).line,
+    message,
+  }));
+  const misread = [...syntax, ...cuts];
+  const mistakes = misread.map(withReason);
+  const fields = new DraftFields(document);
+  const scene = fields.read(READINGS_MAX);
+  for (const typo of scene === null ? [] : typosOf(scene)) fields.report(typo);
+  for (const { offset, message, words } of fields.found) {
+    const place = lines.linePos(offset);
+    // What is left of a line that YAML misread is refused for reasons that its author would not recognize.
+    if (hasLine(misread, place.line)) continue;
+    mistakes.push({ line: place.line, message, reason: placedWords(place, words) });
+  }
+  const script = scene === null ? [] : fields.intactSteps(scene);
+  return { mistakes, intact: scene && script.length > 0 ? { ...scene, script } : null };
+}

@@ -1,0 +1,130 @@
+// Finds all of a draft's YAML errors. After its first error a parser reports mostly consequences, so each faulty line is
+// repaired, and the text is parsed again. The repair that helps also tells what the mistake was.
+
+import { digestOf } from '../base/hash.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { parseScene } from './scene-text.ts';
+import { refuseSyntax, type Mistake } from './yaml-text.ts';
+
+interface Repair {
+  readonly of: (line: string) => string;
+  /** Without this, the parser's own error names the mistake and its line. */
+  readonly says?: () => string;
+  /** Whether the repair of the line `first` goes on into a later line. */
+  readonly extends?: (later: string, first: string) => boolean;
+}
+
+const quoted = (line: string): string =>
+  line.replace(
+    /^( *(?:- )?\$?\w+: +| *- )(.+)/,
+    (_, field: string, value: string) => field + JSON.stringify(value),
+  );
+
+const indentOf = (line: string): number => line.search(/\S|$/);
+
+/** Any line but a field or an item would only become part of the text above it. */
+const shifted = (by: number): Repair => ({
+  of: (line) =>
+    line.replace(/^ *(?=- |\$?\w+:(?: |$))/, ({ length }) => ' '.repeat(Math.max(0, length + by))),
+  says: () =>
+    by > 0
+      ? t('Indent this line by {count, plural, one {# more space} other {# more spaces}}.', {
+          count: by,
+        })
+      : t('Remove {count, plural, one {# space} other {# spaces}} before this line.', {
+          count: -by,
+        }),
+});
+
+const shiftedBlock = (by: number): Repair => ({
+  ...shifted(by),
+  extends: (later, first) => later === '' || indentOf(later) > indentOf(first),
+  says: () =>
+    paragraph([shifted(by).says?.() ?? null, t('Do the same in the lines that belong to it.')]),
+});
+
+const closed = ([opens = '', sign = '']: string): Repair => ({
+  of: (line) => (line.includes(` ${opens}`) && !line.endsWith(sign) ? line + sign : line),
+  says: () => t('Add the closing `{sign}` to this line.', { sign }),
+});
+
+const REPAIRS: readonly Repair[] = [
+  ...[2, 4, 6, 8].map((width) => ({
+    of: (line: string) => line.replaceAll('\t', ' '.repeat(width)),
+    extends: () => true,
+  })),
+  { of: (line) => line.replace(/^( *)[–—•] /, '$1- '), extends: () => true },
+  {
+    of: (line) => line.replace(/^( *(?:- )?[a-z]+)(?::(?=\S)| (?:= )?|$)/, '$1: '),
+    says: () => t('Put a colon and a space after the field’s name, as in say: Hello.'),
+  },
+  {
+    of: (line) => line.replace(/^( *)(?: {2}|-)(?=id: )/, '$1- '),
+    says: () => t('Begin each item of a list with a hyphen and a space.'),
+  },
+  ...['[]', '{}', '""', "''"].map(closed),
+  {
+    of: (line) => (/: (?:\[[^\]]*]\(|\{\{)/.test(line) ? quoted(line) : line),
+    says: () => t("Text that starts with '{' or [ must be in quotes."),
+  },
+  { of: quoted },
+  // A field that is there twice gets a name of its own.
+  { of: (line) => line.replace(/(?<=^ *\w+):/, `-${digestOf(line)}:`) },
+  ...[shifted, shiftedBlock].flatMap((repair) => [-1, 1, -2, 2].map(repair)),
+];
+
+function firstError(lines: readonly string[]): Mistake | undefined {
+  const text = lines.join('\n');
+  const { document, lines: counter } = parseScene(text);
+  const [error] = document.errors;
+  return error && refuseSyntax(error, text, counter, t('A scene')).mistake;
+}
+
+function withRepair(lines: readonly string[], line: number, repair: Repair): string[] {
+  const first = lines[line - 1] ?? '';
+  const end = lines.findIndex((later, i) => i >= line && !repair.extends?.(later, first));
+  return lines.map((typed, i) =>
+    i >= line - 1 && (end < 0 || i < end) ? repair.of(typed) : typed,
+  );
+}
+
+const reachOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
+
+/** The parser may stumble one line before or after the mistake. The best repair takes it furthest. */
+function bestRepair(lines: readonly string[], error: Mistake) {
+  let best = null;
+  let furthest = error.line;
+  for (const repair of REPAIRS) {
+    const { of, says } = repair;
+    for (const line of says ? [error.line, error.line + 1, error.line - 1] : [error.line]) {
+      const typed = lines[line - 1];
+      if (typed === undefined || of(typed) === typed) continue;
+      const repaired = withRepair(lines, line, repair);
+      const reach = reachOf(repaired);
+      if (reach <= furthest) continue;
+      // A guess that only moves the error to the next line is wrong, unless that line lacks its quotes.
+      const isNext = says !== undefined && reach <= Math.max(line, error.line) + 1;
+      if (isNext && reachOf(withRepair(repaired, reach, { of: quoted })) <= reach + 1) continue;
+      furthest = reach;
+      best = { repaired, mistake: says ? { line, message: says() } : error };
+    }
+  }
+  return best;
+}
+
+/** `text` is the repaired draft, or null if it still has an error after at most so many repairs. */
+export function repairSyntax(
+  draft: string,
+  most: number,
+): { readonly text: string | null; readonly mistakes: readonly Mistake[] } {
+  const mistakes: Mistake[] = [];
+  let lines = draft.split('\n');
+  for (let error = firstError(lines); error !== undefined; error = firstError(lines)) {
+    const repair = mistakes.length < most ? bestRepair(lines, error) : null;
+    // An error that nothing repairs may come from an earlier repair.
+    if (repair === null) return { text: null, mistakes: mistakes.length > 0 ? mistakes : [error] };
+    mistakes.push(repair.mistake);
+    lines = repair.repaired;
+  }
+  return { text: lines.join('\n'), mistakes };
+}
