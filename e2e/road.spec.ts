@@ -59,8 +59,8 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   page,
 }) => {
   const title = 'Why are two stores not enough?';
-  const RIGHT = '.answer >> nth=1';
-  const WRONG = '.answer >> nth=0';
+  const RIGHT = '.answer:has(strong:text-is("No"))';
+  const WRONG = '.answer:has(strong:text-is("Yes"))';
   const END = 'button:has-text("Next lesson")';
   const answer = async (option: string): Promise<void> => {
     await playUntil(page, page.locator(option));

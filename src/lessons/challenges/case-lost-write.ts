@@ -46,12 +46,12 @@ export const caseLostWrite = defineScene({
             text: 'Never vote for an older log',
             why: 'Neither S2 nor S3 had joe on its disk, so no log was older than the other. The mistake came earlier.',
           },
-          { id: 'disk', text: 'Write to disk before you answer' },
           {
             id: 'majority',
             text: 'Confirm only what a majority has',
             why: 'S1 and S2 did have joe, and they are a majority. But S2 had it only in memory.',
           },
+          { id: 'disk', text: 'Write to disk before you answer' },
         ],
         answer:
           "entry('s2', 'r1', $joe) == null || entry('s2', 'r1', $joe).key != 'joe' ? 'disk' : 'vote'",

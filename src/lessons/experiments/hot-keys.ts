@@ -71,9 +71,9 @@ export const hotKeys = {
   ask: {
     question: 'Your keys are timestamps, and one store leads every write. What helps?',
     options: [
+      { id: 'hash', text: 'A hash in front of each key' },
       { id: 'stores', text: 'More stores' },
       { id: 'splits', text: 'Smaller Regions' },
-      { id: 'hash', text: 'A hash in front of each key' },
     ],
     answer: 'hash',
   },

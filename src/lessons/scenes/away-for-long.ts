@@ -59,13 +59,13 @@ export const awayForLong = defineScene({
         question:
           'S3 needs the entry after {{$last}}, but the leader has deleted it. What does it get?',
         options: [
+          { id: 'snapshot', text: 'All the data at once', note: 'A snapshot' },
           {
             id: 'entries',
             text: 'The missing entries',
             note: 'From PD',
             why: 'PD has no log entries. The leader sends a [snapshot](mark:snapshot): a copy of the data, which contains whatever the old entries did.',
           },
-          { id: 'snapshot', text: 'All the data at once', note: 'A snapshot' },
         ],
         answer: "messages().some(m => m.kind == 'snapshot') ? 'snapshot' : 'entries'",
         rule: 'Where the log is too short, a snapshot of the data takes its place.',

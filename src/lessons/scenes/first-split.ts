@@ -62,13 +62,13 @@ export const firstSplit = defineScene({
       ask: {
         question: 'The Region becomes two. How much data is copied?',
         options: [
+          { id: 'none', text: 'None' },
           {
             id: 'half',
             text: 'Half the data',
             note: 'The new Region needs its keys',
             why: 'Each store already has all these keys. It only draws a border between [Region {{$new}}](region:r{{$new}}) and [Region 1](region:r1).',
           },
-          { id: 'none', text: 'None' },
         ],
         answer: "seen('raft/snapshot-sent') ? 'half' : 'none'",
         rule: 'A split changes borders, not data.',

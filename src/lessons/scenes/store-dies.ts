@@ -52,13 +52,13 @@ export const storeDies = defineScene({
       ask: {
         question: 'S3 dies. What does PD do in the first seconds?',
         options: [
+          { id: 'nothing', text: 'Nothing' },
           {
             id: 'copies',
             text: 'It makes new copies',
             note: 'On S4',
             why: 'Copying is expensive, and most stores are back soon. [PD](pd) waits before it gives up on a store.',
           },
-          { id: 'nothing', text: 'Nothing' },
         ],
         answer: "operators().length == 0 ? 'nothing' : 'copies'",
         rule: 'PD replaces a store only after it has been silent for max-store-down-time.',

@@ -51,13 +51,13 @@ export const storeJoins = defineScene({
       ask: {
         question: 'S4 is empty. Who sends it the data of Region {{$moved}}?',
         options: [
+          { id: 'leader', text: 'The leader of the Region' },
           {
             id: 'pd',
             text: 'PD',
             note: 'It gave the order',
             why: 'PD only gives orders. It has no data itself, so the leader, [{{$sender}}](store:{{$sender}}), sends [S4](store:s4) a snapshot: a copy of all the Region’s data.',
           },
-          { id: 'leader', text: 'The leader of the Region' },
         ],
         answer: "last('raft/snapshot-restored', e => e.node == 's4') == null ? 'pd' : 'leader'",
         rule: 'PD plans, and the leaders of the Regions carry it out.',

@@ -95,13 +95,13 @@ export const threeZones = defineScene({
       ask: {
         question: 'S3 is 20 ms away from S1, and S5 is 80 ms away. How long does a write take?',
         options: [
+          { id: 'near', text: 'About 50 ms', note: 'To S3 and back' },
           {
             id: 'far',
             text: 'About 170 ms',
             note: 'To S5 and back',
             why: '[S1](store:s1) and [S3](store:s3) are a majority of three. So S1 does not have to wait for S5.',
           },
-          { id: 'near', text: 'About 50 ms', note: 'To S3 and back' },
         ],
         answer: "$near < 80 ? 'near' : 'far'",
         rule: 'A write waits for the nearest majority, not for the slowest store.',

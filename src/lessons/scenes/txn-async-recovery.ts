@@ -148,13 +148,13 @@ export const txnAsyncRecovery = defineScene({
       ask: {
         question: 'c1 dies again, and c2 reads bob. What becomes of this transfer?',
         options: [
+          { id: 'undone', text: 'It is rolled back', note: 'One lock is missing' },
           {
             id: 'commits',
             text: 'It is committed',
             note: 'Two of three keys are locked',
             why: 'Keys do not vote. Without eve, 10 would vanish, and c1 cannot have reported success. c2 rolls back all three; the [record](mark:records) on eve makes a late prewrite fail.',
           },
-          { id: 'undone', text: 'It is rolled back', note: 'One lock is missing' },
           {
             id: 'waits',
             text: 'It stays open',

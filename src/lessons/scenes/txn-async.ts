@@ -50,13 +50,13 @@ export const txnAsync = defineScene({
         question:
           'Neither key has a commit record. Now c2 reads ann. What becomes of the transfer?',
         options: [
+          { id: 'finished', text: 'It is finished', note: 'All keys are locked' },
           {
             id: 'undone',
             text: 'It is undone',
             note: 'There is no commit record',
             why: 'After an ordinary commit it would be undone. But here c1 may have reported success as soon as both locks were there. c2 [found both](mark:checks), so it had to commit.',
           },
-          { id: 'finished', text: 'It is finished', note: 'All keys are locked' },
         ],
         answer: "versions('ann').at(0).value == '60' ? 'finished' : 'undone'",
         rule: 'With async commit, a transaction is committed once all its keys are locked.',

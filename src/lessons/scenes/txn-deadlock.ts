@@ -51,13 +51,13 @@ export const txnDeadlock = defineScene({
             text: 'Both wait forever',
             why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once. So c2 is [refused](mark:refused).',
           },
-          { id: 'b-fails', text: 'c2 is refused', note: 'It asked last' },
           {
             id: 'a-fails',
             text: 'c1 is refused',
             note: 'It asked first',
             why: 'c1’s wait was harmless until c2 asked. The request that completes the cycle is [refused](mark:refused).',
           },
+          { id: 'b-fails', text: 'c2 is refused', note: 'It asked last' },
         ],
         answer:
           "op(10).ended && !op(10).ok ? 'b-fails' : op(9).ended && !op(9).ok ? 'a-fails' : 'both-wait'",

@@ -104,6 +104,7 @@ export const failedTransfer: TrueStory = {
         ask: {
           question: 'Who made the mistake?',
           options: [
+            { id: 'writer', text: 'c1, when it rolled back' },
             {
               id: 'reader',
               text: 'c2, when it committed',
@@ -114,7 +115,6 @@ export const failedTransfer: TrueStory = {
               text: 'The store, when it split',
               why: 'Both locks survived the split. It only made [c1](client:c1) regroup its keys, and c1 then forgot that an earlier prewrite was unanswered.',
             },
-            { id: 'writer', text: 'c1, when it rolled back' },
           ],
           answer: "op(5).status == 'failed' && op(6).sum == 200 ? 'writer' : 'reader'",
           rule: 'With async commit, the locks are the commit. No answer does not mean no.',

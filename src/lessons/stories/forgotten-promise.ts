@@ -87,16 +87,16 @@ export const forgottenPromise: TrueStory = {
         ask: {
           question: 'What let S1 answer with old data?',
           options: [
-            {
-              id: 'expired',
-              text: 'S1 used an expired lease',
-              why: 'S1’s lease was still valid. It rested on S3, which should not have voted for anyone until the lease was over. That promise was only in memory, so the restart erased it.',
-            },
             { id: 'early', text: 'S3 voted too early' },
             {
               id: 'twice',
               text: 'S3 voted twice in one term',
               why: 'Votes are on disk, and S2 won a newer term. What S3 lost was only in memory: that it had just heard from a leader.',
+            },
+            {
+              id: 'expired',
+              text: 'S1 used an expired lease',
+              why: 'S1’s lease was still valid. It rested on S3, which should not have voted for anyone until the lease was over. That promise was only in memory, so the restart erased it.',
             },
           ],
           answer:

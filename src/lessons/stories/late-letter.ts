@@ -84,12 +84,12 @@ export const lateLetter: TrueStory = {
               text: 'Its election timer ran out',
               why: 'S2 had just heard from S1, so its timer was far from over. It obeyed an old message from S1 that said: take over now.',
             },
+            { id: 'order', text: 'S1 itself had told it to' },
             {
               id: 'forgot',
               text: 'S3 forgot about the lease',
               why: 'S3 never restarted. It voted because the request was part of a leadership transfer, which S1 had ordered and then given up.',
             },
-            { id: 'order', text: 'S1 itself had told it to' },
           ],
           answer: "peer('s2').role == 'leader' && now - op(2).at < 900 ? 'order' : 'timer'",
           rule: 'Giving up on a message does not take it out of the network.',

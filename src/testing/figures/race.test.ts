@@ -72,7 +72,8 @@ test('a client that waits for its first lock closes no cycle', async () => {
 });
 
 test('without the check for conflicts, both commit and one withdrawal is lost', async () => {
-  const world = txnSameKey.script[3]?.ask?.options[0]?.world?.script ?? [];
+  const world =
+    txnSameKey.script[3]?.ask?.options.find(({ id }) => id === 'lost')?.world?.script ?? [];
   const steps = await stepsOf({
     ...txnSameKey,
     script: [...txnSameKey.script.slice(0, 3), ...world],
