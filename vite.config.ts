@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
+import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
 import { root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
@@ -48,6 +49,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     singleFile(),
     pageFiles(),
     licenseList(),
+    embedFiles(fingerprint()),
   ],
   define: {
     __BUILD_ID__: JSON.stringify(fingerprint()),

@@ -16,8 +16,8 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
   LESSON         a lesson or challenge of your own that the file's course lists
   --update       overwrites an earlier copy of Loom, and leaves all other files alone`;
 
-/** Source maps, the build's stamp and the README's animation are not part of the page. */
-const NOT_HOSTED = /^\.|\.map$|\.gif$/;
+/** Source maps, the build's stamp and the README's animation are not part of the page, and only Loom's server uses embed.html. */
+const NOT_HOSTED = /^\.|\.map$|\.gif$|^embed\.html$/;
 /** Together these mark a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
 

@@ -1,9 +1,11 @@
 // The static server behind `loom serve`, `npm start`, films and the Playwright fixture.
 
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import compression from '@polka/compression';
 import sirv from 'sirv';
@@ -28,6 +30,8 @@ interface Extras {
   readonly upgrade: (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
 }
 
+const EMBED = /^\/(?:index\.html)?\?(?:.*&)?embed(?:&|$)/;
+
 /** Port 0 is any free one. Rejects with Node's own error, such as `EADDRINUSE`. */
 export async function serveFolder(
   folder: string,
@@ -37,11 +41,14 @@ export async function serveFolder(
 ): Promise<Served> {
   const compress = compression();
   // `dev` looks at the disk for each request, so a new build or an added lesson needs no restart.
-  const files = sirv(folder, { dev: true, etag: true, setHeaders: keepHashedFiles });
+  const files = sirv(folder, { dev: true, etag: true, brotli: true, setHeaders: keepHashedFiles });
   const server = createServer((request, response) => {
     if (extras?.answers(request, response) === true) return;
     // The page needs no ranges, and sirv throws on one that ends before it starts.
     delete request.headers.range;
+    // Each embed of an article has an address of its own, so no cache would spare it the unused first screen.
+    if (EMBED.test(request.url ?? '') && existsSync(join(folder, 'embed.html')))
+      request.url = '/embed.html';
     compress(request, response, () => files(request, response));
   });
   if (extras !== undefined) server.on('upgrade', extras.upgrade);
@@ -59,7 +66,7 @@ export async function serveFolder(
 
 /** The build names these files by their content, so a browser never needs to ask for them again. */
 function keepHashedFiles(response: ServerResponse, path: string): void {
-  if (/^\/assets\/[^/]+-[\w-]{8}\.(?:js|css|woff2)$/.test(path))
+  if (/^\/(?:assets|embed)\/[^/]+-[\w-]{8}\.(?:js|json|css|woff2)$/.test(path))
     response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
 }
 

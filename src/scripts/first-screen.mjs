@@ -10,6 +10,14 @@ import { languageCodes } from './translation-files.mjs';
 /** By the language's code. @type {Map<string, string>} */
 const earlyFiles = new Map();
 
+let added = { markup: '', styles: '' };
+
+/** The built page with nothing of the first screen but its fonts. @param {string} html @returns {string} */
+export const withoutFirstScreen = (html) =>
+  html
+    .replace(added.markup, '')
+    .replace(added.styles, (css) => css.match(/@font-face\{.*?\}/g)?.join('') ?? '');
+
 /** @returns {import('vite').Plugin} */
 export const firstScreen = () => ({
   name: 'first-screen',
@@ -32,10 +40,8 @@ export const firstScreen = () => ({
   async transformIndexHtml(html, { bundle = {} }) {
     const files = Object.values(bundle);
     const sheet = files.find(({ fileName }) => fileName.endsWith('.css'));
-    const script = files.find(
-      (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith('main.tsx')),
-    );
-    if (sheet?.type !== 'asset' || script?.type !== 'chunk')
+    const scripts = withImports(bundle, (id) => id.endsWith('main.tsx')).filter(isDrawing);
+    if (sheet?.type !== 'asset' || scripts.length === 0)
       throw new Error('The build has no style sheet or no first script.');
     const markup = `<div class="early" hidden>${(await screenRenderer())().screen}</div>`;
     const translated = [...earlyFiles].map(([code, content]) => ({
@@ -43,8 +49,12 @@ export const firstScreen = () => ({
       attrs: { name: `loom-early-${code}`, content },
       injectTo: /** @type {const} */ ('head'),
     }));
-    const { first, whole } = divideStyles(String(sheet.source), markup + script.code);
+    const { first, whole } = divideStyles(
+      String(sheet.source),
+      markup + scripts.map(({ code }) => code).join(),
+    );
     sheet.source = whole;
+    added = { markup, styles: first };
     return {
       html: html.replace('<!-- early screen -->', () => markup),
       tags: [...translated, { tag: 'style', children: first, injectTo: 'head' }],
@@ -73,19 +83,42 @@ async function screenRenderer() {
  */
 function divideStyles(css, code) {
   const whole = parse(css);
-  const first = whole.clone();
-  const canMatch = selectorTest(code);
+  const first = stylesFor(css, code);
   whole.walkAtRules('font-face', (face) => void face.remove());
-  first.walkRules((rule) => {
-    if (rule.selectors.some(canMatch)) rule.selectors = rule.selectors.filter(canMatch);
-    else rule.remove();
-  });
   first.walkRules('[data-theme=dark]', (rule) => {
     // The system's theme applies until a script has set one.
     const inDark = atRule({ name: 'media', params: '(prefers-color-scheme:dark)' });
     rule.after(inDark.append(rule.clone({ selector: ':root:not([data-theme])' })));
   });
   return { first: first.toString().replaceAll('url(./', 'url(./assets/'), whole: whole.toString() };
+}
+
+/** The rules whose classes occur in `code`. @param {string} css @param {string} code */
+export function stylesFor(css, code) {
+  const sheet = parse(css);
+  const canMatch = selectorTest(code);
+  sheet.walkRules((rule) => {
+    if (rule.selectors.some(canMatch)) rule.selectors = rule.selectors.filter(canMatch);
+    else rule.remove();
+  });
+  return sheet;
+}
+
+/** @param {import('vite').Rolldown.OutputChunk} script @returns {boolean} */
+export const isDrawing = ({ moduleIds }) => moduleIds.some((id) => id.endsWith('.tsx'));
+
+/**
+ * The scripts that have one of these modules, and all that they import.
+ * @param {import('vite').Rolldown.OutputBundle} bundle
+ * @param {(id: string) => boolean} isRoot
+ */
+export function withImports(bundle, isRoot) {
+  const scripts = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const found = new Set(scripts.filter(({ moduleIds }) => moduleIds.some(isRoot)));
+  // A set visits what is added to it during the loop.
+  for (const { imports } of found)
+    for (const script of scripts) if (imports.includes(script.fileName)) found.add(script);
+  return [...found];
 }
 
 /** @param {string} code @returns {(selector: string) => boolean} */

@@ -7,6 +7,22 @@ const DOWNLOADS = join(root, 'src/browser/protocol/downloads.ts');
 const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
 const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
+/** What every embed loads, and what only some do. Each part is divided along these lines, so an embed gets none of the rest. */
+const EMBED_NEEDS = {
+  embed: /\/(?:embed-page\.tsx|(?:soon-code|later-code|scene-session|page\/replays)\.ts)$/,
+  figures: /\/ui\/views\/figures\/.*\.tsx$/,
+  keys: /\/ui\/views\/keys\/.*\.tsx$/,
+  inside: /\/inside-view\.tsx$/,
+  link: /\/scene-link\.ts$/,
+};
+
+/** @param {string} id @returns {boolean} */
+export const isForEmbeds = (id) =>
+  [...Object.values(EMBED_NEEDS), PARTS.boot, WORKER].some((roots) => matches(roots, id));
+
+/** The folders of the figures' facts. Each comes after those that it imports. */
+const FACTS = ['kit', 'logs', 'election', 'majority', 'timestamps', 'race', 'merge', 'freshness'];
+
 /** Each part has these modules with all that they import, unless an earlier part has it. A click then waits for few requests. */
 const PARTS = {
   boot: /\/ui\/app\/boot\.ts$/,
@@ -16,15 +32,26 @@ const PARTS = {
   // The next two parts both need these words, and neither should wait for the other.
   reasons: /\/failure-words\.ts$/,
   judges: /\/soon-code\.ts$/,
-  soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras)\.ts$/,
+  arrays: /\/d3-array\//,
+  scales: /\/d3-(?:scale|color|interpolate)\//,
+  soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
+  player: EMBED_NEEDS.embed,
+  ...Object.fromEntries(
+    FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/figures/${name}/`)]),
+  ),
+  explain: /\/lab\/explain\.ts$/,
   second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
   tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
-  figures: /\/ui\/views\/figures\/.*\.tsx$/,
-  keys: /\/ui\/views\/(?:keys|versions|commit-paths)\/.*\.tsx$/,
+  kit: /\/ui\/views\/figures\/(?:kit\/.*|figure-view)\.tsx$/,
+  keys: EMBED_NEEDS.keys,
+  versions: /\/ui\/views\/(?:versions|commit-paths)\/.*\.tsx$/,
 };
+
+/** An embed needs only some of these parts' modules. */
+const DIVIDED = new Set(['first', 'soon', 'explain', 'second', 'tools', 'lessons']);
 
 /**
  * The modules that match, and all that they import.
@@ -53,10 +80,23 @@ const matches = (pattern, id) => pattern.test(id.replaceAll('\\', '/'));
  */
 function groupsOf(has) {
   const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
+  /** @type {(name: string, need: string) => import('vite').Rolldown.CodeSplittingGroup[]} */
+  const commonTo = (name, need) => {
+    // A package's index reaches all of its modules, so those follow the code that really uses them.
+    const test = (/** @type {string} */ id) =>
+      has(name, id) && has(need, id) && !matches(/node_modules\/(?!react-dom)/, id);
+    return [
+      { name: `${name}-${need}-shared`, test: (id) => isShared(id) && test(id) },
+      { name: `${name}-${need}`, test },
+    ];
+  };
   return [
     // There is one style sheet, so that its parts keep their order.
     { name: 'styles', test: /\.css$|ui[\\/]styles\.ts$/ },
     ...Object.entries(PARTS).flatMap(([name, roots]) => [
+      ...(DIVIDED.has(name) ? Object.keys(EMBED_NEEDS) : []).flatMap((need) =>
+        commonTo(name, need),
+      ),
       { name: `${name}-shared`, test: (/** @type {string} */ id) => isShared(id) && has(name, id) },
       { name, test: (/** @type {string} */ id) => matches(roots, id) },
     ]),
@@ -121,7 +161,8 @@ export function pageParts() {
     },
     buildEnd() {
       parts.set('workers', reachedFrom(this, WORKER, { dynamic: true }));
-      for (const [name, roots] of Object.entries(PARTS)) parts.set(name, reachedFrom(this, roots));
+      for (const [name, roots] of Object.entries({ ...PARTS, ...EMBED_NEEDS }))
+        parts.set(name, reachedFrom(this, roots));
     },
     generateBundle(_, bundle) {
       for (const file of Object.values(bundle))

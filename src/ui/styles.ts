@@ -73,6 +73,7 @@ import './views/versions/versions-panel.css';
 import './panels/panel.css';
 import './panels/now/view-now.css';
 import './screens/present/present.css';
+import './screens/embed/embed.css';
 import './app/help/markdown.css';
 import './app/help/help.css';
 import './panels/settings/settings.css';

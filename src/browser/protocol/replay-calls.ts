@@ -10,16 +10,16 @@ import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import type { Judges } from '../../grading/marks.ts';
 import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
-import { handoutOf } from '../../scenes/handout.ts';
+import type { handoutOf } from '../../scenes/handout.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
-import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
+import type { Playable } from '../../lab/what-if/frames.ts';
 import type { Voice } from '../../projections/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
-import { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
-import { recordingOfScript } from '../../scenes/script-recording.ts';
+import type { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
 import type { Answering } from './rpc.ts';
@@ -117,15 +117,17 @@ export function replayTable(): Answering<ReplayCalls> {
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
     checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
-    sceneFromRun,
-    recordingOfScript,
-    handoutOf,
+    sceneFromRun: async (...args) =>
+      (await import('../../scenes/scene-from-run.ts')).sceneFromRun(...args),
+    recordingOfScript: async (...args) =>
+      (await import('../../scenes/script-recording.ts')).recordingOfScript(...args),
+    handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
     runTrial,
     experimentJob: async (kind, job) =>
       doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),
     startTry: async (...args) => (await (trying = startTry(...args))).before,
     playTry: async (moves) => (await (await must(trying, 'a try')).play(moves)).tried,
-    whatIf: (recording, change, voice) => {
+    whatIf: async (recording, change, voice) => {
       const mine = (comparing = { done: 0 });
       let breathed = performance.now();
       const onProgress = async (done: number): Promise<void> => {
@@ -135,6 +137,7 @@ export function replayTable(): Answering<ReplayCalls> {
         breathed = performance.now();
         if (comparing !== mine) throw new Error(t('A newer comparison replaced this one.'));
       };
+      const { playableWhatIf } = await import('../../lab/what-if/frames.ts');
       return playableWhatIf(recording, change, { voice, onProgress });
     },
     whatIfProgress: () => comparing.done,

@@ -193,7 +193,9 @@ class ConductorService {
       heard: (count) => cluster.outbox.heard(count),
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
-      loadRest: () => tryOnce(() => this.#loadRest()),
+      loadRest: async () => {
+        await tryOnce(() => Promise.all([this.#loadRest(), import('../../lab/explain.ts')]));
+      },
       ...this.#lab,
       // A long history does not keep anybody from their other clusters.
       list: () =>

@@ -2,7 +2,7 @@
 // the code that draws it is still on its way.
 
 import type { OpenedSession } from '../../browser/page/session.ts';
-import { openingQuery } from '../navigation/opening-query.ts';
+import { isEmbedScreen, openingQuery } from '../navigation/opening-query.ts';
 import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
 import { linkFile } from '../platform/link-file.ts';
 import { atStartup, setLinker } from '../../browser/protocol/downloads.ts';
@@ -35,12 +35,17 @@ const fontLoaded = (): Promise<unknown> =>
 async function boot(): Promise<void> {
   setLinker(linkFile);
   const language = loadLanguage().catch(() => undefined);
+  if (isEmbedScreen()) {
+    const { startEmbed } = await atStartup(() => import('./embed-page.tsx'));
+    await language;
+    return startEmbed();
+  }
   const opening = headStart(language);
   // The font and the engine get the link first, so the words settle sooner and the engine is complete before the views.
   if (document.querySelector('.early') !== null) await fontLoaded();
   const { startPage } = await atStartup(() => import('./main.tsx'));
   await language;
-  startPage(opening);
+  return startPage(opening);
 }
 
 // The check in index.html sets this in a browser that is too old.

@@ -15,7 +15,7 @@ import { actorLines, linkLines, storeLines } from '../../projections/picture/pic
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import type { Looking } from '../state/cluster/look-back.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
-import { linesInSceneVoice } from '../state/lesson/scene-voice.ts';
+import { linesInSceneVoice } from '../state/lesson/scene-lines.ts';
 import { announcement } from './announce.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { isInStatusLine } from '../actions/follow-commands.ts';

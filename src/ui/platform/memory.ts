@@ -4,6 +4,7 @@
 // several tabs rewrite may hold only a preference, where the last choice wins. People's work gets a new key for each item.
 
 import { t } from '../../language/translate.ts';
+import { isEmbedScreen } from '../navigation/opening-query.ts';
 import { showNotice } from './notices.ts';
 import { isRecord } from '../../base/plain.ts';
 
@@ -14,10 +15,16 @@ const PREFIX = 'loom.';
 /** What this tab has read or written in localStorage, by whole key. It is stored again if the browser clears it. */
 const known = new Map<string, string>();
 
+/** An embed behaves as if the browser blocked storage, so that it is the same for every reader and leaves nothing behind. */
+function storage(where: Where): Storage {
+  if (isEmbedScreen()) throw new Error('An embed has no storage.');
+  return globalThis[where];
+}
+
 /** Null if nothing is stored, or the browser blocks storage. */
 export function readText(where: Where, key: string): string | null {
   try {
-    const text = globalThis[where].getItem(PREFIX + key);
+    const text = storage(where).getItem(PREFIX + key);
     if (where === 'localStorage' && text !== null) known.set(PREFIX + key, text);
     return text;
   } catch {
@@ -28,7 +35,7 @@ export function readText(where: Where, key: string): string | null {
 /** False if the browser blocks storage or has no room. */
 export function writeText(where: Where, key: string, text: string): boolean {
   try {
-    globalThis[where].setItem(PREFIX + key, text);
+    storage(where).setItem(PREFIX + key, text);
     if (where === 'localStorage') known.set(PREFIX + key, text);
     return true;
   } catch {
@@ -57,7 +64,7 @@ export const remember = (where: Where, key: string, data: object): boolean =>
 export function forget(key: string): void {
   known.delete(PREFIX + key);
   try {
-    localStorage.removeItem(PREFIX + key);
+    storage('localStorage').removeItem(PREFIX + key);
   } catch {
     // Blocked storage holds nothing to remove.
   }
@@ -84,7 +91,7 @@ export function itemsOf(kind: string): Item[] {
 
 function allKeys(): string[] {
   try {
-    return Object.keys(localStorage);
+    return Object.keys(storage('localStorage'));
   } catch {
     return [];
   }

@@ -1,23 +1,22 @@
 // The components of every view. `projections/views/registry.ts` has the names. (architecture.md#adding-a-view)
 
 import type { ComponentType, ReactNode } from 'react';
-import { named, familyOf, type ViewName, type FigureName } from '../../projections/views/names.ts';
+import { familyOf, type ViewName } from '../../projections/views/names.ts';
 import { later } from '../components/later.ts';
 import { Loading } from '../components/loading.tsx';
 import type { TextProps, ViewProps } from '../drawing/view-props.ts';
-import { ClusterText } from './cluster/cluster-text.tsx';
-import { ClusterView } from './cluster/cluster-view.tsx';
 import { FigureText } from './figures/figure-text.tsx';
-import type { DrawingProps } from './figures/kit/drawing.ts';
 import { InsideText } from './inside/inside-text.tsx';
-import { KeyPicture } from './keys/key-picture.tsx';
-import { ClientMapText, MapText, RowsOnDiskText } from './keys/keys-text.tsx';
-import { TraceText } from './trace/trace-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
+
+interface ScreenProps extends ViewProps {
+  /** Each screen frames the picture of the cluster in its own way, and loads that frame with its own code. */
+  readonly Cluster?: ComponentType<ViewProps>;
+}
 
 interface ViewParts {
   /** This is not a component, so that views with the same frame keep it, and the focus in it, when one replaces another. */
-  readonly draw: (props: ViewProps) => ReactNode;
+  readonly draw: (props: ScreenProps) => ReactNode;
   /** Handouts print this text form, or else the cluster's. */
   readonly Text?: ComponentType<TextProps>;
   /** This takes the side panel below the headline. */
@@ -26,17 +25,20 @@ interface ViewParts {
   readonly EventPanel?: ComponentType;
 }
 
-const FigureView = later(() => import('./figures/figure-view.tsx'), 'FigureView');
+const KeyPicture = later(() => import('./keys/key-picture.tsx'), 'KeyPicture');
+const ClientMapText = later(() => import('./keys/keys-text.tsx'), 'ClientMapText');
+const MapText = later(() => import('./keys/keys-text.tsx'), 'MapText');
+const RowsOnDiskText = later(() => import('./keys/keys-text.tsx'), 'RowsOnDiskText');
+const TraceText = later(() => import('./trace/trace-text.tsx'), 'TraceText');
 
 const plain = (Drawing: ComponentType<ViewProps>, rest?: Omit<ViewParts, 'draw'>): ViewParts => ({
   draw: (props) => <Drawing {...props} />,
   ...rest,
 });
 
-const figure = (Drawing: ComponentType<DrawingProps<never>>): ViewParts => ({
-  draw: (props) => <FigureView {...props} name={props.name as FigureName} Drawing={Drawing} />,
-  Text: FigureText,
-});
+const CLUSTER: ViewParts = { draw: ({ Cluster, ...props }) => Cluster && <Cluster {...props} /> };
+
+const figure = (Figure: ComponentType<ViewProps>): ViewParts => plain(Figure, { Text: FigureText });
 
 const ofKeys = (
   Text: ComponentType<TextProps>,
@@ -47,25 +49,17 @@ const ofKeys = (
 });
 
 export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
-  logs: figure(later(() => import('./figures/logs/logs-drawing.tsx'), 'LogsDrawing')),
-  election: figure(
-    later(() => import('./figures/election/election-drawing.tsx'), 'ElectionDrawing'),
-  ),
-  majority: figure(
-    later(() => import('./figures/majority/majority-drawing.tsx'), 'MajorityDrawing'),
-  ),
+  logs: figure(later(() => import('./figures/logs/logs-drawing.tsx'), 'LogsView')),
+  election: figure(later(() => import('./figures/election/election-drawing.tsx'), 'ElectionView')),
+  majority: figure(later(() => import('./figures/majority/majority-drawing.tsx'), 'MajorityView')),
   timestamps: figure(
-    later(() => import('./figures/timestamps/timestamps-drawing.tsx'), 'TimestampsDrawing'),
+    later(() => import('./figures/timestamps/timestamps-drawing.tsx'), 'TimestampsView'),
   ),
-  race: figure(later(() => import('./figures/race/race-drawing.tsx'), 'RaceDrawing')),
-  merge: figure(later(() => import('./figures/merge/merge-drawing.tsx'), 'MergeDrawing')),
-  freshness: plain(
-    later(() => import('./figures/freshness/freshness-view.tsx'), 'FreshnessView'),
-    { Text: FigureText },
-  ),
-  // The workbench opens with one of these two, so they load with it.
-  ring: plain(ClusterView),
-  weave: plain(ClusterView),
+  race: figure(later(() => import('./figures/race/race-drawing.tsx'), 'RaceView')),
+  merge: figure(later(() => import('./figures/merge/merge-drawing.tsx'), 'MergeView')),
+  freshness: figure(later(() => import('./figures/freshness/freshness-view.tsx'), 'FreshnessView')),
+  ring: CLUSTER,
+  weave: CLUSTER,
   inside: plain(
     later(() => import('./inside/inside-view.tsx'), 'InsideView'),
     { Text: InsideText },
@@ -106,13 +100,8 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
 };
 
 /** Each frame has its own boundary, because React would keep the last view mounted while the next one loads. */
-export const View = (props: ViewProps): ReactNode => (
+export const View = (props: ScreenProps): ReactNode => (
   <Loading key={familyOf(props.name) ?? props.name} shows={props.name}>
     {VIEW_PARTS[props.name].draw(props)}
   </Loading>
 );
-
-export function ViewText(props: TextProps): ReactNode {
-  const { Text = ClusterText } = VIEW_PARTS[named(props.question.picture).view];
-  return <Text {...props} />;
-}

@@ -6,6 +6,7 @@ import { SceneMarks } from './highlights/scene-marks.tsx';
 import { useToolTargets } from './controls/use-touch.ts';
 import { useView } from '../state/view/use-view.ts';
 import { PictureHeadSlot } from '../drawing/picture-head.tsx';
+import { ClusterView } from './cluster/cluster-view.tsx';
 import { View } from './registry.tsx';
 
 interface StageProps {
@@ -30,6 +31,7 @@ export const Stage = memo(function Stage({ phone, tools }: StageProps) {
         <SceneMarks />
         {size !== null && (
           <View
+            Cluster={ClusterView}
             name={view}
             width={size.width / scale}
             height={size.height / scale}

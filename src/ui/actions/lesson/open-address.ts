@@ -57,7 +57,7 @@ export async function keepSceneText(text: string): Promise<Found> {
   return read.ok ? { ok: true, scene: keepScene(read.scene) } : read;
 }
 
-async function sceneAt(source: string, isReturn: boolean): Promise<Found> {
+export async function sceneAt(source: string, isReturn: boolean): Promise<Found> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
   if (!/[/.]/.test(source)) return sceneNamed(source);
   const file = await fetchBeside(source, 'lesson');

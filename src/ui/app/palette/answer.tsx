@@ -18,7 +18,7 @@ import { Ticked } from '../../components/ticked.tsx';
 import { addressOf, usePublicAddress } from '../../platform/public-address.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
-import { useInSceneVoice } from '../../state/lesson/scene-voice.ts';
+import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
 import { HelpGroups, HelpVerb } from './help-answer.tsx';
 
 export type Fill = (line: string) => void;

@@ -10,7 +10,7 @@ import { lineKey, lineText, type Line } from '../../../projections/wording/line.
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { useAllLines, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
-import { useInSceneVoice } from '../../state/lesson/scene-voice.ts';
+import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
 import { toggleEventColumns } from '../../state/selection/panels.ts';
 import { GlyphMark } from '../job-frame/glyph.tsx';
 import { JobHead } from '../job-frame/job-frame.tsx';

@@ -14,7 +14,11 @@ import { isOwn } from '../../state/library/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
-import { ViewText } from '../../views/registry.tsx';
+import { named } from '../../../projections/views/names.ts';
+import { Loading } from '../../components/loading.tsx';
+import type { TextProps } from '../../drawing/view-props.ts';
+import { ClusterText } from '../../views/cluster/cluster-text.tsx';
+import { VIEW_PARTS } from '../../views/registry.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
 
 export function Handouts() {
@@ -190,5 +194,14 @@ function Question({ number, question, scene, answers }: QuestionProps) {
         <p className="paper-room">{t('Why?')}</p>
       )}
     </section>
+  );
+}
+
+function ViewText(props: TextProps) {
+  const { Text = ClusterText } = VIEW_PARTS[named(props.question.picture).view];
+  return (
+    <Loading>
+      <Text {...props} />
+    </Loading>
   );
 }

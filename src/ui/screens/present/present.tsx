@@ -11,7 +11,7 @@ import { Button } from '../../components/button.tsx';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
-import { Chip } from '../lesson/marked.tsx';
+import { Chip } from '../../views/highlights/chip.tsx';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';

@@ -8,6 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Line } from '../../../projections/wording/line.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { soonModule } from '../../components/soon.ts';
+import { isEmbedScreen } from '../../navigation/opening-query.ts';
 
 const listing = soonModule(() => import('../../../projections/events/event-list.ts'));
 
@@ -30,8 +31,9 @@ export class EventLines {
   /** Call it before `foldRecord`: `world` is as it was before the record. */
   take(world: World, record: JournalRecord): void {
     const ready = this.#caughtUp();
-    if (ready === null) this.#unlisted.records.push(record);
-    else ready.code.listRecord(ready.list, world, record);
+    if (ready !== null) ready.code.listRecord(ready.list, world, record);
+    // An embed never loads the list, so its records would pile up.
+    else if (!isEmbedScreen()) this.#unlisted.records.push(record);
   }
 
   /** Another history goes on from `begin`. It shares the first `shared` records, of which `kept` are the newest. */

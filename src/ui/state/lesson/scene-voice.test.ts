@@ -18,7 +18,8 @@ import { playScene } from '../../../scenes/play-scene.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
-import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
+import { linesInSceneVoice } from './scene-lines.ts';
+import { voiceAt, voiceOfRun } from './scene-voice.ts';
 import { sceneOf } from '../../../testing/harness/figure-runs.ts';
 
 const scene = sceneOf(forgottenPromise.scene);

@@ -1,13 +1,10 @@
 // Decides in whose voice the page tells a command. In a lesson, the script gave most of them.
 
-import { useMemo } from 'react';
-import { lineInVoice } from '../../../projections/events/all.ts';
-import type { Line } from '../../../projections/wording/line.ts';
 import type { Actor, Voice } from '../../../projections/wording/voice.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { isCaseOpen, useScene, type SceneState } from './scene-store.ts';
+import { isCaseOpen, type SceneState } from './scene-store.ts';
 
-type Told = Pick<
+export type Told = Pick<
   SceneState,
   'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged'
 >;
@@ -33,14 +30,3 @@ export const voiceAt = (state: Told, at: Micros): Voice => ({
 
 /** The run as a whole is the visitor's only once they have acted. */
 export const voiceOfRun = (state: Told): Voice => voiceAt(state, Infinity);
-
-/** Where every command is the visitor's, the list stays the same object, so that no view renders again. */
-export const linesInSceneVoice = (state: Told, lines: readonly Line[]): readonly Line[] =>
-  state.scene === null && state.staged === null
-    ? lines
-    : lines.map((line) => (line.act === null ? line : lineInVoice(line, voiceAt(state, line.at))));
-
-export function useInSceneVoice(lines: readonly Line[]): readonly Line[] {
-  const state = useScene();
-  return useMemo(() => linesInSceneVoice(state, lines), [state, lines]);
-}

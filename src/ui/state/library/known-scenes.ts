@@ -6,6 +6,7 @@ import { readScene } from '../../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { problemWords } from '../../../lab/syntax/field-path.ts';
 import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../../lessons/catalogue.ts';
+import { readBuiltIn } from '../../../lessons/read-built-in.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { useOwnScenes } from './own-scenes.ts';
@@ -27,11 +28,8 @@ function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
   return read.ok ? read : refuse(problemWords(read.problem, source));
 }
 
-const readAll = (sources: readonly SceneSource[]): Scene[] =>
-  sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
-
 export const builtInChallenges = (): Scene[] =>
-  readAll(BUILT_IN.filter(({ challenge }) => challenge !== undefined));
+  readBuiltIn(BUILT_IN.filter(({ challenge }) => challenge !== undefined));
 
 interface Known {
   readonly title: string;
@@ -39,7 +37,7 @@ interface Known {
 }
 
 const builtInGroups = (): Known[] =>
-  SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readAll(scenes) }));
+  SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readBuiltIn(scenes) }));
 
 /** Everything that can be opened, by chapter. It follows changes in other tabs. */
 export function useKnownGroups(): readonly Known[] {

@@ -24,7 +24,7 @@ import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag } from './use-drag.ts';
-import { extrasNow, useExtras, withExtras } from './use-extras.ts';
+import { extrasNow, toolsNow, useExtras, useTools, withTools } from './use-extras.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
 interface Props extends Omit<Drawn, 'routes'> {
@@ -39,6 +39,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const live = useLive();
   const detached = useDetached();
   const extras = useExtras();
+  const tools = useTools();
   const frame = useGlide(props.layout, props.setting, options.placing);
   const { layout } = frame;
   const { plan, cards } = layout;
@@ -71,7 +72,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       data-topic={plan.topic}
       data-shape={plan.shape}
       data-gliding={frame.glide !== null || undefined}
-      onPointerDown={beginDrag}
+      onPointerDown={tools ? beginDrag : undefined}
       {...clicks}
     >
       <div className="cluster-ground" />
@@ -105,7 +106,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         )}
       </LineLayer>
       {tags && <TagLayer tags={tags} boxes={layout.boxes} />}
-      {drag !== null && extras && <extras.DragLine drag={drag} width={plan.width} />}
+      {drag !== null && tools && <tools.DragLine drag={drag} width={plan.width} />}
     </div>
   );
 });
@@ -122,7 +123,7 @@ function click(
   const [aimed] = drawnAt(element?.closest('.replica-card') ?? target) ?? [];
   if (aimed?.type === 'node' && onNode?.(aimed.node)) return;
   const isLive = 'session' in on;
-  if (isLive && aimed !== undefined && extrasNow()?.touch(on, aimed, shiftKey)) return;
+  if (isLive && aimed !== undefined && toolsNow()?.touch(on, aimed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
@@ -132,7 +133,7 @@ function click(
     const { region } = stripe.row;
     if (isLive) setViewer({ region, selection: null });
     else on.openRow(region);
-  } else if (isLive && thing !== undefined) withExtras(({ choose }) => choose(on, thing, shiftKey));
+  } else if (isLive && thing !== undefined) withTools(({ choose }) => choose(on, thing, shiftKey));
 }
 
 /** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */

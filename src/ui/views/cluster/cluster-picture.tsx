@@ -20,7 +20,7 @@ import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
-import { useExtras } from './use-extras.ts';
+import { useExtras, useTools } from './use-extras.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
@@ -42,6 +42,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const { source } = useLive();
   const isCalm = useModel(isLarge);
   const extras = useExtras();
+  const tools = useTools();
   const whole = usePacedModel(
     isCalm,
     (world, now) =>
@@ -128,8 +129,8 @@ export const ClusterPicture = memo(function ClusterPicture(
     setPointedAt(target instanceof Element && target.closest(IN_ROWS) !== null);
   return (
     <>
-      {extras && (
-        <extras.KeyZoom picture={element} count={rows.length} range={[from, to]} onZoom={setZoom} />
+      {tools && (
+        <tools.KeyZoom picture={element} count={rows.length} range={[from, to]} onZoom={setZoom} />
       )}
       <div
         ref={element}

@@ -2,14 +2,9 @@
 
 export { overviewOf } from '../../../projections/picture/overview.ts';
 export { regionWords } from '../../../projections/picture/region-words.ts';
-export { dropOf } from '../../actions/drops.ts';
-export { choose, touch } from '../../actions/touch.ts';
-export { costsOf } from './costs.ts';
-export { KeyZoom } from './key-zoom.tsx';
 export { requestLines, waitLines } from './layout/client-lines.ts';
 export { Actors } from './parts/actors.tsx';
 export { RowBands, Sides } from './parts/backdrop.tsx';
-export { DragLine } from './parts/drag-line.tsx';
 export { MoveEnds, moveLines } from './parts/moves.tsx';
 export { closedRows, Stripes } from './parts/stripes.tsx';
 export { CheckAbove, Cut, PrintedFace, SmallFace } from './parts/topic-faces.tsx';

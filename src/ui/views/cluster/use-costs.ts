@@ -4,16 +4,16 @@ import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useAimedLoss } from '../controls/aim.ts';
 import type { Costs } from './costs.ts';
-import { useExtras } from './use-extras.ts';
+import { useTools } from './use-extras.ts';
 
 const FREE: Costs = { stores: {}, regions: {} };
 
 export function useCosts(): Costs {
-  const extras = useExtras();
+  const tools = useTools();
   const aimed = useAimedLoss();
   const tool = useViewer((viewer) => viewer.tool) ?? aimed?.tool ?? null;
   return useModel(
-    (world) => extras?.costsOf(world, tool, aimed?.store ?? null) ?? FREE,
-    [extras, tool, aimed],
+    (world) => tools?.costsOf(world, tool, aimed?.store ?? null) ?? FREE,
+    [tools, tool, aimed],
   );
 }

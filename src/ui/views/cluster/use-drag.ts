@@ -11,7 +11,7 @@ import { isOnBench } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Drag } from './parts/drag-line.tsx';
-import { extrasNow } from './use-extras.ts';
+import { toolsNow } from './use-extras.ts';
 
 /** A pointer that moves less than this is clicking. */
 export const STILL_PX = 6;
@@ -41,7 +41,7 @@ function dropAt({ source }: Live, dragged: readonly Dragged[], at: Pointed): Dro
   const under = document.elementsFromPoint(at.clientX, at.clientY);
   const things = under.flatMap((element) => targetOf(element)?.[0] ?? []);
   return dragged.flatMap((it) =>
-    things.flatMap((onto) => extrasNow()?.dropOf(source.world, it, onto) ?? []),
+    things.flatMap((onto) => toolsNow()?.dropOf(source.world, it, onto) ?? []),
   )[0];
 }
 

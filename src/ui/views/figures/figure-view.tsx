@@ -7,7 +7,6 @@ import {
   type ComponentType,
   type SyntheticEvent,
 } from 'react';
-import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
 import { askOf, figureStepFor, partsOf } from '../../../scenes/scene-picture.ts';
 import { figureOf, named, type FigureName } from '../../../projections/views/names.ts';
@@ -36,6 +35,7 @@ const WIDEST = 1100;
 
 interface FigureViewProps extends ViewProps {
   readonly name: FigureName;
+  readonly figure: Figure;
   readonly Drawing: ComponentType<DrawingProps<never>>;
 }
 
@@ -63,8 +63,13 @@ function useHues(figure: Figure, facts: unknown): void {
   }, [hues]);
 }
 
-export function FigureView({ Drawing, name, width, height, scale }: FigureViewProps) {
-  const figure = FIGURES[name];
+/** Each drawing names its own facts, so that a page downloads only the figures that it shows. */
+export const figureView =
+  (name: FigureName, figure: Figure, Drawing: FigureViewProps['Drawing']) => (props: ViewProps) => (
+    <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />
+  );
+
+function FigureView({ Drawing, figure, name, width, height, scale }: FigureViewProps) {
   const state = useScene();
   const ask = useAsk(name);
   const facts = useFacts(figure, ask);

@@ -7,18 +7,16 @@ import { zonePair, eachWay } from '../../../../projections/cluster/zone-words.ts
 import type { ZoneLink } from '../../../../projections/picture/columns.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import { toggleHandle } from '../../../actions/lesson/scene-moves.ts';
-import { distanceActions } from '../../../actions/table/zone-actions.ts';
-import { Menu, MenuItem } from '../../../components/menu.tsx';
 import { grown } from '../../../drawing/geometry.ts';
 import { useRoute } from '../../../navigation/navigate.ts';
 import { isOnBench } from '../../../navigation/route.ts';
-import { useLive } from '../../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { around } from '../layout/glide.ts';
 import { boxIn, idOf, LABEL_HEIGHT } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { BRIDGE, GAP } from '../layout/zones-layout.ts';
+import { useTools } from '../use-extras.ts';
 import { styleOf } from './place.ts';
 
 /** A frame reaches this far beyond what is in it. */
@@ -97,6 +95,7 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
 
 /** In a lesson, it is a button only if the step has a handle for it, or the challenge allows cutting. */
 function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
+  const tools = useTools();
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
@@ -105,21 +104,7 @@ function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const button = { ...look, 'aria-label': look.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
-  if (!a || !b || isDetached || !(hasTools || mayCut)) return <p {...look} />;
-  return (
-    <Menu opener={<button type="button" {...button} />}>
-      <Items a={a} b={b} onlyCuts={!hasTools} />
-    </Menu>
-  );
-}
-
-function Items({ a, b, onlyCuts }: { a: string; b: string; onlyCuts: boolean }): ReactNode {
-  const live = useLive();
-  return distanceActions(live.source.world, a, b)
-    .filter(({ section }) => !onlyCuts || section === 'cut')
-    .map(({ id, icon, label, isOn, run }) => (
-      <MenuItem key={id} icon={isOn ? 'check' : icon} onSelect={() => run(live)}>
-        {label}
-      </MenuItem>
-    ));
+  if (!a || !b || !tools || isDetached || !(hasTools || mayCut)) return <p {...look} />;
+  const opener = <button type="button" {...button} />;
+  return <tools.ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
 }

@@ -13,6 +13,8 @@ import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { Overlay } from './overlay.tsx';
 import { Rounds } from './round-panel.tsx';
 import { StoreRow } from './store-row.tsx';
+import { ELECTION } from '../../../../projections/figures/election/election-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 function StoreTerms(props: ElectionProps & { layout: ElectionLayout }): ReactNode {
   const { facts, narrow, isMarked, layout } = props;
@@ -102,10 +104,12 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
   );
 }
 
-export function ElectionDrawing(props: ElectionProps) {
+function ElectionDrawing(props: ElectionProps) {
   return props.facts.show.includes('only-stores') ? (
     <StoreRow {...props} />
   ) : (
     <TimersAndBallots {...props} />
   );
 }
+
+export const ElectionView = figureView('election', ELECTION, ElectionDrawing);

@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { FreshnessFacts } from '../../../../projections/figures/freshness/freshness-facts.ts';
-import { readName } from '../../../../projections/figures/freshness/freshness-figure.ts';
 import { duration, nodeName, shown } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { Handle, Track, TRACK } from '../kit/handle.tsx';
@@ -19,6 +18,8 @@ import {
 import { AXIS, Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Badge, Line, Sheet, Thing } from '../kit/sheet.tsx';
+import { FRESHNESS, readName } from '../../../../projections/figures/freshness/freshness-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<FreshnessFacts>;
 type Row = Pick<Lane, 'key' | 'named' | 'bars'>;
@@ -30,7 +31,7 @@ const GAP = 6;
 /** Words keep this distance from the read's line, because of the badge on it. */
 const BADGE = 10;
 
-export const FreshnessDrawing = (props: Props): ReactNode =>
+const FreshnessDrawing = (props: Props): ReactNode =>
   props.facts.showsTimes ? <Times {...props} /> : <Past {...props} />;
 
 function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
@@ -184,3 +185,5 @@ function Past(props: Props): ReactNode {
     </>
   );
 }
+
+export const FreshnessLanes = figureView('freshness', FRESHNESS, FreshnessDrawing);

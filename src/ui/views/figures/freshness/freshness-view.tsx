@@ -8,9 +8,8 @@ import { useModel } from '../../../state/cluster/live.ts';
 import { DetachedContext } from '../../../state/selection/detached.ts';
 import { ClusterPicture } from '../../cluster/cluster-picture.tsx';
 import { useLessonOptions } from '../../cluster/use-lesson-options.ts';
-import { FigureView } from '../figure-view.tsx';
 import { useTriedRun } from '../use-figure.ts';
-import { FreshnessDrawing } from './freshness-drawing.tsx';
+import { FreshnessLanes } from './freshness-drawing.tsx';
 
 const LOWEST = { cluster: 262, lanes: 232, replica: 30 };
 /** The cluster moves down into the figure's own top margin. */
@@ -41,7 +40,7 @@ export function FreshnessView(props: ViewProps): ReactNode {
         </DetachedContext>
       )}
       <div style={{ position: 'absolute', top: px(top) }}>
-        <FigureView {...props} name="freshness" height={height - top} Drawing={FreshnessDrawing} />
+        <FreshnessLanes {...props} height={height - top} />
       </div>
     </>
   );

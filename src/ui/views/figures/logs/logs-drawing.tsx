@@ -18,6 +18,8 @@ import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';
 import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
+import { LOGS } from '../../../../projections/figures/logs/logs-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 function lookOf({ status }: Row): Named['look'] {
   if (status === 'down' || status === 'destroyed') return 'down';
@@ -115,7 +117,7 @@ function aboutWords({ read, terms }: LogsFacts): string {
     : t('one row for each store, with the newest entry at the right');
 }
 
-export function LogsDrawing(props: DrawingProps<LogsFacts>) {
+function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const { facts, isMarked, isSecret, handles } = props;
   const { rows, link, read } = facts;
   const { columns, copy, needs } = bestPlan(props);
@@ -161,3 +163,5 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
     </Sheet>
   );
 }
+
+export const LogsView = figureView('logs', LOGS, LogsDrawing);

@@ -30,6 +30,8 @@ import { HtmlThing } from '../kit/sheet.tsx';
 import { MajorityCard } from './majority-card.tsx';
 import { ExchangeLines, VoterList } from './majority-rows.tsx';
 import { Stacks, stacksHeight } from './majority-stacks.tsx';
+import { MAJORITY } from '../../../../projections/figures/majority/majority-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
@@ -130,7 +132,7 @@ function Actor(props: Props & { name: string; of: string; remark: Remark | null 
   );
 }
 
-export function MajorityDrawing(props: Props): ReactNode {
+function MajorityDrawing(props: Props): ReactNode {
   const { facts, room, narrow, isSecret } = props;
   const { cards, bounds, region, request } = facts;
   const heading = headingOf(facts);
@@ -187,3 +189,5 @@ export function MajorityDrawing(props: Props): ReactNode {
     </div>
   );
 }
+
+export const MajorityView = figureView('majority', MAJORITY, MajorityDrawing);

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { KeyRow, Origin } from '../../../../projections/figures/merge/merge-boxes.ts';
-import { MERGE } from '../../../../projections/figures/merge/merge-figure.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
@@ -19,6 +18,8 @@ import { Arrow, Badge, Line, Placed, Sheet, Thing, Tile, Title } from '../kit/sh
 import { layOutMerge, type MergeProps } from './merge-layout.ts';
 import { marksOf } from './merge-marks.ts';
 import { milestonesOf, wordsOf, type PlacedTally } from './merge-words-layout.ts';
+import { MERGE } from '../../../../projections/figures/merge/merge-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 const TONES: Partial<Record<Origin, Hue>> = { frozen: 'lock', merged: 'commit' };
 
@@ -29,7 +30,7 @@ function aboutWords({ facts: { subject } }: MergeProps): string {
     : t('time runs to the right');
 }
 
-export function MergeDrawing(props: MergeProps): ReactNode {
+function MergeDrawing(props: MergeProps): ReactNode {
   const { facts, room, narrow } = props;
   const layout = layOutMerge(props);
   const marks = marksOf(props, layout);
@@ -156,3 +157,5 @@ function Stores({ tally, narrow, isMarked }: MergeProps & { tally: PlacedTally }
     );
   });
 }
+
+export const MergeView = figureView('merge', MERGE, MergeDrawing);

@@ -12,6 +12,8 @@ import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { layOutRace, type RoundLayout } from './race-layout.ts';
+import { RACE } from '../../../../projections/figures/race/race-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<RaceFacts>;
 
@@ -20,7 +22,7 @@ const startOf = ({ round, lanes, axisY }: RoundLayout, value: HandleValue | null
   y: axisY,
 });
 
-export function RaceDrawing(props: Props): ReactNode {
+function RaceDrawing(props: Props): ReactNode {
   const { room, narrow } = props;
   const { rounds, height } = layOutRace(props);
   const [first] = rounds;
@@ -96,3 +98,5 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
     </g>
   );
 }
+
+export const RaceView = figureView('race', RACE, RaceDrawing);

@@ -13,6 +13,8 @@ import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { TimestampsChart } from './timestamps-chart.tsx';
 import { layOutTimestamps } from './timestamps-layout.ts';
+import { TIMESTAMPS } from '../../../../projections/figures/timestamps/timestamps-figure.ts';
+import { figureView } from '../figure-view.tsx';
 
 function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): string {
   if (hidesNewest) return t('the newest is hidden');
@@ -20,7 +22,7 @@ function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): 
   return narrow ? t('in milliseconds') : t('in milliseconds, rising with time');
 }
 
-export function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
+function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const { room, narrow, isMarked, isSecret } = props;
   const facts = isSecret ? unsolved(props.facts) : props.facts;
   const { axis, lanes, chart, chartNotes, moment, clock, rail, height } = layOutTimestamps({
@@ -92,3 +94,5 @@ export function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
     </Sheet>
   );
 }
+
+export const TimestampsView = figureView('timestamps', TIMESTAMPS, TimestampsDrawing);

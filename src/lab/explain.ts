@@ -1,0 +1,97 @@
+// Answers the console lines that explain a run. Their code is large, and a lesson plays without it.
+
+import { t } from '../language/translate.ts';
+import { mapRegions } from '../projections/cluster/region-map.ts';
+import { figureText } from '../projections/figures/figure-text.ts';
+import { insideOf, insideText } from '../projections/inside/inside.ts';
+import { traced, tracedText, type TraceSubject } from '../projections/why/traced.ts';
+import { why, whyText } from '../projections/why/why.ts';
+import { comparisonText } from './compare/compare-text.ts';
+import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
+import { lookInside } from './look-inside.ts';
+import { withProgress } from './replay-progress.ts';
+import { askedOf } from './why-asked.ts';
+import { answerWhatIf } from './what-if/what-if.ts';
+import { newestSubject } from '../projections/trace/newest-subject.ts';
+import type { LabCore } from './lab-core.ts';
+import type { RunAnswer } from './verbs/answers.ts';
+import { lineRefused } from './verbs/refusals.ts';
+import type { Action, Change } from './verbs/verb.ts';
+
+type Question = Action & { type: 'why' | 'trace' | 'figure' | 'inside' | 'compare' | 'what-if' };
+
+export async function explain(lab: LabCore, action: Question): Promise<RunAnswer> {
+  const at = lab.now();
+  switch (action.type) {
+    case 'why': {
+      const subject = action.subject ??
+        newestSubject(lab.world, []) ?? { type: 'client', client: 'c1' };
+      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+      return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
+    }
+    case 'trace':
+      return trace(lab, action.subject);
+    case 'figure':
+      return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
+    case 'inside':
+      return inside(lab, action);
+    case 'compare':
+      return compare(lab, action.transfer);
+    case 'what-if':
+      return whatIf(lab, action.change);
+  }
+}
+
+function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
+  const at = lab.now();
+  const found = traced(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+  if (found !== null)
+    return {
+      ok: true,
+      kind: 'text',
+      text: tracedText(found),
+      look: { type: 'trace', subject, ...found },
+      at,
+    };
+  const text =
+    subject.type === 'operation'
+      ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', {
+          op: subject.op,
+        })
+      : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', {
+          txn: subject.name,
+        });
+  return { ok: true, kind: 'text', text, at };
+}
+
+function figureAnswer(lab: LabCore, { name, region }: Action & { type: 'figure' }): string {
+  const ask = { region: region ?? mapRegions(lab.world)[0]?.id ?? 1, show: [], highlight: [] };
+  return figureText(name, lab.figureRun(), ask, false).join('\n');
+}
+
+async function inside(lab: LabCore, action: Action & { type: 'inside' }): Promise<RunAnswer> {
+  const { world } = lab;
+  const held = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
+  const look = { ...action, region: action.region ?? held?.id ?? 1 };
+  const text = insideText(insideOf(world, await lookInside(lab, look)));
+  return { ok: true, kind: 'text', text, look, at: lab.now() };
+}
+
+async function compare(lab: LabCore, transfer: TransferToCompare): Promise<RunAnswer> {
+  const comparison = await compareTransfer(lab.world.settings, transfer);
+  if (typeof comparison === 'string') return lab.refuse('cannot-compare', comparison);
+  const look = { type: 'comparison', comparison } as const;
+  return { ok: true, kind: 'text', text: comparisonText(comparison), look, at: lab.now() };
+}
+
+async function whatIf(lab: LabCore, change: Change | null): Promise<RunAnswer> {
+  const of = lab.conductor.now;
+  const answer = await withProgress(lab.watcher(), (report) =>
+    answerWhatIf(lab.conductor.recording(), change, (share) =>
+      report({ done: share * of, of, comparing: true }),
+    ),
+  );
+  if (answer === null) return lab.refuse('canceled', t('You stopped waiting for the comparison.'));
+  if (!answer.ok) return lineRefused(answer, lab.now());
+  return { ok: true, kind: 'text', text: answer.text, at: lab.now() };
+}

@@ -1,0 +1,8 @@
+// The scenes that come with Loom, in the form in which they are played.
+
+import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+import { BUILT_IN } from './catalogue.ts';
+
+export const readBuiltIn = (sources: readonly SceneSource[] = BUILT_IN): Scene[] =>
+  sources.map((source) => readScene(source)).flatMap((read) => (read.ok ? [read.scene] : []));

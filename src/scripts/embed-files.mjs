@@ -1,0 +1,51 @@
+// Writes what keeps an embed's download small: a page without the first screen, each built-in lesson by itself, the styles
+// that its code can use, and a Brotli copy of every script that it loads.
+// None of them is in `files.json`, so the offline copy and the single file do not grow.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { brotliCompress } from 'node:zlib';
+import { runnerImport } from 'vite';
+import { isDrawing, stylesFor, withImports, withoutFirstScreen } from './first-screen.mjs';
+import { root } from './house.mjs';
+import { isForEmbeds } from './page-parts.mjs';
+
+/** @param {string} build the build's id @returns {import('vite').Plugin} */
+export const embedFiles = (build) => ({
+  name: 'embed-files',
+  apply: (config, { command }) => command === 'build' && !config.build?.ssr,
+  async writeBundle({ dir = '' }, bundle) {
+    const scripts = withImports(bundle, isForEmbeds);
+    /** @type {(ending: string) => string} */
+    const textOf = (ending) => {
+      const file = Object.values(bundle).find(({ fileName }) => fileName.endsWith(ending));
+      return file?.type === 'asset' ? String(file.source) : '';
+    };
+    /** @type {(name: string, text: string) => Promise<void>} */
+    const compress = async (name, text) =>
+      writeFileSync(join(dir, `${name}.br`), await promisify(brotliCompress)(text));
+    /** @type {(name: string, ending: string, text: string) => string} */
+    const extract = (name, ending, text) => {
+      const path = `embed/${name}-${build.slice(0, 8)}.${ending}`;
+      writeFileSync(join(dir, path), text);
+      return path;
+    };
+    mkdirSync(join(dir, 'embed'), { recursive: true });
+    writeFileSync(join(dir, 'embed.html'), withoutFirstScreen(textOf('index.html')));
+    const drawing = scripts.filter(isDrawing);
+    const styles = stylesFor(textOf('.css'), drawing.map(({ code }) => code).join()).toString();
+    const compressing = Promise.all([
+      compress(extract('styles', 'css', styles), styles),
+      ...scripts.map(({ fileName, code }) => compress(fileName, code)),
+    ]);
+    for (const scene of await builtInScenes()) extract(scene.id, 'json', JSON.stringify(scene));
+    await compressing;
+  },
+});
+
+/** They are read here, so that an embed needs no reader. */
+async function builtInScenes() {
+  /** @type {{ module: typeof import('../lessons/read-built-in.ts') }} */
+  const { module } = await runnerImport(join(root, 'src/lessons/read-built-in.ts'));
+  return module.readBuiltIn();
+}

@@ -1,0 +1,39 @@
+// Starts the page as `?embed`. It takes the place of main.tsx, so it has none of the storage, the offline copy or the prefetching.
+
+import { createRoot } from 'react-dom/client';
+import { must } from '../../base/assert.ts';
+import { startKeys } from '../navigation/keys.ts';
+import { onVisit, startNavigation } from '../navigation/navigate.ts';
+import { followLanguage } from '../platform/language.ts';
+import { loadStyles } from '../screens/embed/embed-files.ts';
+import { openEmbed } from '../screens/embed/embed-store.ts';
+import { Embed } from '../screens/embed/embed.tsx';
+import { setViewer } from '../state/selection/viewer-store.ts';
+import * as extras from '../views/cluster/extras.ts';
+import { setExtras } from '../views/cluster/use-extras.ts';
+
+/** The script in index.html has already set a theme if the address names one. */
+function followTheme(): void {
+  const { dataset } = document.documentElement;
+  const fixed = dataset['theme'];
+  const dark = matchMedia('(prefers-color-scheme: dark)');
+  const show = (): void => {
+    const isDark = fixed === undefined ? dark.matches : fixed === 'dark';
+    const theme = isDark ? 'dark' : 'light';
+    dataset['theme'] = theme;
+    setViewer({ theme });
+  };
+  dark.addEventListener('change', show);
+  show();
+}
+
+export async function startEmbed(): Promise<void> {
+  followLanguage();
+  followTheme();
+  setExtras(extras);
+  startNavigation(undefined);
+  startKeys();
+  onVisit(openEmbed);
+  await loadStyles();
+  createRoot(must(document.getElementById('root'), 'the root')).render(<Embed />);
+}

@@ -1,0 +1,33 @@
+// Loads the extracts that the build makes for embeds (scripts/embed-files.mjs). Without them, the ordinary code does the same job.
+
+import type { Read } from '../../../lab/recording/recording-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { linkFile } from '../../platform/link-file.ts';
+
+const hasExtracts = (): boolean =>
+  import.meta.env.PROD && document.documentElement.dataset['single'] === undefined;
+
+/** The name has the build in it, so that no cache can mix two versions. */
+const extract = (name: string, ending: string): string =>
+  `./embed/${name}-${__BUILD_ID__.slice(0, 8)}.${ending}`;
+
+const allStyles = (): Promise<unknown> => import('../../styles.ts');
+
+export const loadStyles = async (): Promise<unknown> =>
+  hasExtracts() ? linkFile(extract('styles', 'css'))?.catch(allStyles) : allStyles();
+
+async function builtIn(id: string): Promise<Scene | null> {
+  if (!hasExtracts() || !/^[\w-]+$/.test(id)) return null;
+  const response = await fetch(extract(id, 'json'));
+  return response.ok ? (response.json() as Promise<Scene>) : null;
+}
+
+/** `source` is a lesson's name, the path of its file, or its link. */
+export async function findScene(source: string): Promise<Read<{ readonly scene: Scene }>> {
+  if (source.startsWith('#s='))
+    return (await import('../../../scenes/scene-link.ts')).readSceneLink(source);
+  const scene = await builtIn(source).catch(() => null);
+  if (scene !== null) return { ok: true, scene };
+  const { sceneAt } = await import('../../actions/lesson/open-address.ts');
+  return sceneAt(source, false);
+}

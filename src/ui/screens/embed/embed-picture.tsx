@@ -1,0 +1,130 @@
+// An embed's picture: the step's figure, or the cluster, in which a click kills or restarts a store.
+
+import { useEffect, useMemo, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { isQuestionShown } from '../../actions/lesson/sayings.ts';
+import { useSize } from '../../components/use-size.ts';
+import { VerdictLine } from '../../drawing/verdict-line.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { useIsPast, useLive, useModel } from '../../state/cluster/live.ts';
+import { isQuestionOpen, setScene, useScene } from '../../state/lesson/scene-store.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { usePinned } from '../../state/view/pins.ts';
+import { isApart, useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
+import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
+import { Totals } from '../../views/cluster/totals.tsx';
+import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
+import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
+import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
+import { View } from '../../views/registry.tsx';
+import { isFree, killOrRestart } from './embed-store.ts';
+import { useFittingScale } from './use-fitting-scale.ts';
+
+const PHONE_WIDTH = 700;
+const FOOT = 44;
+const UNTAGGED = { tags: {}, arrows: [] };
+
+export function EmbedPicture(): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const step = useScene(({ steps }) => steps.length);
+  const hasMany = useManyRegions();
+  const own = useView();
+  const isPast = useIsPast();
+  // The list of calls needs a whole window.
+  const view = own === 'calls' ? (hasMany ? 'weave' : 'ring') : own;
+  const scale = useFittingScale(ref, size, `${view} ${step}`);
+  const room = size && { width: size.width / scale, height: size.height / scale };
+  const phone = room !== null && room.width < PHONE_WIDTH;
+  useEffect(() => setScene({ shows: null }), [step]);
+  useKillSelected();
+  return (
+    <>
+      <Invitation isFigure={isApart(view)} />
+      <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
+        {!isPast && <SceneMarks />}
+        {room !== null && room.height > 0 && (
+          <div className="embed-scaled" style={{ ...room, scale: `${scale}` }}>
+            <View name={view} {...room} scale={1} phone={phone} Cluster={Cluster} />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The pictures of keys select what is clicked, and an embed has no panel for a selection. */
+function useKillSelected(): void {
+  const live = useLive();
+  const selection = useViewer((viewer) => viewer.selection);
+  useEffect(() => {
+    if (selection?.type !== 'node') return;
+    select(null);
+    void killOrRestart(live, selection.node);
+  }, [live, selection]);
+}
+
+const hasStoreDown = (world: World): boolean =>
+  Object.values(world.nodes).some(({ kind, status }) => kind === 'store' && status === 'down');
+
+function Invitation({ isFigure }: { readonly isFigure: boolean }): ReactNode {
+  const isSwitched = useScene(({ shows }) => shows !== null);
+  const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
+  const isDown = useModel(hasStoreDown);
+  const words = isDown ? t('Click a store to kill or restart it') : t('Click a store to kill it');
+  return (
+    <div className="embed-hint">
+      {!isFigure && !isAsking && <span>{words}</span>}
+      {(isFigure || isSwitched) && (
+        <button type="button" onClick={() => setScene({ shows: isSwitched ? null : 'cluster' })}>
+          {isSwitched ? t('Back to the figure') : t('Choose a store to kill')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
+  const live = useLive();
+  const state = useScene();
+  const region = useRegionShown();
+  const accounts = usePinned();
+  const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
+  const lesson = useLessonOptions();
+  const about = useTopicOptions(phone);
+  const verdict = useModel((world) => about.topic?.verdict?.(world), [about.topic]);
+  const isBank = accounts.length > 0 && about.topic === undefined;
+  // A lesson's tags belong to its own moment, and its stores are answers only while the question is on the screen.
+  const isTagged =
+    !useIsPast() && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
+  const onNode = (node: NodeId): boolean => {
+    const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
+    if (!isTaken) void killOrRestart(live, node);
+    return true;
+  };
+  const foot = isBank || verdict ? FOOT : 0;
+  return (
+    <>
+      <ClusterPicture
+        width={width}
+        height={height - foot}
+        region={name === 'weave' ? null : region}
+        detail={name === 'weave' ? 'usual' : 'plain'}
+        cast={name === 'weave' ? 'clients' : 'stores'}
+        keys={keys}
+        favorsLeaders={isBank}
+        {...lesson}
+        {...about}
+        {...(!isTagged && UNTAGGED)}
+        hasSentence={false}
+        onNode={onNode}
+      />
+      <div className="embed-foot" style={{ height: foot }}>
+        {isBank && <Totals keys={accounts} />}
+        {verdict && <VerdictLine verdict={isQuestionOpen(state) ? null : verdict} />}
+      </div>
+    </>
+  );
+}

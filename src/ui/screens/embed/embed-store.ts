@@ -1,0 +1,84 @@
+// Opens what an embed's address names, always in memory, and lets the reader kill its stores.
+
+import { create } from 'zustand';
+import { openSession } from '../../../browser/page/session.ts';
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { actingInPast } from '../../actions/act-in-past.ts';
+import { playScene } from '../../actions/lesson/scene-player.ts';
+import { stopOrStart } from '../../actions/stop-start.ts';
+import { pageSearch, routeNow } from '../../navigation/navigate.ts';
+import { startFrames } from '../../state/cluster/frame-loop.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { WorldSource } from '../../state/cluster/world-source.ts';
+import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
+import { regionNow } from '../../state/view/use-view.ts';
+import { findScene } from './embed-files.ts';
+
+interface EmbedState {
+  /** The cluster of a moment or a seed. A lesson has its own. */
+  readonly cluster: Live | null;
+  /** Why the address cannot be opened. */
+  readonly problem: string | null;
+  /** Why the last kill was refused. */
+  readonly refusal: string | null;
+}
+
+export const useEmbed = create<EmbedState>()(() => ({
+  cluster: null,
+  problem: null,
+  refusal: null,
+}));
+
+/** No script leads the cluster, either because there is none or because the reader has acted. */
+export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
+  scene === null || touched || ownAt.length > 0;
+
+let endCluster = (): void => undefined;
+
+async function openCluster(link: string): Promise<void> {
+  // An article may have many embeds, so their nodes get no threads of their own.
+  const query = new URLSearchParams(pageSearch());
+  query.set('host', 'one');
+  query.set('storage', 'memory');
+  query.delete('playground');
+  const { session, showLab, end } = await openSession(`?${query}`, link, { filled: true });
+  const source = new WorldSource(session);
+  const stopFrames = startFrames(session, source);
+  endCluster();
+  endCluster = () => {
+    stopFrames();
+    end();
+  };
+  showLab();
+  setScene({ scene: null, live: null });
+  useEmbed.setState({ cluster: { session: actingInPast(session, source), source } });
+}
+
+async function openRoute(): Promise<void> {
+  const route = routeNow();
+  if (route.screen === 'first' || route.screen === 'bench') return openCluster(route.moment ?? '');
+  if (route.screen !== 'scene')
+    return useEmbed.setState({
+      problem: t('An embed shows a lesson or a shared moment, such as ?embed&scene=elect.'),
+    });
+  const found = await findScene(route.source);
+  if (!found.ok) return useEmbed.setState({ problem: found.reason });
+  return playScene(found.scene, route.place ?? {});
+}
+
+/** The address never changes, so this also starts over. */
+export function openEmbed(): void {
+  useEmbed.setState({ problem: null, refusal: null });
+  setViewer({ failure: null, region: null, view: null });
+  openRoute().catch(reportFailure);
+}
+
+export async function killOrRestart(live: Live, node: NodeId): Promise<void> {
+  const command = stopOrStart(live.source.world, regionNow(live), node);
+  if (command === null || live.source.world.nodes[node]?.kind !== 'store') return;
+  const given = await live.session.give(command);
+  useEmbed.setState({ refusal: given.ok ? null : given.reason });
+  if (given.ok) live.session.play();
+}

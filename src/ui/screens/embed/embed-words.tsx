@@ -1,0 +1,106 @@
+// An embed's sentence. A step's words are true only at its own moment, so the narrator speaks at any other.
+
+import { useLayoutEffect, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { sayerOf } from '../../../scenes/scene-words.ts';
+import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
+import { answer } from '../../actions/lesson/scene-player.ts';
+import { Button } from '../../components/button.tsx';
+import { useSize } from '../../components/use-size.ts';
+import { useIsPast, useSessionState } from '../../state/cluster/live.ts';
+import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import { useNarrator } from '../../state/view/use-narration.ts';
+import { Chip } from '../../views/highlights/chip.tsx';
+import { isFree, useEmbed } from './embed-store.ts';
+
+export function EmbedWords(): ReactNode {
+  const state = useScene();
+  const isPast = useIsPast();
+  const { refusal } = useEmbed();
+  const { scene, steps, moves, asking, note } = state;
+  if (scene === null || isFree(state) || isPast) return <Narrated />;
+  const say = sayerOf(scene, steps.at(-1)?.bound);
+  const { head, lines, stretches } = sayingOf(state, null, { head: null, lines: [] });
+  if (isQuestionShown(state))
+    return (
+      <Words>
+        <h1>{head}</h1>
+        <div className="embed-options">
+          {scene.script[steps.length]?.ask?.options.map(({ id, text }) => (
+            <Button
+              key={id}
+              look={id === markedOf(state, null) ? 'small primary' : 'small'}
+              aria-disabled={!asking}
+              onClick={() => answer(id)}
+            >
+              {say(text)}
+            </Button>
+          ))}
+        </div>
+      </Words>
+    );
+  const asked = scene.script[steps.length - 1]?.ask;
+  const tried = tryShown(state);
+  // After a move, the step's words keep their room, so that the handle stays under the pointer.
+  return (
+    <Words>
+      <div className="embed-step" data-moved={moves.length > 0 || undefined}>
+        {asked && <p>{say(asked.question)}</p>}
+        {head !== null && <h1>{head}</h1>}
+        <p className="embed-reason">
+          {stretches?.map((stretch, i) => <Chip key={i} stretch={stretch} />) ?? lines}
+        </p>
+        {note !== null && steps.length <= note.until && <p>{note.text}</p>}
+        {refusal !== null && <p>{refusal}</p>}
+      </div>
+      {tried !== null && <p className="embed-try">{say(tried.say)}</p>}
+    </Words>
+  );
+}
+
+function Narrated(): ReactNode {
+  const { what, then } = useNarrator();
+  const { refusal } = useEmbed();
+  const differs = useSessionState().notices.some(({ kind }) => kind === 'link-differs');
+  return (
+    <Words isSteady>
+      <h1>{what}</h1>
+      {refusal === null ? <p className="embed-reason">{then}</p> : <p>{refusal}</p>}
+      {differs && <p>{t('This link may show a different history here.')}</p>}
+    </Words>
+  );
+}
+
+interface WordsProps {
+  readonly children: ReactNode;
+  /** There is no picture. */
+  readonly isAlone?: true;
+  /** The words change often, so their room is fixed and the picture does not jump. */
+  readonly isSteady?: true;
+}
+
+const SHRINKING = [1, 0.93, 0.86, 0.8, 0.72, 0.64];
+
+/** Sets its words in the largest type that fits. */
+export function Words({ children, isAlone, isSteady }: WordsProps): ReactNode {
+  const [ref] = useSize<HTMLDivElement>();
+  useLayoutEffect(() => {
+    const box = ref.current;
+    if (box === null) return;
+    for (const share of SHRINKING) {
+      box.style.fontSize = `${share}em`;
+      if (box.scrollHeight <= box.clientHeight + 1) break;
+    }
+  });
+  return (
+    <div
+      className="embed-words"
+      role="status"
+      ref={ref}
+      data-alone={isAlone}
+      data-steady={isSteady}
+    >
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,129 @@
+// A live figure for somebody else's page: one sentence, the picture, and a small player.
+
+import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
+import { isStalled, onDownloads } from '../../../browser/protocol/downloads.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
+import { back, onward } from '../../actions/lesson/talk-steps.ts';
+import { Button } from '../../components/button.tsx';
+import { Loading, tryAgain } from '../../components/loading.tsx';
+import { hasModifier, listenToKeys } from '../../navigation/keys.ts';
+import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { EmbedPicture } from './embed-picture.tsx';
+import { OpenInLoom, Player } from './embed-player.tsx';
+import { isFree, openEmbed, useEmbed } from './embed-store.ts';
+import { EmbedWords, Words } from './embed-words.tsx';
+
+export function Embed(): ReactNode {
+  const phase = useScene((state) => state.scene && (state.hastens ? 'ending' : state.phase));
+  const step = useScene(({ steps }) => steps.length);
+  return (
+    <main className="embed" data-phase={phase} data-step={step}>
+      <Loading>
+        <Opened />
+      </Loading>
+      <div className="embed-links">
+        <Button look="plain" onClick={openEmbed}>
+          {t('Start over')}
+        </Button>
+        <OpenInLoom />
+      </div>
+    </main>
+  );
+}
+
+function Opened(): ReactNode {
+  const { cluster, problem } = useEmbed();
+  const live = useScene((state) => state.live) ?? cluster;
+  const failure = useViewer((viewer) => viewer.failure?.split('\n')[0]);
+  const reason = problem ?? failure;
+  if (useSyncExternalStore(onDownloads, isStalled))
+    return (
+      <Problem>
+        <Button onClick={tryAgain}>{t('Check the network, and try again')}</Button>
+      </Problem>
+    );
+  if (reason !== undefined) return <Problem>{reason}</Problem>;
+  if (live === null) return <Starting />;
+  return (
+    <LiveContext value={live}>
+      <Phases />
+    </LiveContext>
+  );
+}
+
+const Starting = (): ReactNode => (
+  <Words isAlone>
+    <p data-loading>{t('The cluster is starting.')}</p>
+  </Words>
+);
+
+const Problem = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <Words isAlone>
+    <h1>{t('Loom cannot show this figure.')}</h1>
+    <p>{children}</p>
+  </Words>
+);
+
+function Phases(): ReactNode {
+  const { session } = useLive();
+  const { phase, notices, playing } = useSessionState();
+  const steps = useScene((state) => (state.scene && !state.failure ? state.steps.length : null));
+  const refused = notices.find((notice) => notice.kind === 'link-refused');
+  useEffect(() => restOutOfSight(session), [session]);
+  // The session opens a new cluster in place of a bad link, and nobody sees that one.
+  useEffect(() => refused && session.stop(), [refused, session, playing]);
+  if (refused !== undefined) return <Problem>{refused.reason}</Problem>;
+  if (phase.name === 'failed') return <Problem>{phase.reason}</Problem>;
+  return (steps === null ? phase.name === 'starting' : steps === 0) ? <Starting /> : <Figure />;
+}
+
+/** Stops time while the reader has scrolled past the embed, or its slide is hidden, until the returned function is called. */
+function restOutOfSight(session: Session): () => void {
+  let isInSight = true;
+  let isResting = false;
+  const look = (): void => {
+    if (isInSight ? !isResting : !session.state().playing) return;
+    isResting = !isInSight;
+    if (isResting) session.stop();
+    else session.play();
+  };
+  const observer = new IntersectionObserver((entries) => {
+    isInSight = entries.at(-1)?.isIntersecting === true;
+    look();
+  });
+  observer.observe(document.documentElement);
+  const unsubscribe = session.subscribe(look);
+  return () => {
+    observer.disconnect();
+    unsubscribe();
+  };
+}
+
+const KEYS: Readonly<Record<string, (live: Live) => void>> = { PageDown: onward, PageUp: back };
+
+const listenToPages = (live: Live): (() => void) =>
+  listenToKeys('talk', (event) => {
+    const act = KEYS[event.key];
+    return act === undefined || hasModifier(event) ? null : () => act(live);
+  });
+
+function Figure(): ReactNode {
+  const live = useLive();
+  const free = useScene(isFree);
+  const { playing } = useSessionState();
+  useLearnTime(playing && !free);
+  useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
+  useEffect(() => listenToPages(live), [live]);
+  return (
+    <>
+      <EmbedWords />
+      <EmbedPicture />
+      <Player />
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+// Finds the scale at which a picture needs no scrolling. Each picture lays itself out for the room that it gets, so a smaller
+// scale gives it more room, and only the document can tell whether that is enough.
+
+import { useLayoutEffect, useState, type RefObject } from 'react';
+import type { Size } from '../../components/use-size.ts';
+
+/** No picture is laid out for less room than this, and with more than the roomy size it is enlarged. */
+const LEAST: Size = { width: 360, height: 340 };
+const ROOMY: Size = { width: 900, height: 500 };
+
+const SHRINK = 0.93;
+const SHRINKS_MAX = 14;
+const CHECK_AFTER_MS = 100;
+
+const scrolls = (element: Element): boolean =>
+  (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
+  getComputedStyle(element).overflow.includes('auto');
+
+/** The scale only gets smaller, until the size or what the frame `shows` changes. */
+export function useFittingScale(
+  frame: RefObject<HTMLElement | null>,
+  size: Size | null,
+  shows: string,
+): number {
+  const setting = `${size?.width} ${size?.height} ${shows}`;
+  const [last, setLast] = useState({ setting, shrinks: 0 });
+  const shrinks = last.setting === setting ? last.shrinks : 0;
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (element === null || shrinks === SHRINKS_MAX) return undefined;
+    let timer: number | undefined;
+    const check = (): void => {
+      timer = undefined;
+      if ([...element.querySelectorAll('*')].some(scrolls))
+        setLast({ setting, shrinks: shrinks + 1 });
+    };
+    const observer = new MutationObserver(() => {
+      timer ??= window.setTimeout(check, CHECK_AFTER_MS);
+    });
+    observer.observe(element, {
+      subtree: true,
+      childList: true,
+      attributeFilter: ['height', 'data-x', 'data-y'],
+    });
+    check();
+    return () => {
+      observer.disconnect();
+      clearTimeout(timer);
+    };
+  }, [frame, setting, shrinks]);
+  if (!size?.width || !size.height) return 1;
+  const shareOf = ({ width, height }: Size): number =>
+    Math.min(size.width / width, size.height / height);
+  return Math.min(shareOf(LEAST), Math.max(1, shareOf(ROOMY))) * SHRINK ** shrinks;
+}
