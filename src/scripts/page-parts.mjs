@@ -46,12 +46,11 @@ const PARTS = {
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
   kit: /\/ui\/views\/figures\/(?:kit\/.*|figure-view)\.tsx$/,
-  keys: EMBED_NEEDS.keys,
   versions: /\/ui\/views\/(?:versions|commit-paths)\/.*\.tsx$/,
 };
 
 /** An embed needs only some of these parts' modules. */
-const DIVIDED = new Set(['first', 'soon', 'explain', 'second', 'tools', 'lessons']);
+const DIVIDED = new Set(['first', 'soon', 'explain', 'second', 'tools', 'lessons', 'versions']);
 
 /**
  * The modules that match, and all that they import.

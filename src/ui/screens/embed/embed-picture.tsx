@@ -38,7 +38,7 @@ export function EmbedPicture(): ReactNode {
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const room = size && { width: size.width / scale, height: size.height / scale };
   const phone = room !== null && room.width < PHONE_WIDTH;
-  useEffect(() => setScene({ shows: null }), [step]);
+  useEffect(() => returnToFigure(), []);
   useKillSelected();
   return (
     <>
@@ -54,6 +54,12 @@ export function EmbedPicture(): ReactNode {
     </>
   );
 }
+
+/** Each step's words are about its own picture. */
+const returnToFigure = (): (() => void) =>
+  useScene.subscribe((state, before) => {
+    if (state.steps !== before.steps && !isFree(state)) setScene({ shows: null });
+  });
 
 /** The pictures of keys select what is clicked, and an embed has no panel for a selection. */
 function useKillSelected(): void {

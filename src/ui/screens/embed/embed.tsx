@@ -76,7 +76,9 @@ function Phases(): ReactNode {
   const refused = notices.find((notice) => notice.kind === 'link-refused');
   useEffect(() => restOutOfSight(session), [session]);
   // The session opens a new cluster in place of a bad link, and nobody sees that one.
-  useEffect(() => refused && session.stop(), [refused, session, playing]);
+  useEffect(() => {
+    if (refused && playing) session.stop();
+  }, [refused, session, playing]);
   if (refused !== undefined) return <Problem>{refused.reason}</Problem>;
   if (phase.name === 'failed') return <Problem>{phase.reason}</Problem>;
   return (steps === null ? phase.name === 'starting' : steps === 0) ? <Starting /> : <Figure />;

@@ -24,7 +24,8 @@ import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
 import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag } from './use-drag.ts';
-import { extrasNow, toolsNow, useExtras, useTools, withTools } from './use-extras.ts';
+import { extrasNow, useExtras } from './use-extras.ts';
+import { toolsNow, useTools, withTools } from './use-tools.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
 interface Props extends Omit<Drawn, 'routes'> {

@@ -20,7 +20,8 @@ import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
-import { useExtras, useTools } from './use-extras.ts';
+import { useExtras } from './use-extras.ts';
+import { useTools } from './use-tools.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */

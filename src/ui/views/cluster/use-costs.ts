@@ -4,7 +4,7 @@ import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useAimedLoss } from '../controls/aim.ts';
 import type { Costs } from './costs.ts';
-import { useTools } from './use-extras.ts';
+import { useTools } from './use-tools.ts';
 
 const FREE: Costs = { stores: {}, regions: {} };
 

@@ -11,7 +11,7 @@ import { isOnBench } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Drag } from './parts/drag-line.tsx';
-import { toolsNow } from './use-extras.ts';
+import { toolsNow } from './use-tools.ts';
 
 /** A pointer that moves less than this is clicking. */
 export const STILL_PX = 6;

@@ -16,6 +16,7 @@ import { styleOf } from './place.ts';
 import { Meter, RemarkWords } from './remark.tsx';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useRoute } from '../../../navigation/navigate.ts';
+import { isEmbedScreen } from '../../../navigation/opening-query.ts';
 import { isOnBench } from '../../../navigation/route.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
 
@@ -49,11 +50,14 @@ function Size({
   );
 }
 
+/** A detached picture and an embed open no Region, because they have no way back from it. */
+const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen();
+
 /** It opens the Region, whose cards have more room. Inside a Region it opens Keys, if there are tabs to come back by. */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
   const { phone } = useScreenKind();
   const hasTabs = useRoute(isOnBench) && !phone;
-  if (useDetached() !== null || (region === null && !hasTabs))
+  if (useIsFixed() || (region === null && !hasTabs))
     return <span className="row-more ellipsis">{words}</span>;
   const open = (): void => (region === null ? setViewer({ view: 'map' }) : showRegion(region));
   return (
@@ -69,7 +73,7 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );
-  const isDetached = useDetached() !== null;
+  const isFixed = useIsFixed();
   const isInline = box.width > 200;
   const names = rowNames(row);
   const name = fitting(names, 15, isInline ? 130 : box.width - 14);
@@ -100,10 +104,10 @@ export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode 
     >
       {isNamed ? (
         <RegionName
-          keys={isDetached ? name : opener}
+          keys={isFixed ? name : opener}
           region={region}
           isStacked={!isInline}
-          idButton={isDetached ? undefined : idButton}
+          idButton={isFixed ? undefined : idButton}
         />
       ) : (
         <strong className={isInline ? 'unseen' : undefined}>{name}</strong>

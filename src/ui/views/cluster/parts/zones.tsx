@@ -16,7 +16,7 @@ import { around } from '../layout/glide.ts';
 import { boxIn, idOf, LABEL_HEIGHT } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { BRIDGE, GAP } from '../layout/zones-layout.ts';
-import { useTools } from '../use-extras.ts';
+import { useTools } from '../use-tools.ts';
 import { styleOf } from './place.ts';
 
 /** A frame reaches this far beyond what is in it. */

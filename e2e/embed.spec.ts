@@ -1,0 +1,208 @@
+// `?embed` in an article from another origin, served by Loom's own server.
+
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import { serveFolder } from '../src/package/server.ts';
+import { root } from '../src/scripts/house.mjs';
+import { expect, freshTest, type Frame, type Page } from './support/test.ts';
+
+const BUDGET_KB = 700;
+
+interface Article {
+  /** Shows an article with these embeds. Each address is what follows `?embed`. */
+  open(...addresses: string[]): Promise<[Frame, ...Frame[]]>;
+  /** All that Loom's server has sent, with its headers, once it has been quiet for a while. */
+  sentKb(): Promise<number>;
+}
+
+const test = freshTest.extend<{ article: Article }>({
+  article: async ({ page }, give) => {
+    const sockets = new Set<Socket>();
+    const errors: Error[] = [];
+    let html = '';
+    const served = await serveFolder(join(root, 'dist'), 0, '127.0.0.1', {
+      answers({ headers, socket }, response) {
+        const isArticle = headers.host?.startsWith('localhost') === true;
+        if (isArticle) response.setHeader('Content-Type', 'text/html').end(html);
+        else sockets.add(socket);
+        return isArticle;
+      },
+      upgrade: () => undefined,
+    });
+    const sent = (): number => [...sockets].reduce((sum, each) => sum + each.bytesWritten, 0);
+    page.on('pageerror', (error) => errors.push(error));
+    await give({
+      async open(...addresses) {
+        const frames = addresses.map(
+          (each, i) =>
+            `<iframe name="${i}" src="${served.address}?embed${each.replaceAll('&', '&amp;')}"></iframe>`,
+        );
+        html = `<!doctype html><style>iframe { display: block; width: 700px; height: 490px; border: 0 }</style>
+          <input autofocus>${frames.join('')}<p style="height: 3000px">`;
+        await page.goto(`http://localhost:${served.port}/`);
+        const opened = addresses.map((_, i) => page.frame(`${i}`)) as [Frame, ...Frame[]];
+        for (const frame of opened) await expect(headline(frame)).toBeVisible();
+        return opened;
+      },
+      async sentKb() {
+        for (let before = -1; before !== sent(); await page.waitForTimeout(2000)) before = sent();
+        return sent() / 1000;
+      },
+    });
+    served.close();
+    expect(errors).toEqual([]);
+  },
+});
+
+// Other tests turn compression off, and block the service worker.
+test.use({
+  extraHTTPHeaders: {},
+  serviceWorkers: 'allow',
+  hasTouch: true,
+  storageState: { cookies: [], origins: [] },
+});
+
+const headline = (frame: Frame | Page) => frame.getByRole('heading', { level: 1 });
+const button = (frame: Frame, name: string) => frame.getByRole('button', { name, exact: true });
+const store = (frame: Frame, node: string) => frame.locator(`.store-head[data-node="${node}"]`);
+const isPlaying = (frame: Frame) => frame.evaluate(() => window.lab.status().playing);
+
+async function kill(frame: Frame): Promise<void> {
+  await (await frame.frameElement()).scrollIntoViewIfNeeded();
+  const choose = button(frame, 'Choose a store to kill');
+  if (await choose.isVisible()) await choose.click();
+  await store(frame, 's2').click();
+  await expect(frame.getByText('Click a store to kill or restart it')).toBeVisible();
+}
+
+/** The link comes from the tests' usual server, so the article's cache stays empty. */
+async function momentLink(page: Page): Promise<string> {
+  await page.goto('/?embed&seed=7');
+  await expect(headline(page)).toBeVisible();
+  const answer = await page.evaluate(async () => {
+    await window.lab.run('put ann 5');
+    await window.lab.run('wait 1s');
+    return window.lab.run('link');
+  });
+  return 'fragment' in answer ? answer.fragment : '';
+}
+
+const MIXES = {
+  'three figures': ['&scene=elect&step=3', '&scene=lease&step=5', '&scene=one-map&step=3'],
+  'two lessons and a moment': ['&scene=figure-8&step=5', '&scene=txn-two-keys&step=3', null],
+};
+
+for (const [name, mix] of Object.entries(MIXES))
+  test(`an article with ${name} stays within its budget, and stores nothing`, async ({
+    page,
+    article,
+  }) => {
+    const moment = mix.some((each) => each === null) ? await momentLink(page) : '';
+    const frames = await article.open(...mix.map((each) => each ?? moment));
+    const entries = await page.evaluate(() => history.length);
+    const quiet = await article.sentKb();
+    await expect(page.locator('input')).toBeFocused();
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+    for (const frame of frames) await kill(frame);
+    const afterKills = await article.sentKb();
+    console.log(`${name}: ${quiet} kB, and ${afterKills} kB after a kill in each`);
+    expect(afterKills).toBeLessThanOrEqual(BUDGET_KB);
+    expect(await page.evaluate(() => history.length)).toBe(entries);
+    const stored = await frames[0].evaluate(async () => [
+      ...Object.keys(localStorage),
+      ...Object.keys(sessionStorage),
+      ...(await indexedDB.databases()),
+      ...(await caches.keys()),
+      ...(await navigator.serviceWorker.getRegistrations()),
+    ]);
+    expect(stored).toEqual([]);
+  });
+
+test('a lesson shows an answer with its question, plays, scrubs and starts over', async ({
+  page,
+  article,
+}) => {
+  const [frame] = await article.open('&scene=elect&step=3');
+  const standsAt = (step: number) =>
+    expect(frame.locator(`[data-phase="standing"][data-step="${step}"]`)).toBeVisible();
+  const answer = 'No, it has to ask for votes.';
+  await expect(frame.getByText('Does that make S1 the leader?')).toBeVisible();
+  await expect(frame.getByRole('link')).toHaveAttribute('href', '/?scene=elect&step=3');
+  const playhead = frame.getByRole('slider', { name: 'Playhead' });
+  await playhead.press('ArrowLeft');
+  await expect(headline(frame)).not.toHaveText(answer);
+  await button(frame, 'Play').click();
+  await expect(headline(frame)).toHaveText(answer);
+  await page.keyboard.press('PageUp');
+  await standsAt(2);
+  await page.keyboard.press('PageDown');
+  await standsAt(3);
+  await playhead.fill('5');
+  await standsAt(5);
+  await kill(frame);
+  await expect(headline(frame)).toContainText('S2');
+  await button(frame, 'Start over').click();
+  await expect(headline(frame)).toHaveText(answer);
+  await expect(frame.locator('.figure')).toBeVisible();
+});
+
+test('a cluster obeys touch and keys, follows the theme, and rests out of sight', async ({
+  page,
+  article,
+}) => {
+  const [frame] = await article.open('&seed=7');
+  await store(frame, 's2').tap();
+  await expect(store(frame, 's2')).toHaveAttribute('data-on', 'down');
+  await expect(headline(frame)).toContainText('S2');
+  await store(frame, 's2').press('Enter');
+  await expect(store(frame, 's2')).not.toHaveAttribute('data-on', 'down');
+  await kill(frame);
+  await button(frame, 'Start over').click();
+  await expect(frame.getByText('Click a store to kill it')).toBeVisible();
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.mouse.move(350, 250);
+  await page.mouse.wheel(0, 1500);
+  await expect.poll(() => isPlaying(frame)).toBe(false);
+  await page.mouse.wheel(0, -1500);
+  await expect.poll(() => isPlaying(frame)).toBe(true);
+});
+
+test('a bad address says what is wrong, in the language and theme that it names', async ({
+  article,
+}) => {
+  const [lesson, ...links] = await article.open(
+    '&scene=elcet&lang=zh&theme=dark',
+    '#m=1.x',
+    '#s=1.x',
+    '&course',
+  );
+  await expect(lesson.getByRole('status')).toContainText(/无法显示.*elcet/);
+  await expect(lesson.locator('html')).toHaveAttribute('data-theme', 'dark');
+  for (const frame of links)
+    await expect(headline(frame)).toHaveText('Loom cannot show this figure.');
+});
+
+test('a crowded picture fits every size without scrolling', async ({ page }) => {
+  await page.goto('/?embed&scene=figure-8&step=5');
+  await expect(page.locator('.figure')).toBeVisible();
+  const overflowing = () =>
+    page
+      .locator('.embed, .embed-words, .figure-scroll')
+      .evaluateAll((all) =>
+        all
+          .filter(
+            (it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1,
+          )
+          .map(({ className }) => String(className)),
+      );
+  for (const [width, height] of [
+    [340, 300],
+    [340, 600],
+    [700, 420],
+    [1200, 300],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(overflowing).toEqual([]);
+  }
+});
