@@ -32,8 +32,7 @@ const PARTS = {
   // The next two parts both need these words, and neither should wait for the other.
   reasons: /\/failure-words\.ts$/,
   judges: /\/soon-code\.ts$/,
-  arrays: /\/d3-array\//,
-  scales: /\/d3-(?:scale|color|interpolate)\//,
+  'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   player: EMBED_NEEDS.embed,
