@@ -221,7 +221,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   await page.goto(fast);
   await openDoor(page, 'teachers');
   const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a rule exercise').click();
+  await button(page, 'Open a lesson from a file').click();
   await (await chooser).setFiles(fileOf('follow.yaml', OWN_RULE));
   await expect(button(page, 'Test my rule')).toBeVisible();
   await page.getByRole('button', { name: 'For teachers' }).click();

@@ -150,12 +150,14 @@ test('a teacher’s exercise opens from a file, and its link works in another br
   await openDoor(page, 'teachers');
   const choose = async (text: string): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
-    await button(page, 'Open a rule exercise').click();
+    await button(page, 'Open a lesson from a file').click();
     const file = { name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) };
     await (await chooser).setFiles(file);
   };
   await choose(OWN_EXERCISE.replace('== term', '== tern'));
   await expect(page.getByText(/could not open own.yaml. Line 7/)).toBeVisible();
+  await choose(OWN_EXERCISE.replace(/^format.*/m, ''));
+  await expect(page.getByText(/could not open own.yaml.*format/)).toBeVisible();
   await choose(OWN_EXERCISE);
   await editor(page).fill('entryTerm == term');
   await expect(picture(page)).toContainText('Your rule says yes.');

@@ -86,7 +86,7 @@ const ROAD: readonly State[] = [
 const TEACHERS: readonly State[] = [
   { name: 'the door', open: load('teachers'), shows: '.door' },
   { ...teachersPage('Handouts'), open: click('Handouts') },
-  ...['Class links', 'Assignments', 'Gradebook'].map(teachersPage),
+  ...['Run sheet', 'Class links', 'Assignments', 'Gradebook'].map(teachersPage),
   { ...teachersPage('Write a lesson'), shows: '.editor', needsDesk: true },
   {
     name: 'a copy of a lesson',

@@ -7,6 +7,8 @@ import { checkTask, judgesOf } from '../grading/judges.ts';
 import { collect } from '../grading/files/collect.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
+import { meetingNamed, PLAN_IDS } from '../lessons/plans.ts';
+import { assignmentOf } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
 import { plural, withStop } from '../projections/state/format.ts';
 import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
@@ -49,10 +51,12 @@ function textOf(file: string, max?: number, decode?: Decode): string {
   return read.text;
 }
 
+const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
+
 /** A pipe can be read only once, so only a file is looked into. */
 export function isAssignment(name: string): boolean {
+  if (!isFile(name)) return meetingNamed(name) !== undefined;
   try {
-    if (!statSync(name).isFile()) return false;
     const text = textOf(name);
     return isClassFile(text) || isAssignmentText(text);
   } catch {
@@ -60,7 +64,15 @@ export function isAssignment(name: string): boolean {
   }
 }
 
+/** It reads a file, or else takes the plan of that name. */
 export function assignmentIn(file: string): Assignment {
+  const meeting = meetingNamed(file);
+  if (meeting !== undefined && !isFile(file)) return assignmentOf(meeting);
+  if (file !== '-' && !existsSync(file))
+    throw new ExitError(
+      2,
+      `Cannot read ${file}: there is no such file or plan. Plans: ${PLAN_IDS}.`,
+    );
   const text = textOf(file, isAssignment(file) ? FILE_BYTES_MAX : SCENE_BYTES_MAX);
   const read = isClassFile(text)
     ? readClassAssignment(text, LIBRARY)
@@ -125,7 +137,7 @@ export async function checkAny(names: readonly string[]): Promise<void> {
 
 export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster FILE] [--names COLUMNS]
 
-  ASSIGNMENT      a YAML file that lists the tasks
+  ASSIGNMENT      a YAML file that lists the tasks, or a plan such as raft-90
   --page ADDRESS  where your students reach Loom; without it, only the link's ending is printed
   --roster FILE   tries the solutions with the seeds of exactly these students
   --names         the roster's columns with the names, as for loom grade
@@ -159,7 +171,7 @@ export async function printLink(args: readonly string[]): Promise<void> {
 
 export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
 
-  ASSIGNMENT  a YAML file that lists the tasks
+  ASSIGNMENT  a YAML file that lists the tasks, or a plan such as raft-90
   --out FILE  the zip to write; without it, the assignment's title names it`;
 
 export async function writeScorm(args: readonly string[]): Promise<void> {

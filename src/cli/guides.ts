@@ -9,6 +9,7 @@ import { invariantParts } from './reference/invariants.ts';
 import { lessonParts } from './reference/lessons.ts';
 import { limitParts } from './reference/limits.ts';
 import type { Parts } from './reference/markup.ts';
+import { planParts } from './reference/plans.ts';
 import { playgroundParts } from './reference/playground.ts';
 import { settingParts } from './reference/settings.ts';
 import { SHAPES_FILE, shapesSource } from './reference/shapes.ts';
@@ -29,6 +30,7 @@ const allParts = async (): Promise<Parts> => ({
   ...playgroundParts(),
   ...invariantParts(),
   ...lessonParts(),
+  ...planParts(),
   ...viewParts(),
   ...subcommandParts(SUBCOMMANDS),
 });

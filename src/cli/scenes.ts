@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { checkExercise, type Check } from '../exercises/check-exercise.ts';
 import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
 import { RETIRED } from '../lessons/challenges/retired.ts';
+import { PLAN_IDS } from '../lessons/plans.ts';
 import { clock } from '../projections/state/format.ts';
 import { checkScene, failuresOf } from '../scenes/check-scene.ts';
 import { examineDraft } from '../scenes/draft-mistakes.ts';
@@ -109,7 +110,11 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
   const source = BUILT_IN.find(({ id }) => id === name);
   if (source !== undefined) return { read: { ok: true, scene: sceneOf(source) }, text: '' };
   const file = readAuthored(name);
-  if (file === null) throw new ExitError(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
+  if (file === null)
+    throw new ExitError(
+      2,
+      `There is no scene or file ${name}. Scenes: ${ids()}. In place of an assignment, you can name a plan: ${PLAN_IDS}.`,
+    );
   return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
 }
 

@@ -113,7 +113,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
 
 loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--return FILE]
 
-  ASSIGNMENT  a YAML file that lists the tasks
+  ASSIGNMENT  a YAML file that lists the tasks, a class file, or a plan such as raft-90
   --roster    the class: one name on each line, or a table. It works for a challenge too
   --out       writes the gradebook, with a row for each student
   --give      says whose one hand-in is, by email address, ID or name. May be given more than once

@@ -200,7 +200,7 @@ const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
 };
 
 /** The label beside an item's title, such as “Stop 2” or “Challenge”. */
-export const placeLabel = ({ stop, kind }: ItemPlace): string =>
+export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): string =>
   stop === null ? KIND_NAMES[kind]() : t('Stop {stop}', { stop });
 
 /** The stops that introduce the things that most pictures would otherwise show. */

@@ -33,6 +33,7 @@ const ClassLinks = later(() => import('../screens/teachers/class-links.tsx'), 'C
 const LessonEditor = later(() => import('../screens/authoring/lesson-editor.tsx'), 'LessonEditor', {
   prefetch: false,
 });
+const RunSheet = later(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
 const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
 const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
 const Gradebook = later(() => import('../screens/gradebook/gradebook.tsx'), 'Gradebook');
@@ -101,6 +102,7 @@ function Help() {
 }
 
 const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
+  'run-sheet': <RunSheet />,
   handouts: <Handouts />,
   links: <ClassLinks />,
   'hand-ins': <Gradebook wantsSingle />,

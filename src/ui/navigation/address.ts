@@ -19,7 +19,9 @@ const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 // Untranslated: these are parameters of the address.
 export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
-  ...'course operators teachers run scene step question say rule answer experiment task'.split(' '),
+  ...'course operators teachers plan run scene step question say rule answer experiment task'.split(
+    ' ',
+  ),
   ...'bench replica bank odds watch tools present trace why what-if help'.split(' '),
 ]);
 
@@ -85,6 +87,8 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
 function teachersScreen(query: URLSearchParams): Route {
   if (query.get('teachers') === 'write') return { screen: 'editor' };
   const page = TEACHERS_PAGES.find((each) => each === query.get('teachers'));
+  if (page === 'run-sheet')
+    return { screen: 'teachers', page, plan: query.get('plan') ?? undefined };
   const hasRuns = page === undefined || page === 'hand-ins' || page === 'gradebook';
   return query.has('run') && hasRuns
     ? { screen: 'run', table: page }
@@ -156,7 +160,7 @@ function written(route: Route): Written {
     case 'operators':
       return { parameters: { [route.screen]: true } };
     case 'teachers':
-      return { parameters: { teachers: route.page ?? true } };
+      return { parameters: { teachers: route.page ?? true, plan: route.plan } };
     case 'editor':
       return { parameters: { teachers: 'write' } };
     case 'run':

@@ -4,6 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { TeachersPage } from './route.ts';
 
 const NAMES: Readonly<Record<TeachersPage, () => string>> = {
+  'run-sheet': () => t('Run sheet'),
   handouts: () => t('Handouts'),
   links: () => t('Class links'),
   'hand-ins': () => t('Gradebook'),

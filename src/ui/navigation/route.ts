@@ -5,6 +5,7 @@ import type { ViewAddress } from '../../projections/views/names.ts';
 
 /** `hand-ins` is the gradebook with single challenges chosen. */
 export const TEACHERS_PAGES = [
+  'run-sheet',
   'handouts',
   'links',
   'hand-ins',
@@ -40,7 +41,12 @@ type Screen =
   /** `fold` is the id of the chapter whose “Go deeper” is open. */
   | { readonly screen: 'course'; readonly fold?: string | undefined }
   | { readonly screen: 'operators' }
-  | { readonly screen: 'teachers'; readonly page?: TeachersPage | undefined }
+  /** `plan` is the id of the plan on the run sheet. */
+  | {
+      readonly screen: 'teachers';
+      readonly page?: TeachersPage | undefined;
+      readonly plan?: string | undefined;
+    }
   | { readonly screen: 'editor' }
   /** `source` is a scene's name, the path of its file, or its `#s=` link. */
   | { readonly screen: 'scene'; readonly source: string; readonly place?: Place | undefined }

@@ -17,9 +17,9 @@ import { openHandIn, openScene } from '../lesson/scene-player.ts';
 import { openExperimentText } from '../open-experiment.ts';
 import { openRecording } from '../open-recording.ts';
 
-export type Opener = (text: string) => Done | Promise<Done>;
+type Opener = (text: string) => Done | Promise<Done>;
 
-export const openExercise: Opener = (text) => {
+const openExercise: Opener = (text) => {
   const kept = keepExercise(text);
   if (kept.ok) navigate({ screen: 'rule', name: kept.exercise.name });
   return kept;
@@ -45,7 +45,7 @@ function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;
   if (isExperimentText(text)) return openExperimentText;
-  if (/format["']?\s*:\s*["'“‘]?loom-rule\//.test(text)) return openExercise;
+  if (/format["']?\s*:\s*["'“‘]?loom-rule\/|^rule:/m.test(text)) return openExercise;
   return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
 }
 

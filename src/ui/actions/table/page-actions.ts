@@ -103,6 +103,8 @@ function doorActions(): Action[] {
     {
       ...door('teachers', t('For teachers'), { screen: 'teachers' }),
       keywords: [
+        t('Workshop plans'),
+        t('Run sheet'),
         t('Open a lesson from a file'),
         t('Open a rule exercise'),
         t('Save what I did'),

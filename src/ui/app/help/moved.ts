@@ -11,6 +11,8 @@ const MOVED: Readonly<Record<string, string>> = {
   'teaching.md#operations': 'lessons.md#operations',
   'teaching.md#true-stories': 'lessons.md#true-stories',
   'teaching.md#challenges': 'lessons.md#challenges',
+  'teaching.md#a-plan-for-90-minutes': 'teaching.md#raft-in-90-minutes',
+  'teaching.md#a-plan-for-six-weeks': 'teaching.md#six-weeks',
   'recovery.md#differences-from-tikv': 'differences.md#unsafe-recovery',
   'slow-disks.md#differences-from-tikv': 'differences.md#slow-disks',
   'views.md#one-region': 'views.md#cluster',

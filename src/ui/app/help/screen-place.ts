@@ -14,6 +14,7 @@ export interface Shown {
 }
 
 const TEACHERS: Readonly<Record<TeachersPage, string>> = {
+  'run-sheet': 'teaching.md#plans',
   handouts: 'teaching.md#hand-out-lessons',
   links: 'teaching.md#hand-out-lessons',
   'hand-ins': 'grading.md#single-challenges',

@@ -7,6 +7,8 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
+import type { Meeting } from '../../../lessons/plans.ts';
+import { assignmentOf } from '../../../lessons/schedule.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
@@ -54,6 +56,10 @@ stored.use.subscribe((contents) => useAssignments.setState(listOf(contents)));
 
 export const assignmentNamed = (id: string): Assignment | undefined =>
   useAssignments.getState().all.find((each) => each.id === id);
+
+/** A plan's assignment, with any changes that the teacher has made. */
+export const usePlanned = (meeting: Meeting): Assignment =>
+  useAssignments(({ all }) => all.find(({ id }) => id === meeting.id)) ?? assignmentOf(meeting);
 
 /** Stores it in place of the one with its id. */
 export function keepAssignment(assignment: Assignment): void {

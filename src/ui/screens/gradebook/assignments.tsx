@@ -3,14 +3,15 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
-import { experimentTask } from '../../../grading/experiment-task.ts';
 import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { LIBRARY } from '../../../lessons/library.ts';
+import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
+import { ITEMS } from '../../../lessons/road.ts';
+import { assignmentOf } from '../../../lessons/schedule.ts';
+import { isOwnTask, taskAt } from '../../../lessons/tasks.ts';
 import { capital, withStop } from '../../../projections/state/format.ts';
 import {
-  builtInTask,
   isPoints,
   keyOf,
   POINTS_MAX,
@@ -29,6 +30,7 @@ import { useOwnExercises } from '../../state/library/own-exercises.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import {
+  assignmentNamed,
   keepAssignment,
   openAssignmentFiles,
   removeAssignment,
@@ -36,8 +38,9 @@ import {
   withExperimentFiles,
 } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
+import { useGradebook } from './gradebook-store.ts';
 import { HandOut } from './hand-out.tsx';
-import { GROUPS } from './marks-table.tsx';
+import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
 const blank = (): Assignment => ({
@@ -56,7 +59,7 @@ const titled = (draft: Assignment): Assignment => ({
 
 export function Assignments() {
   const { all, unreadable } = useAssignments();
-  const [draft, setDraft] = useState(() => all.at(-1) ?? blank());
+  const [draft, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
   const [said, setSaid] = useState('');
   const change = (changes: Partial<Assignment>) => {
     const next = { ...draft, ...changes };
@@ -66,7 +69,7 @@ export function Assignments() {
   const open = async (files: File[]) => {
     const added = await withExperimentFiles(draft.tasks, files);
     if (added !== null) {
-      setSaid(added.ok ? t('Added under Experiments, below.') : added.reason);
+      setSaid(added.ok ? t('Added to your own tasks, below.') : added.reason);
       if (added.ok) change({ tasks: added.tasks });
       return;
     }
@@ -94,21 +97,7 @@ export function Assignments() {
     >
       <section className="desk-sheet" aria-label={t('Tasks')}>
         <div className="teach-line">
-          <select
-            className="input"
-            aria-label={t('Assignment')}
-            value={isStored ? draft.id : ''}
-            onChange={({ target }) =>
-              setDraft(all.find(({ id }) => id === target.value) ?? blank())
-            }
-          >
-            {all.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {inLanguage(title)}
-              </option>
-            ))}
-            <option value="">{t('A new assignment')}</option>
-          </select>
+          <AssignmentMenu chosen={isStored ? draft.id : ''} choose={setDraft} />
           <FileButton className="button" onFiles={(files) => void open(files)}>
             <Icon name="upload" />
             {t('Open a file')}
@@ -132,6 +121,40 @@ export function Assignments() {
         <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
       </section>
     </DeskPage>
+  );
+}
+
+function AssignmentMenu({ chosen, choose }: { chosen: string; choose: (to: Assignment) => void }) {
+  const { all } = useAssignments();
+  const open = (id: string): void => {
+    const meeting = meetingNamed(id);
+    const stored = assignmentNamed(id);
+    if (stored !== undefined || meeting === undefined) return choose(stored ?? blank());
+    const planned = assignmentOf(meeting);
+    keepAssignment(planned);
+    return choose(planned);
+  };
+  return (
+    <select
+      className="input"
+      aria-label={t('Assignment')}
+      value={chosen}
+      onChange={({ target }) => open(target.value)}
+    >
+      {all.map(({ id, title }) => (
+        <option key={id} value={id}>
+          {inLanguage(title)}
+        </option>
+      ))}
+      <option value="">{t('A new assignment')}</option>
+      <optgroup label={t('Workshop plans')}>
+        {MEETINGS.filter(({ id }) => assignmentNamed(id) === undefined).map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title()}
+          </option>
+        ))}
+      </optgroup>
+    </select>
   );
 }
 
@@ -198,9 +221,7 @@ function useFindings(draft: Assignment): Findings {
 }
 
 const needsCheck = (task: Task): boolean =>
-  task.kind === 'rule'
-    ? task.own !== null
-    : task.isOwn || (task.kind === 'challenge' && task.seed === 'name');
+  isOwnTask(task) || (task.kind === 'challenge' && task.seed === 'name');
 
 function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
   const checked = assignment.tasks.filter(needsCheck);
@@ -222,32 +243,35 @@ interface PickerProps {
   readonly change: (tasks: readonly Task[]) => void;
 }
 
-function Picker({ tasks, findings, change }: PickerProps) {
+/** Every task that the list offers, the teacher's own first. Each of `known` replaces the one with its key. */
+function useOffered(known: readonly Task[]): Task[] {
   const own = useOwnScenes(({ scenes }) => scenes);
   const exercises = useOwnExercises();
   const rules = useMemo(
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],
   );
-  // A task from a file is stored only in its assignment, so it stays in the list to be checked again.
-  const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const offered: Task[] = [
     ...own
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
       .map((scene) => sceneTask(scene, true)),
-    ...LIBRARY.sceneIds
-      .flatMap((id) => LIBRARY.revisions(id).slice(-1))
-      .map((scene) => builtInTask(scene, LIBRARY))
-      .map((task) => ('needsFixedSeed' in task ? { ...task, seed: 'fixed' as const } : task)),
     ...rules,
-    ...LIBRARY.rules,
-    ...LIBRARY.experimentIds
-      .flatMap((id) => LIBRARY.experiment(id) ?? [])
-      .map((experiment) => experimentTask(experiment, false))
-      .flatMap((read) => (read.ok ? [read.task] : [])),
-    ...unchecked,
+    ...ITEMS.flatMap((place) => taskAt(place) ?? []),
+    ...known,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
-  const choices = [...new Map([...offered, ...tasks].map((task) => [keyOf(task), task])).values()];
+  return [...new Map(offered.map((task) => [keyOf(task), task])).values()].toSorted(
+    (a, b) => Number(isOwnTask(b)) - Number(isOwnTask(a)),
+  );
+}
+
+function Picker({ tasks, findings, change }: PickerProps) {
+  // A task from a file is stored only in its assignment, so it stays in the list to be checked again.
+  const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
+  const [filter, setFilter] = useState('');
+  const [onlyChecked, setOnlyChecked] = useState(false);
+  const shown = useOffered([...unchecked, ...tasks]).filter(
+    (task) => isFoundBy(filter, task) && (!onlyChecked || tasks.includes(task)),
+  );
   const put = (task: Task, next: Task | null) =>
     change(
       tasks.includes(task)
@@ -260,13 +284,33 @@ function Picker({ tasks, findings, change }: PickerProps) {
   };
   return (
     <div className="picker">
-      {Object.entries(GROUPS).map(([kind, title]) => (
-        <fieldset key={kind}>
-          <legend>{title()}</legend>
-          {choices
-            .filter((task) => task.kind === kind)
+      <div className="teach-line picker-bar">
+        <input
+          className="input"
+          type="search"
+          aria-label={t('Filter the tasks')}
+          placeholder={t('Filter, such as “split” or “drill”')}
+          value={filter}
+          onChange={({ target }) => setFilter(target.value)}
+        />
+        <label>
+          <input
+            type="checkbox"
+            checked={onlyChecked}
+            onChange={({ target }) => setOnlyChecked(target.checked)}
+          />
+          {t('Only checked tasks')}
+        </label>
+        <strong aria-live="polite">{totalWords(tasks)}</strong>
+      </div>
+      {shown.length === 0 && <p>{t('No task matches this filter.')}</p>}
+      {[...new Set(shown.map(chapterOf))].map((chapter) => (
+        <fieldset key={chapter}>
+          <legend>{chapter}</legend>
+          {shown
+            .filter((task) => chapterOf(task) === chapter)
             .map((task) => (
-              <div key={task.id}>
+              <div key={keyOf(task)}>
                 <label>
                   <input
                     type="checkbox"
@@ -274,20 +318,23 @@ function Picker({ tasks, findings, change }: PickerProps) {
                     disabled={!tasks.includes(task) && tasks.length >= TASKS_MAX}
                     onChange={() => toggle(task)}
                   />
-                  {taskTitle(task)}
+                  <span>
+                    {taskTitle(task)}{' '}
+                    <small>
+                      {taskNote(task)} · <code>{task.id}</code>
+                    </small>
+                  </span>
                 </label>
                 {tasks.includes(task) && (
                   <Choices task={task} found={findings(task)} put={(next) => put(task, next)} />
                 )}
               </div>
             ))}
-          {kind === 'experiment' && (
-            <p className="desk-note picker-note">
-              {t('To add an experiment of your own, choose “Open a file” above.')}
-            </p>
-          )}
         </fieldset>
       ))}
+      <p className="desk-note">
+        {t('To add an experiment of your own, choose “Open a file” above.')}
+      </p>
     </div>
   );
 }

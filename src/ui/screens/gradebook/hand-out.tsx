@@ -2,10 +2,11 @@
 
 import { useState, type ReactNode } from 'react';
 import { writeAssignmentLink } from '../../../grading/assignment-link.ts';
-import { fileNameOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { fileNameOf, type Assignment } from '../../../grading/assignment.ts';
 import { classContent } from '../../../grading/class-file.ts';
 import { scormPackage } from '../../../grading/scorm.ts';
 import { paragraph, t } from '../../../language/translate.ts';
+import { isOwnTask } from '../../../lessons/tasks.ts';
 import { packingFailure } from '../../actions/save-for-class.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
@@ -23,19 +24,17 @@ interface Props {
   readonly assignment: Assignment;
 }
 
-const isOwn = (task: Task): boolean => (task.kind === 'rule' ? task.own !== null : task.isOwn);
-
 const secrecyWords = ({ tasks }: Assignment): string =>
   paragraph([
-    tasks.every(isOwn)
+    tasks.every(isOwnTask)
       ? null
       : t(
           'Students can look up the answers to built-in tasks in any copy of Loom. For an exam, write your own.',
         ),
-    tasks.some(isOwn)
+    tasks.some(isOwnTask)
       ? t('The file and the link leave out the solutions of your own tasks.')
       : null,
-    tasks.some((task) => task.kind === 'rule' && isOwn(task))
+    tasks.some((task) => task.kind === 'rule' && isOwnTask(task))
       ? t('A determined student can work out your own exercise’s rule from the file or the link.')
       : null,
   ]);

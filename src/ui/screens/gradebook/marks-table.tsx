@@ -21,7 +21,7 @@ import { sentence } from '../../components/sentence.tsx';
 import { useBusy } from './gradebook-store.ts';
 import { openCell, show } from './open-cell.ts';
 
-export const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
+const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
   challenge: () => t('Challenges'),
   rule: () => t('Rules'),
   experiment: () => t('Experiments'),

@@ -1,7 +1,9 @@
-// The teachers' door: their pages, the ways to make a lesson, and the lessons that this browser keeps.
+// The teachers' door: the plans, their pages, the ways to make a lesson, and the lessons that this browser keeps.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
+import { PLANS } from '../../../lessons/plans.ts';
+import { Button } from '../../components/button.tsx';
 import type { IconName } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
@@ -11,6 +13,7 @@ import { DoorPage } from '../course/road-frame.tsx';
 import { ActionRow, Rows } from '../course/rows.tsx';
 import { MakeLessons } from './make-lessons.tsx';
 import { OwnLessons, type Said } from './own-lessons.tsx';
+import { PlanCard } from './plan-card.tsx';
 import { SaveForClass } from './save-for-class.tsx';
 import type { Say } from './stored-rows.tsx';
 
@@ -45,6 +48,18 @@ export function ForTeachers() {
       title={t('For teachers')}
       about={t('Your students need only a browser. There is nothing to install, and no account.')}
     >
+      <div className="road-sheet">
+        {PLANS.map((plan) => (
+          <PlanCard key={plan.id} plan={plan}>
+            <Button
+              icon="print"
+              onClick={() => navigate({ screen: 'teachers', page: 'run-sheet', plan: plan.id })}
+            >
+              {teachersPageName('run-sheet')}
+            </Button>
+          </PlanCard>
+        ))}
+      </div>
       <SaveForClass />
       <div className="road-sheet">
         <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>

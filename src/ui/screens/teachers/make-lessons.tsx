@@ -14,7 +14,7 @@ import { ActionRow, Rows } from '../course/rows.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
 import { openEditor } from '../authoring/editor-store.ts';
 import type { Say } from './stored-rows.tsx';
-import { openExercise, openLesson, type Opener } from '../../actions/files/open-file.ts';
+import { openLesson } from '../../actions/files/open-file.ts';
 
 interface Props {
   readonly say: Say;
@@ -29,10 +29,10 @@ export function MakeLessons({ say, forget }: Props) {
   const [isCopying, setCopying] = useState(false);
   const refuse = (name: string, reason: string): void =>
     say(t('Loom could not open {name}. {reason}', { name, reason }));
-  const openFile = async (endings: string, open: Opener) => {
-    const file = await askForFile(endings, refuse);
+  const openFile = async () => {
+    const file = await askForFile('.yaml,.yml,.json,.txt', refuse);
     if (file === null) return;
-    const opened = await open(file.text);
+    const opened = await openLesson(file.text);
     if (!opened.ok) refuse(file.name, opened.reason);
   };
   return (
@@ -57,14 +57,8 @@ export function MakeLessons({ say, forget }: Props) {
       <ActionRow
         icon="upload"
         title={t('Open a lesson from a file')}
-        about={t('It can also be a challenge, an experiment or a hand-in')}
-        onClick={() => void openFile('.yaml,.yml,.json,.txt', openLesson)}
-      />
-      <ActionRow
-        icon="upload"
-        title={t('Open a rule exercise')}
-        about={t('Students write one line, and Loom tests it')}
-        onClick={() => void openFile('.yaml,.yml,.json', openExercise)}
+        about={t('It can also be a challenge, a rule exercise, an experiment or a hand-in')}
+        onClick={() => void openFile()}
       />
       <ActionRow
         icon="download"

@@ -1,4 +1,4 @@
-// The shortest way to a class: all of Loom as one file, with the teacher's own lessons if there are any.
+// Saves all of Loom as one file, with the teacher's own lessons if there are any.
 
 import { useState, type ReactNode } from 'react';
 import { classContent } from '../../../grading/class-file.ts';
@@ -7,7 +7,6 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { Window } from '../../components/window.tsx';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 
@@ -21,16 +20,11 @@ export function SaveForClass(): ReactNode {
   };
   return (
     <div className="teachers-save">
-      <button
-        type="button"
-        className="big-button big-primary"
-        onClick={() => (own.length === 0 ? saveWith([]) : setChoosing(true))}
-      >
-        <Icon name="download" />
-        <strong>{t('Save for my class')}</strong>
-      </button>
+      <Button icon="download" onClick={() => (own.length === 0 ? saveWith([]) : setChoosing(true))}>
+        {t('Save for my class')}
+      </Button>
       <p role="status">
-        {said || t('One file with all of Loom, to mail or post. For homework, use Assignments.')}
+        {said || t('One file with all of Loom and no assignment, to mail or post.')}
       </p>
       <Window
         className="dialog-narrow"

@@ -1,0 +1,33 @@
+// The plans on the command line. The page hands them out without trying their seeds, so these tests do.
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
+import { MEETINGS } from '../lessons/plans.ts';
+import { assignmentWith } from '../testing/fixtures/class.ts';
+import { assignmentIn, checkTasks } from './course.ts';
+import { sceneNamed } from './scenes.ts';
+
+test.each(MEETINGS)('$id is ready for a class', { timeout: 180_000 }, async ({ id }) => {
+  await expect(checkTasks(assignmentIn(id), [])).resolves.toBeUndefined();
+});
+
+test('a file wins over a plan of the same name, and a folder does not', () => {
+  const before = process.cwd();
+  const folder = mkdtempSync(join(tmpdir(), 'loom-plans-'));
+  process.chdir(folder);
+  onTestFinished(() => {
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  });
+  writeFileSync('raft-90', writeAssignmentText(assignmentWith([{ rule: 'vote' }])));
+  mkdirSync('tikv-90');
+  expect(assignmentIn('raft-90').tasks).toHaveLength(1);
+  expect(assignmentIn('tikv-90').id).toBe('tikv-90');
+});
+
+test.each([assignmentIn, sceneNamed])('an unknown name gets the list of plans', (read) => {
+  expect(() => read('six-weeks')).toThrow('raft-90, tikv-90, six-weeks-1');
+});

@@ -1,0 +1,41 @@
+// The built-in items that can be graded, as tasks, and how long any task takes.
+
+import { builtInTask, questionCount, type Task } from '../grading/assignment.ts';
+import { experimentTask } from '../grading/experiment-task.ts';
+import { LIBRARY } from './library.ts';
+import { familyOf, placeOf, type ItemPlace } from './road.ts';
+
+/** It returns null for an item that has nothing to grade. */
+export function taskAt(place: ItemPlace): Task | null {
+  switch (familyOf(place)) {
+    case 'rule':
+      return LIBRARY.rules.find(({ id }) => id === place.id) ?? null;
+    case 'experiment': {
+      const experiment = LIBRARY.experiment(place.id);
+      const read = experiment && experimentTask(experiment, false);
+      return read?.ok ? read.task : null;
+    }
+    case 'scene': {
+      const scene = LIBRARY.revisions(place.id).at(-1);
+      if (scene === undefined) return null;
+      const task = builtInTask(scene, LIBRARY);
+      if (task.kind === 'lesson') return questionCount(scene) > 0 ? task : null;
+      return task.needsFixedSeed ? { ...task, seed: 'fixed' } : task;
+    }
+  }
+}
+
+export const isOwnTask = (task: Task): boolean =>
+  task.kind === 'rule' ? task.own !== null : task.isOwn;
+
+export const placeOfTask = (task: Task): ItemPlace | null =>
+  isOwnTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
+
+/** Only a scene can give its own estimate, so any other task gets that of its kind. */
+const USUAL_MINUTES = { lesson: 5, experiment: 5, challenge: 10, rule: 10 } as const;
+
+export const taskMinutes = (task: Task): number =>
+  ('scene' in task ? task.scene.minutes : null) ?? USUAL_MINUTES[task.kind];
+
+export const totalMinutes = (tasks: readonly Task[]): number =>
+  tasks.reduce((sum, task) => sum + taskMinutes(task), 0);

@@ -1,0 +1,74 @@
+// A ready-made plan, with the ways to hand out and edit its assignment.
+
+import { useState, type ReactNode } from 'react';
+import { must } from '../../../base/assert.ts';
+import { assignmentData, fileNameOf, type Assignment } from '../../../grading/assignment.ts';
+import { classContent } from '../../../grading/class-file.ts';
+import { t } from '../../../language/translate.ts';
+import type { Plan } from '../../../lessons/plans.ts';
+import { assignmentOf } from '../../../lessons/schedule.ts';
+import { Button } from '../../components/button.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { useClassFile } from '../../panels/share/use-class-file.ts';
+import { keepAssignment, usePlanned } from '../gradebook/assignments-store.ts';
+import { chooseAssignment } from '../gradebook/gradebook-store.ts';
+import { totalWords } from '../gradebook/task-words.ts';
+
+const tasksText = (assignment: Assignment): string =>
+  JSON.stringify(assignmentData(assignment).tasks);
+
+/** `children` is the button for the run sheet. */
+export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }): ReactNode {
+  const [index, setIndex] = useState(0);
+  const { said, save } = useClassFile();
+  const meeting = must(plan.meetings[index], 'a meeting');
+  const assignment = usePlanned(meeting);
+  // Only the plan's own tasks are known to be ready for a class. Assignments checks any others first.
+  const isChanged = tasksText(assignment) !== tasksText(assignmentOf(meeting));
+  const adopt = (): void => {
+    keepAssignment(assignment);
+    chooseAssignment(assignment.id);
+  };
+  const handOut = (): void => {
+    adopt();
+    save(classContent(assignment, []), fileNameOf(assignment));
+  };
+  const edit = (): void => {
+    adopt();
+    navigate({ screen: 'teachers', page: 'assignments' });
+  };
+  return (
+    <div className="plan-card" role="group" aria-label={plan.title()}>
+      <h2>{plan.title()}</h2>
+      <p>{plan.about()}</p>
+      <div className="teach-line">
+        <Button look="primary" icon="download" disabled={isChanged} onClick={handOut}>
+          {t('Save the class file')}
+        </Button>
+        {plan.meetings.length > 1 && (
+          <select
+            className="input"
+            aria-label={t('Week')}
+            onChange={({ target }) => setIndex(target.selectedIndex)}
+          >
+            {plan.meetings.map(({ id, title }) => (
+              <option key={id}>{title()}</option>
+            ))}
+          </select>
+        )}
+      </div>
+      <div className="teach-line">
+        {children}
+        <Button icon="list" onClick={edit}>
+          {t('Edit the assignment')}
+        </Button>
+      </div>
+      <p aria-live="polite">
+        <span>{t('For students: {total}', { total: totalWords(assignment.tasks) })}</span>
+        {isChanged
+          ? t('You changed the tasks, so save the file under “Edit the assignment”.')
+          : said}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,124 @@
+// A plan's run sheet, to print or to present from: what happens at which minute, and what the class should learn.
+
+import type { ReactNode } from 'react';
+import { assignmentTitle, keyOf, type Task } from '../../../grading/assignment.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { inLanguage, type Text } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { PLANS, type Meeting } from '../../../lessons/plans.ts';
+import { BLOCK_NAMES, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
+import { totalMinutes } from '../../../lessons/tasks.ts';
+import { sayerOf } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { navigate, useRoute } from '../../navigation/navigate.ts';
+import { teachersPageName } from '../../navigation/page-names.ts';
+import { printPage } from '../../platform/embedding.ts';
+import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
+import { usePlanned } from '../gradebook/assignments-store.ts';
+import { taskNote } from '../gradebook/task-words.ts';
+import { ForTeachers } from './for-teachers.tsx';
+import { PlanCard } from './plan-card.tsx';
+
+export function RunSheet(): ReactNode {
+  const named = useRoute((route) => route.screen === 'teachers' && route.plan);
+  const plan = PLANS.find(({ id }) => id === named);
+  // An address that names no plan leads to the list of them.
+  if (plan === undefined) return <ForTeachers />;
+  return (
+    <DeskPage
+      bar={<TeachBar page="run-sheet" />}
+      label={t('The assignment')}
+      words={
+        <>
+          <PlanCard plan={plan}>
+            <Button icon="print" onClick={printPage}>
+              {t('Print')}
+            </Button>
+          </PlanCard>
+          <p className="desk-note">{t('To present a lesson, click its underlined title.')}</p>
+        </>
+      }
+    >
+      <div
+        className="desk-sheet handouts"
+        tabIndex={0}
+        role="group"
+        aria-label={teachersPageName('run-sheet')}
+      >
+        <article className="paper run-sheet">
+          {plan.meetings.map((meeting) => (
+            <Schedule key={meeting.id} meeting={meeting} />
+          ))}
+          <footer>
+            {t('All minutes are estimates. Keep this sheet to yourself: it has answers and hints.')}
+          </footer>
+        </article>
+      </div>
+    </DeskPage>
+  );
+}
+
+function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
+  const assignment = usePlanned(meeting);
+  return (
+    <section>
+      <h1>{assignmentTitle(assignment)}</h1>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('Minutes')}</th>
+            <th scope="col">{t('What to do')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {scheduleOf(meeting, assignment).map((slot) => (
+            <SlotRow key={slot.from} slot={slot} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+const SlotRow = ({ slot: { kind, from, to, tasks, talk } }: { slot: Slot }): ReactNode => (
+  <tr>
+    <th scope="row">
+      <b>{kind === 'homework' ? totalMinutes(tasks) : `${from}–${to}`}</b> {BLOCK_NAMES[kind]()}
+    </th>
+    <td>
+      {tasks.map((task) => (
+        <p key={keyOf(task)}>
+          <b>{kind === 'present' ? <PresentLink task={task} /> : taskTitle(task)}</b>
+          <small>{taskNote(task)}</small>
+          <span>{teachersNotes(task)}</span>
+        </p>
+      ))}
+      {talk && (
+        <p>
+          <i>{talk.words?.()}</i>
+          <small>{t('{minutes} min', { minutes: talk.minutes })}</small>
+        </p>
+      )}
+    </td>
+  </tr>
+);
+
+const PresentLink = ({ task }: { task: Task }): ReactNode => (
+  <button
+    type="button"
+    onClick={() => navigate({ screen: 'scene', source: task.id, present: true })}
+  >
+    {taskTitle(task)}
+  </button>
+);
+
+/** These are a challenge's hints, or the rules that a lesson's questions teach. */
+function teachersNotes(task: Task): string {
+  if (!('scene' in task)) return '';
+  const { challenge, script } = task.scene;
+  const texts: readonly Text[] =
+    challenge?.hints ?? script.flatMap<Text>(({ ask }) => ask?.rule ?? []);
+  // A text with a placeholder makes sense only in a run.
+  const plain = texts.filter((text) => !inLanguage(text).includes('{{'));
+  return paragraph(plain.map(sayerOf(task.scene)));
+}
