@@ -201,7 +201,7 @@ script:
   await page.keyboard.insertText(
     lesson.replace('seed', 'sead').replace('One', 'Look: one').replace('answer: s1', 'answer: s2'),
   );
-  await expect(messages).toHaveText([/`seed`/, /in quotes/, /option: s1, none/]);
+  await expect(messages).toHaveText([/`seed`/, /in quotes/, /^answer: .*s1, none/]);
   await expect(page.getByText('3 mistakes, from line 4 on.')).toBeVisible();
   await editor.press('Control+a');
   await page.keyboard.insertText(lesson);

@@ -103,8 +103,9 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
 
 interface Found {
   readonly offset: number;
+  /** It names its field, because a line may have several, or lack the one that is meant. */
   readonly message: string;
-  /** The message with the path of its field. */
+  /** The message with the field's whole path. */
   readonly words: string;
 }
 
@@ -143,7 +144,12 @@ export class DraftFields {
       reviver: (_, value) =>
         typeof value === 'string' && value.startsWith(UNNAMED) ? null : value,
     });
-    this.found.push({ offset, message, words: problemWords(problem, data) });
+    const field = path.filter((each) => typeof each === 'string').slice(-1);
+    this.found.push({
+      offset,
+      message: problemWords({ path: field, message }, null),
+      words: problemWords(problem, data),
+    });
   }
 
   /** The steps that play as their author meant them, without the questions that have lost a part. */
