@@ -90,12 +90,12 @@ export const twoBecomeOne = defineScene({
             text: 'It accepts it as usual',
             why: 'The target takes over the source’s log only up to one entry, PrepareMerge. A later write could be lost, so the source [freezes](mark:freeze) there and [rejects](mark:rejection) it.',
           },
+          { id: 'rejects', text: 'It rejects it' },
           {
             id: 'forwards',
             text: 'It hands it to Region 1009',
             why: 'The keys do not belong to Region 1009 yet, and the merge can still be rolled back. The [frozen](mark:freeze) source [rejects](mark:rejection) the write, and the client tries again.',
           },
-          { id: 'rejects', text: 'It rejects it' },
         ],
         answer: "seen('raftstore/request-refused', e => e.region == 1005) ? 'rejects' : 'takes'",
         rule: 'The source of a merge is frozen from PrepareMerge on.',

@@ -43,7 +43,6 @@ export const txnSameKey = defineScene({
       ask: {
         question: 'Now c2 commits its 70, too. What happens?',
         options: [
-          { id: 'refused', text: 'c2 is rejected', note: 'ann changed since it read' },
           {
             id: 'lost',
             text: 'ann has 70',
@@ -65,6 +64,7 @@ export const txnSameKey = defineScene({
               ],
             },
           },
+          { id: 'refused', text: 'c2 is rejected', note: 'ann changed since it read' },
         ],
         answer: "txn('B').phase == 'done' ? 'lost' : 'refused'",
         rule: 'A transaction fails if a key that it writes has changed since it began.',

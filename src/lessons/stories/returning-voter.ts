@@ -91,6 +91,7 @@ export const returningVoter: TrueStory = {
         ask: {
           question: 'Where did S1’s second vote come from?',
           options: [
+            { id: 'ghost', text: 'From the voter that was removed' },
             {
               id: 'learner',
               text: 'From the learner on S3',
@@ -101,7 +102,6 @@ export const returningVoter: TrueStory = {
               text: 'S1 needed no second vote',
               why: 'S1 still counts three voters, so it needs two votes. It asked S3 for the old voter, and [S3](store:s3) created that replica again.',
             },
-            { id: 'ghost', text: 'From the voter that was removed' },
           ],
           answer: "peer('s3').peer == $voter && peer('s3').vote == 's1' ? 'ghost' : 'learner'",
           rule: 'A replica that was removed must never come back: it has forgotten its log and its votes.',
