@@ -65,7 +65,7 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   expect([take.pictures, demo.captions]).toEqual([[], []]);
   await expect(demo.wait('soon')).rejects.toThrow("such as '1.5s'");
   await expect(demo.point('store:s9')).rejects.toThrow('There is no node s9');
-  await expect(demo.point('key:nobody')).rejects.toThrow('is not in the picture');
+  await expect(demo.point('txn:Z')).rejects.toThrow('is not in the picture');
 
   await demo.point("store:{leader('r1')}");
   await expect(demo.loom.locator('[data-highlight]')).toHaveAttribute(
