@@ -54,6 +54,7 @@ const WhyPanel = later(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel
 const TimeControls = later(() => import('../../panels/timeline/time-controls.tsx'), 'TimeControls');
 
 const ProgramPicture = soon(() => import('../lesson/scene-picture.tsx'), 'ProgramPicture');
+const SceneMarks = soon(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
 const ScenePicture = soon(() => import('../lesson/scene-picture.tsx'), 'ScenePicture');
 
 export function LearnScreen() {
@@ -247,15 +248,19 @@ function PlainPicture() {
   const leastTiles = useStageModel(leastTilesOf);
   const marksNews = useStageModel(hasWritten);
   const cast = useStageModel(castOf);
+  const isPointedAt = useScene(({ pointed }) => pointed.length > 0);
   return (
-    <FittedPicture
-      region={useManyRegions() ? null : region}
-      detail="plain"
-      leastTiles={leastTiles}
-      marksNews={marksNews}
-      cast={phone && cast === 'all' ? 'clients' : cast}
-      hasSentence={!phone && cast === 'stores'}
-    />
+    <>
+      <Loading failed={leaveOut}>{isPointedAt && <SceneMarks />}</Loading>
+      <FittedPicture
+        region={useManyRegions() ? null : region}
+        detail="plain"
+        leastTiles={leastTiles}
+        marksNews={marksNews}
+        cast={phone && cast === 'all' ? 'clients' : cast}
+        hasSentence={!phone && cast === 'stores'}
+      />
+    </>
   );
 }
 
