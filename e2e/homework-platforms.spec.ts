@@ -372,7 +372,7 @@ test('an unsolved attempt is handed in, and an author who opens the class link k
 
 test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
   const made = writeAssignmentLink(assignmentWith([{ challenge: 'two-leaders' }]));
-  const iframe = examplesOf('hosting.md').find(({ language }) => language === 'html')?.code ?? '';
+  const iframe = examplesOf('hosting.md').find(({ code }) => code.includes('sandbox'))?.code ?? '';
   const link = `${baseURL}/?storage=memory${made.ok ? made.fragment : ''}`;
   const body = iframe.replace(/src="[^"]*"/, `src="${link}"`);
   await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }));

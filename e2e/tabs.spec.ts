@@ -80,7 +80,7 @@ test('the manual’s iframe plays its lesson from another origin, twice on one p
   page,
   baseURL,
 }) => {
-  const iframe = examplesOf('hosting.md').find(({ language }) => language === 'html')?.code ?? '';
+  const iframe = examplesOf('hosting.md').find(({ code }) => code.includes('sandbox'))?.code ?? '';
   const body = iframe.replace('https://example.org/loom', `${baseURL}`).repeat(2);
   const course = createServer((_, response) =>
     response.setHeader('content-type', 'text/html').end(body),

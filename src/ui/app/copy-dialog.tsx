@@ -1,4 +1,4 @@
-// Shows a text that could not be copied, selected, or a link with its advice.
+// Shows a text that could not be copied, selected, or a link or its embed code with advice.
 
 import { useEffect, useRef, useState } from 'react';
 import { paragraph, t } from '../../language/translate.ts';
@@ -8,7 +8,7 @@ import { isEmbedded } from '../navigation/navigate.ts';
 import { useCopyDialog, writeClipboard, type Copy } from '../platform/copy.ts';
 import { needs } from '../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../platform/public-address.ts';
-import { LinkAdvice } from '../panels/share/link-advice.tsx';
+import { EmbedAdvice, LinkAdvice } from '../panels/share/link-advice.tsx';
 
 const close = () => useCopyDialog.setState({ shown: null });
 
@@ -19,12 +19,12 @@ export function CopyDialog() {
   return (
     <Window
       className="dialog-narrow"
-      title={isFileOnly ? t('Share it as a file') : (shown?.title ?? '')}
+      title={isFileOnly && !shown.link?.toCode ? t('Share it as a file') : (shown?.title ?? '')}
       closes={t('Close')}
       open={shown !== null}
       onClose={close}
     >
-      {shown !== null && <Content {...shown} isFileOnly={isFileOnly} />}
+      {shown !== null && <Content key={shown.title} {...shown} isFileOnly={isFileOnly} />}
     </Window>
   );
 }
@@ -42,7 +42,9 @@ interface ContentProps extends Copy {
 }
 
 function Content({ text: given, about, link, copied, isFileOnly }: ContentProps) {
-  const text = link === undefined ? given : addressOf(given.replace(/^[^?#]*/, ''));
+  const plain = link === undefined ? given : addressOf(given.replace(/^[^?#]*/, ''));
+  const text = link?.toCode?.(plain) ?? plain;
+  const isCode = link?.toCode !== undefined;
   const field = useRef<HTMLTextAreaElement>(null);
   const [onClipboard, setOnClipboard] = useState(copied ? given : null);
   useEffect(() => field.current?.select(), []);
@@ -50,23 +52,23 @@ function Content({ text: given, about, link, copied, isFileOnly }: ContentProps)
     field.current?.focus();
     field.current?.select();
     // The older command copies a selection even where there is no Clipboard API.
-    if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(text);
+    if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(plain);
   };
   const notCopied =
-    onClipboard === null && text === given
+    onClipboard === null && plain === given
       ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
-      : t('The address has changed, so copy the link again.');
+      : t('The address has changed, so copy this again.');
   // The advice keeps its place while an address is typed into it, so that its field keeps the focus.
   return (
     <>
       {!isFileOnly && (
         <>
           <p className="dialog-text" role="status">
-            {paragraph([about ?? null, onClipboard === text ? t('It is copied.') : notCopied])}
+            {paragraph([about ?? null, onClipboard === plain ? t('It is copied.') : notCopied])}
           </p>
           <textarea
             className="input share-address"
-            aria-label={link === undefined ? t('The text') : t('The link')}
+            aria-label={link === undefined || isCode ? t('The text') : t('The link')}
             readOnly
             rows={5}
             value={text}
@@ -74,12 +76,15 @@ function Content({ text: given, about, link, copied, isFileOnly }: ContentProps)
           />
         </>
       )}
-      {link !== undefined && <LinkAdvice link={text} save={link.save} />}
-      {!isFileOnly && (
+      {isCode ? <EmbedAdvice /> : link && <LinkAdvice link={text} save={link.save} />}
+      {(!isFileOnly || link?.embed) && (
         <div className="dialog-actions">
-          <Button look="primary" onClick={() => void copySelection()}>
-            {t('Copy')}
-          </Button>
+          {link?.embed && <Button onClick={link.embed}>{t('Copy embed code')}</Button>}
+          {!isFileOnly && (
+            <Button look="primary" onClick={() => void copySelection()}>
+              {t('Copy')}
+            </Button>
+          )}
         </div>
       )}
     </>

@@ -1,7 +1,15 @@
 // The one dispatcher for keys that act on the whole page. A key goes to the open scopes in order, until one takes it.
 
 /** These scopes get a key before the element that has the focus, and a key that they take never reaches it. */
-const BEFORE_FOCUS = ['palette', 'talk', 'answers', 'lesson', 'first-screen', 'picture'] as const;
+const BEFORE_FOCUS = [
+  'palette',
+  'deck',
+  'talk',
+  'answers',
+  'lesson',
+  'first-screen',
+  'picture',
+] as const;
 /** These scopes get what the element with the focus has let pass. */
 const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
 

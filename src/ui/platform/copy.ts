@@ -6,14 +6,25 @@ import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost, linksLeadNowhere } from './public-address.ts';
 
+interface Link {
+  /** Saves the same content as a file. */
+  readonly save?: (() => void) | undefined;
+  /** Copies the embed code for the same content. */
+  readonly embed?: () => void;
+  /** Why the link may not last. */
+  readonly warning?: string | null;
+  /** Makes the embed code that is copied in place of the link. */
+  readonly toCode?: (link: string) => string;
+}
+
 export interface Copy {
   readonly text: string;
   /** The dialog's title. */
   readonly title: string;
   /** The dialog's first sentence. */
   readonly about?: string;
-  /** Set if the text is a link to Loom. `save` saves the same content as a file. `warning` says why it may not last. */
-  readonly link?: { readonly save?: (() => void) | undefined; readonly warning?: string | null };
+  /** Set if the text is a link to Loom. */
+  readonly link?: Link;
   /**
    * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
    * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
@@ -59,7 +70,7 @@ export async function copy(what: Copy): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
   closeNotice('copy');
   const isUseless = link !== undefined && linksLeadNowhere();
-  const copied = !isUseless && (await writeClipboard(text));
+  const copied = !isUseless && (await writeClipboard(link?.toCode?.(text) ?? text));
   const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
   if (!copied || feedback === 'dialog') {
     openDialog();
@@ -71,6 +82,7 @@ export async function copy(what: Copy): Promise<boolean> {
   const buttons: NoticeButton[] = [
     ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
     ...(frail === '' || !link?.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
+    ...(link?.embed ? [{ label: t('Copy embed code'), run: link.embed }] : []),
   ];
   const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, frail]);
   const brief = local === null && frail === '';

@@ -1,4 +1,5 @@
-// Copies a link to the open lesson, or to the moment on the screen. A history that is too long for a link is offered as a file.
+// Copies a link or the embed code for the open lesson, or for the moment on the screen. A history that is too long for a link is
+// offered as a file.
 
 import { create } from 'zustand';
 import { forClass } from '../../../scenes/for-students.ts';
@@ -13,9 +14,11 @@ import { saveScene } from './scene-file.ts';
 import { placeNow } from '../../state/lesson/scene-places.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { copy } from '../../platform/copy.ts';
+import { copyEmbedCode } from '../../platform/embed-code.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { showStatus } from '../../state/selection/viewer-store.ts';
 import { t } from '../../../language/translate.ts';
-import { noticesNow, updateNotice } from '../../platform/notices.ts';
+import { noticesNow, showNotice, updateNotice } from '../../platform/notices.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
 export interface TooLongProps {
@@ -27,12 +30,20 @@ export const useTooLong = create<{ tooLong: TooLongProps | null }>()(() => ({ to
 
 export const RECORDING_FILE = 'moment.loom.json';
 
+export const embedLesson = (scene: Scene, address: string): void =>
+  copyEmbedCode(address, sceneTitle(scene));
+
+export function embedMoment(fragment: string, at: number, warning: string | null = null): void {
+  const title = t('A TiKV cluster at {time}\u00a0s', { time: clock(at) });
+  copyEmbedCode(addressOf(fragment), title, warning);
+}
+
 export function showLessonLink(scene: Scene, address: string): void {
   void copy({
     text: address,
     title: t('Link to this lesson'),
     about: t('This link opens the lesson where it is now.'),
-    link: { save: () => saveScene(forClass(scene)) },
+    link: { save: () => saveScene(forClass(scene)), embed: () => embedLesson(scene, address) },
     feedback: 'dialog',
   });
 }
@@ -57,19 +68,20 @@ export function copyMoment(
     text: addressOf(fragment),
     title: t('Link to {time}\u00a0s', { time: clock(at) }),
     about: t('This link opens the cluster at {time}\u00a0s.', { time: clock(at) }),
-    link: { save: () => void save(), warning },
+    link: { save: () => void save(), embed: () => embedMoment(fragment, at, warning), warning },
     feedback,
   });
 }
 
-/** Copies a link to the open lesson, unless the visitor has changed its cluster; otherwise to the moment that is shown. */
-export async function share(session: Session): Promise<void> {
+/** Shares the open lesson, unless the visitor has changed its cluster; otherwise the moment that is shown. */
+export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
   const state = useScene.getState();
   const hasActed = state.touched || (useAttempt.getState().attempt?.actions ?? 0) > 0;
   if (state.scene !== null && !hasActed && state.handIn === null) {
     const { sceneAddress } = await import('./scene-address.ts');
     const lesson = sceneAddress(state.scene, placeNow(state));
-    if (lesson.ok) return showLessonLink(state.scene, lesson.address);
+    const show = form === 'link' ? showLessonLink : embedLesson;
+    if (lesson.ok) return show(state.scene, lesson.address);
   }
   const made = await session.link();
   if (!made.ok) {
@@ -78,6 +90,8 @@ export async function share(session: Session): Promise<void> {
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
+  const embed = () => embedMoment(fragment, at, lastingWarning(session));
+  if (form === 'embed') return embed();
   const hasStatusLine = isOnBench(routeNow());
   const feedback = hasStatusLine ? 'caller' : 'note';
   const isCopied = await copyMoment(fragment, at, feedback, lastingWarning(session));
@@ -87,13 +101,13 @@ export async function share(session: Session): Promise<void> {
   // A warning about the link must stay in front.
   if (warning !== undefined)
     return updateNotice({ ...warning, head: t('Copied a link to {time}\u00a0s.', { time }) });
-  showStatus(
-    'share',
-    t(
+  showNotice({
+    text: t(
       'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
       { time, length: addressOf(fragment).length },
     ),
-  );
+    buttons: [{ label: t('Copy embed code'), run: embed }],
+  });
 }
 
 /** The run is in the link, but the page that opens it comes from the playground. */

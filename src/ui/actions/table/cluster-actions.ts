@@ -56,6 +56,14 @@ function showActions(isChallenge: boolean): Action[] {
       keywords: ['copy', 'link'],
       run: ({ session }) => void share(session),
     },
+    {
+      ...SHOW,
+      id: 'embed',
+      label: t('Copy embed code'),
+      icon: 'console',
+      keywords: ['iframe', 'slides', 'article'],
+      run: ({ session }) => void share(session, 'embed'),
+    },
     ...(isChallenge ? [] : [present]),
     {
       ...SHOW,

@@ -12,7 +12,7 @@ import { asSentence, lineKey, lineText, type Line } from '../../../projections/w
 import { historyOf, updateEntry, type LogEntry } from '../../actions/command-log.ts';
 import { outcomeOf } from './operation-words.ts';
 import { WhyAnswerView } from '../../panels/why/why-answer.tsx';
-import { copyMoment } from '../../actions/lesson/share.ts';
+import { copyMoment, embedMoment } from '../../actions/lesson/share.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { addressOf, usePublicAddress } from '../../platform/public-address.ts';
@@ -154,6 +154,9 @@ function LinkAnswer({ fragment, moment }: { fragment: string; moment: number }):
       <p>{t('This link opens the cluster at {time} s, with time stopped.', { time })}</p>
       <Button look="small" onClick={() => void copyMoment(fragment, moment * 1000, 'note')}>
         {t('Copy the link')}
+      </Button>
+      <Button look="small" onClick={() => embedMoment(fragment, moment * 1000)}>
+        {t('Copy embed code')}
       </Button>
       <code>{addressOf(fragment)}</code>
     </div>

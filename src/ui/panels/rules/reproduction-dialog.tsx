@@ -13,6 +13,7 @@ import { ruleGroups } from '../../../projections/rules/rule-groups.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Window } from '../../components/window.tsx';
+import { copyEmbedCode } from '../../platform/embed-code.ts';
 import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { asActor } from '../../state/lesson/staged.ts';
@@ -232,6 +233,9 @@ function Steps({
       </ol>
       {link.ok ? (
         <div className="dialog-actions">
+          <Button onClick={() => copyEmbedCode(addressOf(link.fragment), harm.headline)}>
+            {t('Copy embed code')}
+          </Button>
           <Button aria-live="polite" onClick={() => void copyLink(link.fragment)}>
             {isCopied ? t('Copied') : t('Copy link')}
           </Button>

@@ -51,6 +51,23 @@ export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNo
   );
 }
 
+/** A file cannot stand in for an embed, and no mail program cuts its code. */
+export function EmbedAdvice(): ReactNode {
+  if (!isPageLocal()) return null;
+  return (
+    <div className="link-advice">
+      {!enteredAddress().ok && (
+        <p className="link-warning">
+          {t(
+            'This Loom’s address works only on your computer. Your readers need a hosted Loom, so enter the address of one.',
+          )}
+        </p>
+      )}
+      <AddressField />
+    </div>
+  );
+}
+
 function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
   const { said, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');

@@ -11,7 +11,7 @@ import { storeNode } from '../../../tikv/ids.ts';
 import { saveHistory } from '../../actions/say-done.ts';
 import { act } from '../../actions/tools.ts';
 import { later } from '../../components/later.ts';
-import { useRoute } from '../../navigation/navigate.ts';
+import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
@@ -34,11 +34,13 @@ export function ClusterNotices() {
   const isOnWall = useRoute(({ present }) => present === true);
   // The notice of a loss says more, and offers the file.
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
+  // Nobody expects a figure in another page to outlast a reload.
+  const expectsStorage = playground === null && !isOnWall && !isEmbedded();
   const lacks = violations.length > 0 ? editionWords(edition) : null;
   return (
     <>
       {!isInScene && !isOnWall && <PowerCut />}
-      {storage.kind === 'memory' && playground === null && !isOnWall && !isLossShown && (
+      {storage.kind === 'memory' && expectsStorage && !isLossShown && (
         <Lasting
           topic="memory"
           head={t('This cluster is only in memory.')}

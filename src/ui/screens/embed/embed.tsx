@@ -4,6 +4,7 @@ import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { isStalled, onDownloads } from '../../../browser/protocol/downloads.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
+import { joinDeck } from '../../actions/lesson/deck.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
@@ -62,12 +63,15 @@ const Starting = (): ReactNode => (
   </Words>
 );
 
-const Problem = ({ children }: { readonly children: ReactNode }): ReactNode => (
-  <Words isAlone>
-    <h1>{t('Loom cannot show this figure.')}</h1>
-    <p>{children}</p>
-  </Words>
-);
+function Problem({ children }: { readonly children: ReactNode }): ReactNode {
+  useEffect(() => joinDeck(null), []);
+  return (
+    <Words isAlone>
+      <h1>{t('Loom cannot show this figure.')}</h1>
+      <p>{children}</p>
+    </Words>
+  );
+}
 
 function Phases(): ReactNode {
   const { session } = useLive();
@@ -121,6 +125,7 @@ function Figure(): ReactNode {
   useLearnTime(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
   useEffect(() => listenToPages(live), [live]);
+  useEffect(() => joinDeck(live), [live]);
   return (
     <>
       <EmbedWords />

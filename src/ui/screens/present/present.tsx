@@ -29,6 +29,7 @@ import {
   unitOf,
 } from '../../actions/lesson/present-layout.ts';
 import { sayingOf } from '../../actions/lesson/sayings.ts';
+import { joinDeck } from '../../actions/lesson/deck.ts';
 import { listenInTalk } from './talk-keys.ts';
 import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
@@ -45,6 +46,7 @@ export function Present() {
   const { scene, phase, hastens } = useScene();
   useLearnTime(phase === 'running');
   useEffect(() => listenInTalk(live), [live]);
+  useEffect(() => joinDeck(live), [live]);
   return (
     <main
       className="present stage"

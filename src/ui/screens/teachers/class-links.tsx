@@ -12,6 +12,7 @@ import { useKnownGroups } from '../../state/library/known-scenes.ts';
 import { saveScene } from '../../actions/lesson/scene-file.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
+import { embedLesson } from '../../actions/lesson/share.ts';
 import { SAY_MAX, type Place } from '../../navigation/route.ts';
 import { copy } from '../../platform/copy.ts';
 import { linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
@@ -125,6 +126,9 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
             {t('Copy the link')}
           </Button>
         )}
+        <Button disabled={!made.ok} onClick={() => embedLesson(scene, address)}>
+          {t('Copy embed code')}
+        </Button>
         <Button icon="play" onClick={() => openScene(scene, place)}>
           {t('Try it')}
         </Button>

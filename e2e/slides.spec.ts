@@ -1,0 +1,217 @@
+// Loom in a reveal.js deck from another origin, with the recipe of hosting.md, and the embed code that puts it there.
+
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { examplesOf } from '../src/testing/manual.ts';
+import { drawFewerFrames } from './support/fewer-frames.ts';
+import { openLoom, openStopped, run } from './support/live-page.ts';
+import { expect, freshTest, type Page } from './support/test.ts';
+
+const example = (part: string): string =>
+  examplesOf('hosting.md').find(({ code }) => code.includes(part))?.code ?? '';
+
+const ofReveal = (name: string): string =>
+  readFileSync(new URL(`../node_modules/reveal.js/dist/${name}`, import.meta.url), 'utf8');
+
+const ODD = '`${a}` "b" </iframe>';
+const LESSON = {
+  format: 'loom/1',
+  id: 'short',
+  title: ODD,
+  seed: 1,
+  cluster: { stores: 3 },
+  script: [
+    { id: 'one', say: 'One.' },
+    { id: 'two', say: 'Two.' },
+    {
+      id: 'three',
+      ask: {
+        question: 'Which?',
+        options: [
+          { id: 'yes', text: 'Yes' },
+          { id: 'no', text: 'No' },
+        ],
+        answer: "'yes'",
+      },
+      say: 'Three.',
+    },
+  ],
+};
+const SHORT = 'scene=lessons/short.yaml';
+const SAYINGS = [/^One/, /^Two/, /^Which\?.*Yes/, /Three/];
+
+/** `openDeck` puts these slides between two plain ones. */
+const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void> }>({
+  openDeck: async ({ page, context, baseURL }, give) => {
+    await context.addInitScript(drawFewerFrames);
+    await context.route('**/lessons/short.yaml', (route) => route.fulfill({ json: LESSON }));
+    let html = '';
+    const server = createServer((_, response) =>
+      response.setHeader('content-type', 'text/html; charset=utf-8').end(html),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    await give(async (...slides) => {
+      const sections = ['Before', ...slides, 'After']
+        .map((slide, i) => `<section id="slide-${i}">${slide}</section>`)
+        .join('')
+        .replaceAll('https://example.org/loom', `${baseURL}`);
+      html = `<!doctype html><style>${ofReveal('reveal.css')}</style>
+        <div class="reveal"><div class="slides">${sections}</div></div>
+        <script>${ofReveal('reveal.js')}</script>
+        <script>Reveal.initialize(); ${example('Reveal.')}</script>`;
+      await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/`);
+      await page.locator('.reveal.ready').waitFor();
+    });
+    server.close();
+  },
+});
+
+/** With `data-src`, reveal.js unloads the frame whenever its slide is left. */
+const iframe = (query: string, source = 'src'): string =>
+  example('?embed').replace(/src="(.*)\?.*"/, `${source}="$1?${query}"`);
+
+const slide = (page: Page) => page.locator('section.present');
+const frame = (page: Page) => slide(page).frameLocator('iframe');
+const words = (page: Page) =>
+  frame(page).locator('[data-phase="standing"] :is(.embed-words, .present-words)');
+const expectSlide = (page: Page, number: number) =>
+  expect(slide(page)).toHaveAttribute('id', `slide-${number}`);
+
+/** Presses the key once for each saying, or just once. Every press must end on this slide. */
+async function press(page: Page, key: string, number: number, sayings: RegExp[] = []) {
+  for (const saying of sayings.length === 0 ? [null] : sayings) {
+    await page.keyboard.press(key);
+    await expectSlide(page, number);
+    if (saying !== null) await expect(words(page)).toHaveText(saying);
+  }
+}
+
+for (const mode of ['embed', 'present&storage=memory']) {
+  test(`${mode}: the remote plays two lessons in a row, and back`, async ({ page, openDeck }) => {
+    await openDeck(iframe(`${mode}&${SHORT}`), iframe(`${mode}&${SHORT}&step=2`, 'data-src'));
+    await press(page, 'PageDown', 1, SAYINGS);
+    await press(page, 'PageDown', 2, SAYINGS.slice(1));
+    await press(page, 'PageDown', 3);
+    await press(page, 'PageUp', 2, SAYINGS.slice(1).toReversed());
+    await press(page, 'PageUp', 1, SAYINGS.toReversed());
+    await press(page, 'PageUp', 0);
+  });
+
+  test(`${mode}: after a click, the keys return at either end`, async ({ page, openDeck }) => {
+    const click = () =>
+      expect(async () => {
+        await words(page).click({ force: true });
+        // For a second, reveal.js takes the focus back from a new slide's frame.
+        await page.waitForTimeout(300);
+        expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
+      }).toPass();
+    await openDeck(iframe(`${mode}&${SHORT}`));
+    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+    await click();
+    await press(page, 'PageDown', 1, SAYINGS.slice(1));
+    await press(page, 'PageDown', 2);
+    await press(page, 'PageUp', 1, SAYINGS.slice(-1));
+    await click();
+    await press(page, 'PageUp', 1, SAYINGS.slice(0, -1).toReversed());
+    await press(page, 'PageUp', 0);
+    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+  });
+
+  test(`${mode}: quick presses leave a real lesson only at its ends`, async ({
+    page,
+    openDeck,
+  }) => {
+    await openDeck(iframe(`${mode}&scene=who-can-win`));
+    const said = page.frameLocator('iframe').locator('.embed-words, .present-words');
+    const hurry = async (key: string) => {
+      while ((await slide(page).getAttribute('id')) === 'slide-1')
+        await page.keyboard.press(key, { delay: 50 });
+    };
+    await press(page, 'PageDown', 1, [/./]);
+    const first = await said.textContent();
+    await hurry('PageDown');
+    await expectSlide(page, 2);
+    const last = await said.textContent();
+    expect(last).not.toBe(first);
+    await press(page, 'PageUp', 1);
+    await hurry('PageUp');
+    await expectSlide(page, 0);
+    expect(await said.textContent()).toBe(first);
+    // A jump over the lesson also leads back to its end.
+    await press(page, 'End', 2);
+    await press(page, 'PageUp', 1);
+    await expect(words(page)).toHaveText(last ?? '');
+  });
+
+  test(`${mode}: a copied moment plays, and then lets go`, async ({ page, openDeck }) => {
+    await openStopped(page, '?seed=7&host=one&storage=memory');
+    await run(page, `put ${JSON.stringify(ODD)} 1`);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox').fill('embed code');
+    await page.getByRole('option', { name: /Copy embed code/ }).click();
+    await openDeck((await page.getByLabel('The text').inputValue()).replace('?embed', `?${mode}`));
+    await press(page, 'PageDown', 1);
+    const stage = frame(page).locator('.stage');
+    await stage.getByRole('button', { name: /^S1,/ }).waitFor();
+    expect(await stage.evaluate(() => window.lab.export())).toContain('</iframe>');
+    await press(page, 'PageDown', 1);
+    await expect.poll(() => stage.evaluate(() => window.lab.status().playing)).toBe(true);
+    await press(page, 'PageDown', 2);
+    await press(page, 'PageUp', 1);
+    await press(page, 'PageUp', 0);
+  });
+}
+
+test('a slow frame is not skipped, and a failed one does not trap', async ({ page, openDeck }) => {
+  let release = (): void => undefined;
+  const held = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/&slow$/, (route) => held.then(() => route.continue()));
+  await page.route(/&dead$/, (route) => route.fulfill({ status: 404, body: 'Not found' }));
+  const queries = [`${SHORT}&step=2&slow`, 'scene=no-such-lesson', 'dead'];
+  await openDeck(...queries.map((query) => iframe(`embed&${query}`, 'data-src')));
+  for (let i = 0; i < 3; i++) await press(page, 'PageDown', 1);
+  await page.waitForTimeout(5100);
+  release();
+  await expect(words(page)).toHaveText(/^Two/);
+  await press(page, 'PageDown', 1, SAYINGS.slice(2));
+  await press(page, 'PageDown', 2);
+  await frame(page).getByText('Loom cannot show this figure.').click();
+  await press(page, 'PageDown', 3);
+  await press(page, 'PageDown', 3);
+  await page.waitForTimeout(5100);
+  await frame(page).getByText('Not found').click({ delay: 300 });
+  await press(page, 'PageDown', 4);
+});
+
+test('an own lesson’s code keeps its title, and obeys only the deck', async ({
+  page,
+  openDeck,
+}) => {
+  await openLoom(page, `?storage=memory&${SHORT}`);
+  await page.getByText('Step 1 of').waitFor();
+  await page.getByRole('button', { name: 'Copy a link to this moment' }).click();
+  await page.getByRole('button', { name: 'Copy embed code' }).click();
+  await expect(page.getByText('Your readers need a hosted Loom')).toBeVisible();
+  await page.getByLabel('Address that others use').fill('https://example.org/loom');
+  await expect(page.getByText('Your readers need a hosted Loom')).toBeHidden();
+  const code = await page.getByLabel('The text').inputValue();
+  expect(code).toContain('src="https://example.org/loom/?embed&amp;step=1#s=1.');
+  await openDeck(code);
+  await expect(page.locator('iframe')).toHaveAttribute('title', `Loom: ${ODD}`);
+  await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+  await words(page).evaluate(() => postMessage({ loom: 'last' }, '*'));
+  await page.evaluate(() => {
+    postMessage({ loom: 'next' }, '*');
+    for (const junk of [null, 'next', { loom: 7 }]) frames[0]?.postMessage(junk, '*');
+  });
+  await press(page, 'PageDown', 1, SAYINGS.slice(1));
+});
+
+test('a framed workbench does not warn that it is in memory', async ({ page, openDeck }) => {
+  await openDeck(iframe('bench&storage=memory'));
+  await press(page, 'PageDown', 1);
+  await frame(page).getByRole('button', { name: /^S1,/ }).waitFor();
+  await expect(frame(page).getByText('only in memory')).toHaveCount(0);
+});

@@ -1,0 +1,18 @@
+// Decides whether a press of the remote belongs to the lesson on a slide, or to the deck around it.
+
+import type { Place } from '../../navigation/route.ts';
+import { stepsAt } from '../../state/lesson/scene-places.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { isQuestionShown } from './sayings.ts';
+
+export type Way = 'next' | 'prev';
+
+/** Whether the lesson has nothing more to show this way. Its slide begins at `start`. */
+export function isAtEnd(state: SceneState, way: Way, start: Place): boolean {
+  const { scene, steps, phase, hastens, touched } = state;
+  if (scene === null || phase === 'coming' || phase === 'running') return false;
+  if (way === 'next')
+    return phase === 'failed' || (steps.length === scene.script.length && !hastens && !touched);
+  const hasAsked = isQuestionShown(state) && start.question === undefined;
+  return steps.length <= stepsAt(scene, start) && !hasAsked;
+}

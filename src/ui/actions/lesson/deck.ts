@@ -1,0 +1,119 @@
+// Shares a presenter's remote with the slide deck around this frame. hosting.md has the messages, and the deck's half.
+
+import { isStalled } from '../../../browser/protocol/downloads.ts';
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { isEmbedded, routeNow } from '../../navigation/navigate.ts';
+import type { Place } from '../../navigation/route.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { stepsAt } from '../../state/lesson/scene-places.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
+import { isAtEnd, type Way } from './deck-turns.ts';
+import { isQuestionShown } from './sayings.ts';
+import { backTo, nextStep, playScene } from './scene-player.ts';
+import { back, onward } from './talk-steps.ts';
+import { toggleBlack, useTalk } from './talk.ts';
+
+/** It is undefined until the frame has joined. */
+let shown: Live | null | undefined;
+/** Where the address opened the lesson. */
+let start: Place = {};
+/** Until a deck says where to begin, the page around may be an article, and the keys stay Loom's. */
+let hasDeck = false;
+/** The end at which the deck has entered the slide, until the lesson can go there. */
+let entry: 'first' | 'last' | null = null;
+let hasPlayed = false;
+
+/** These words reveal nothing, so a parent of any origin may hear them. */
+const tell = (word: Way | 'ready' | 'taken'): void => parent.postMessage({ loom: word }, '*');
+
+/** Call it with each cluster that the frame shows, or with null when it shows an error. */
+export function joinDeck(live: Live | null): void {
+  const hasJoined = shown !== undefined;
+  shown = live;
+  if (hasJoined || !isEmbedded()) return;
+  const route = routeNow();
+  if (route.screen === 'scene') start = route.place ?? {};
+  addEventListener('message', hear);
+  listenToKeys('deck', (event) => {
+    const way = hasDeck && !hasModifier(event) ? wayOf(event) : undefined;
+    return way === undefined ? null : () => turn(way);
+  });
+  useScene.subscribe(({ phase }, before) => {
+    if (hasDeck && phase !== before.phase) settle();
+  });
+  tell('ready');
+}
+
+const PAGES: Readonly<Record<string, Way>> = { PageDown: 'next', PageUp: 'prev' };
+const ARROWS: Readonly<Record<string, Way>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
+
+/** A control with the focus keeps its arrows, but not the page keys: it would trap the remote. */
+function wayOf(event: KeyboardEvent): Way | undefined {
+  const needsArrows = isInside(event, `${FIELDS}, [role="slider"], [role="grid"]`);
+  return PAGES[event.key] ?? (needsArrows ? undefined : ARROWS[event.key]);
+}
+
+function hear({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>): void {
+  if (source !== parent) return;
+  const word = data?.loom;
+  if (word === 'first' || word === 'last') {
+    hasDeck = true;
+    hasPlayed = false;
+    entry = word;
+    settle();
+  } else if (hasDeck && (word === 'next' || word === 'prev')) turn(word);
+}
+
+/** A lesson that is on its way stays silent, so that the deck can leave one that never arrives. */
+function isComing(): boolean {
+  const { scene, phase } = useScene.getState();
+  return scene !== null && phase === 'coming';
+}
+
+/** Answers the deck, and brings the lesson to the end at which the deck has entered. */
+function settle(): void {
+  if (isComing()) return;
+  tell('taken');
+  const state = useScene.getState();
+  const { scene, phase } = state;
+  if (entry === null || scene === null) return;
+  if (phase === 'running') return nextStep();
+  const isThere = isAtEnd(state, entry === 'first' ? 'prev' : 'next', start);
+  const place = entry === 'first' ? start : { step: scene.script.length };
+  entry = null;
+  if (!isThere) playScene(scene, place).catch(reportFailure);
+}
+
+const hasFailed = ({ session }: Live): boolean =>
+  isStalled() || useViewer.getState().failure !== null || session.state().phase.name === 'failed';
+
+function turn(way: Way): void {
+  if (!shown || hasFailed(shown)) tell(way);
+  else if (!isComing()) tell(take(shown, way) ? 'taken' : way);
+}
+
+/** Returns whether Loom had a use for the press. */
+function take(live: Live, way: Way): boolean {
+  const state = useScene.getState();
+  const { scene, steps } = state;
+  if (useTalk.getState().black) toggleBlack();
+  else if (scene === null) return takeInMoment(live, way);
+  else if (isAtEnd(state, way, start)) return false;
+  else if (way === 'next') onward(live);
+  else if (steps.length > stepsAt(scene, start) || isQuestionShown(state)) back(live);
+  // The slide's first step is playing, and `back` would go to the step before the slide.
+  else backTo(steps.length);
+  return true;
+}
+
+/** A moment has no last step, so one press starts its time and the next one leaves. */
+function takeInMoment({ session }: Live, way: Way): boolean {
+  if (way === 'prev' || hasPlayed || session.state().playing) {
+    session.stop();
+    return false;
+  }
+  hasPlayed = true;
+  session.play();
+  return true;
+}

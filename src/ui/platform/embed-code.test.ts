@@ -1,0 +1,47 @@
+import { decodeHTMLStrict } from 'entities/decode';
+import { expect, test, vi } from 'vitest';
+import { examplesOf } from '../../testing/manual.ts';
+import { useCopyDialog } from './copy.ts';
+import { copyEmbedCode, embedCode } from './embed-code.ts';
+
+const HOST = 'https://example.org/loom/';
+
+const attribute = (code: string, name: string): string =>
+  decodeHTMLStrict(new RegExp(` ${name}="([^"]*)"`).exec(code)?.[1] ?? '');
+
+test.each([
+  ['?scene=elect&step=3', '?embed&scene=elect&step=3'],
+  ['?question=2#s=1.abc', '?embed&question=2#s=1.abc'],
+  ['#m=1.abc', '?embed#m=1.abc'],
+])('%s is embedded as %s', (link, embedded) => {
+  expect(attribute(embedCode(HOST + link, 'A'), 'src')).toBe(HOST + embedded);
+});
+
+test.each([`"a" 'b'`, '`a`', '${a}', '{{a}}', '</iframe><b>', '&amp; \\n $&', '选举 🙂'])(
+  '%s stays text',
+  (text) => {
+    const code = embedCode(`${HOST}?${new URLSearchParams({ say: text })}`, text);
+    expect(code).toMatch(/^<iframe(?: \w+="[^"'`<>${}\\]*")+><\/iframe>$/);
+    expect(attribute(code, 'title')).toBe(`Loom: ${text}`);
+    expect(new URL(attribute(code, 'src')).searchParams.get('say')).toBe(text);
+  },
+);
+
+test('the manual shows the code that is copied', () => {
+  const shown = examplesOf('hosting.md').find(({ code }) => code.includes('?embed'))?.code;
+  expect(shown?.trim().replace('\n>', '>').replaceAll(/\s+/g, ' ')).toBe(
+    embedCode(`${HOST}?scene=who-can-win`, 'Who can be elected?'),
+  );
+});
+
+test.each([
+  [HOST, 1],
+  ['file:///home/ann/loom.html', 0],
+])('under %s, the clipboard is written %i times', async (page, times) => {
+  const writeText = vi.fn();
+  vi.stubGlobal('location', new URL(page));
+  vi.stubGlobal('navigator', { clipboard: { writeText } });
+  copyEmbedCode(page, 'A');
+  await vi.waitFor(() => expect(useCopyDialog.getState().shown?.text).toBe(page));
+  expect(writeText).toHaveBeenCalledTimes(times);
+});

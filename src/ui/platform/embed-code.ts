@@ -1,0 +1,38 @@
+// The HTML that puts a lesson or a moment into another page.
+
+import { paragraph, t } from '../../language/translate.ts';
+import { copy } from './copy.ts';
+
+/** The code is also pasted into templates and scripts, so their special characters are escaped too. */
+const escaped = (text: string): string =>
+  text
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll('&', '&amp;')
+    .replaceAll(/[<>"'`${}\\]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** `link` is the ordinary link. A slide deck finds the iframe by its class. */
+export function embedCode(link: string, title: string): string {
+  const url = new URL(link);
+  url.search = `?embed${url.search.replace('?', '&')}`;
+  // Untranslated: this is HTML.
+  const attributes = [
+    'class="loom"',
+    `title="${escaped(t('Loom: {title}', { title }))}"`,
+    `src="${escaped(url.href)}"`,
+    'loading="lazy"',
+    'style="width: 100%; aspect-ratio: 16/10; min-height: 480px; border: 0"',
+  ];
+  // Untranslated: this is HTML.
+  return `<iframe ${attributes.join(' ')}></iframe>`;
+}
+
+/** `warning` says why the link may not last. */
+export function copyEmbedCode(link: string, title: string, warning: string | null = null): void {
+  void copy({
+    text: link,
+    title: t('Embed code'),
+    about: paragraph([t('This HTML shows a live figure in an article or a slide.'), warning]),
+    link: { toCode: (address) => embedCode(address, title) },
+    feedback: 'dialog',
+  });
+}
