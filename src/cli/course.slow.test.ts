@@ -349,7 +349,9 @@ test('equal rules are judged once, and answers are counted for each question', a
   const lesson = mixed.tasks[1] as ChallengeTask;
   const [question] = wordedQuestions(lesson.scene, await questionsOf(lesson.scene));
   expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([
-    0, 1, 0, 1, 1,
+    ...(question?.options ?? []).map(({ id }) => Number(id === 'disk')),
+    1,
+    1,
   ]);
 });
 

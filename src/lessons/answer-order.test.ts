@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { PLACES } from '../scenes/answer-order.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
+import { MEETINGS, PLANS, type Meeting } from './plans.ts';
 import { CHAPTERS, familyOf, ITEMS, type ItemPlace } from './road.ts';
 
 interface Question {
@@ -24,7 +25,7 @@ function questionsOf(item: ItemPlace): Question[] {
 function percentAt(place: number, tasks: readonly (readonly Question[])[]): number {
   const isHit = ({ options, answer }: Question) =>
     (options[place] ?? options.at(-1))?.id === answer;
-  const shares = tasks.map((questions) => questions.filter(isHit).length / questions.length);
+  const shares = tasks.map((questions) => questions.filter(isHit).length / (questions.length || 1));
   return Math.round((100 * shares.reduce((sum, share) => sum + share)) / tasks.length);
 }
 
@@ -49,6 +50,26 @@ test.each<Group>([
   const tasks = ASKING.filter(has).map(questionsOf);
   expectAtMost(50, tasks);
   expectAtMost(50, [tasks.flat()]);
+});
+
+const nameOf = (item: ItemPlace): string =>
+  familyOf(item) === 'scene' ? item.id : `${item.kind}:${item.id}`;
+
+const gradedIn = ({ blocks }: Meeting): ItemPlace[] =>
+  ITEMS.filter((item) =>
+    blocks.some(({ kind, tasks }) => kind !== 'present' && tasks?.includes(nameOf(item))),
+  );
+
+test.each(PLANS)(
+  'one place earns at most half of the marks for questions in $id',
+  ({ meetings }) => {
+    const asking = meetings.flatMap(gradedIn).filter((item) => ASKING.includes(item));
+    expectAtMost(50, asking.map(questionsOf));
+  },
+);
+
+test.each(MEETINGS)('one place earns at most half of the assignment $id', (meeting) => {
+  expectAtMost(50, gradedIn(meeting).map(questionsOf));
 });
 
 test.each(ASKING.filter((item) => questionsOf(item).length > 1))(
