@@ -89,7 +89,7 @@ async function momentLink(page: Page): Promise<string> {
 
 const MIXES = {
   'three figures': ['&scene=elect&step=3', '&scene=lease&step=5', '&scene=one-map&step=3'],
-  'two lessons and a moment': ['&scene=figure-8&step=5', '&scene=txn-two-keys&step=3', null],
+  'two lessons and a moment': ['&scene=figure-8&step=5', '&scene=txn-async&step=3', null],
 };
 
 for (const [name, mix] of Object.entries(MIXES))

@@ -21,7 +21,7 @@ export async function runLine(lab: LabCore, line: string): Promise<RunAnswer> {
   if (!read.ok) return { ...read, at: lab.now() };
   const { action, background, warning } = read;
   const noted = action.type === 'command' && action.note;
-  const note = typeof noted === 'function' ? noted(lab.world) : noted;
+  const note = typeof noted === 'function' ? await noted(lab.world) : noted;
   const answer = await act(lab, action);
   if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
   const warned = { ...answer, ...(warning && { warning }) };
@@ -43,7 +43,11 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
         look: { type: 'help', word: action.word },
       };
     case 'look': {
-      const text = action.tell({ world: lab.world, records: lab.journal, edition: lab.edition });
+      const text = await action.tell({
+        world: lab.world,
+        records: lab.journal,
+        edition: lab.edition,
+      });
       return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
     }
     case 'why':

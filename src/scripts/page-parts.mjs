@@ -13,6 +13,7 @@ const EMBED_NEEDS = {
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
   keys: /\/ui\/views\/keys\/.*\.tsx$/,
   inside: /\/inside-view\.tsx$/,
+  recovery: /\/recovery-(?:words|forecast)\.ts$/,
   link: /\/scene-link\.ts$/,
 };
 
@@ -36,6 +37,8 @@ const PARTS = {
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   player: EMBED_NEEDS.embed,
+  // The pictures of keys need this too, without the facts of the figure Merge.
+  merging: /\/projections\/pd\/merge\.ts$/,
   ...Object.fromEntries(
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/figures/${name}/`)]),
   ),

@@ -1,9 +1,7 @@
 // pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can say beforehand what it will lose.
 
 import { t } from '../../language/translate.ts';
-import { forecastRecovery } from '../../projections/recovery/recovery-forecast.ts';
 import type { World } from '../../projections/state/world.ts';
-import { forecastText, recoveryText } from '../../projections/recovery/recovery-words.ts';
 import { parseNodeId, type Micros, type StoreId } from '../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
@@ -11,6 +9,17 @@ import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { asks } from './pd-answers.ts';
 import { looks, type Action, type Verb } from './verb.ts';
+
+/** The forecast is large, and few lessons need it. */
+const loadWords = () => import('../../projections/recovery/recovery-words.ts');
+
+async function forecastOf(world: World, stores: readonly StoreId[]): Promise<string> {
+  const [{ forecastText }, { forecastRecovery }] = await Promise.all([
+    loadWords(),
+    import('../../projections/recovery/recovery-forecast.ts'),
+  ]);
+  return forecastText(forecastRecovery(world, stores));
+}
 
 export const UNSAFE: Verb = {
   usage:
@@ -22,12 +31,13 @@ export const UNSAFE: Verb = {
   example: 'unsafe remove-failed-stores s2,s3 --dry-run',
   read(args): Action {
     args.oneOf(['remove-failed-stores'], 'unsafe-operation');
-    if (args.has('show')) return looks(recoveryText, null);
+    if (args.has('show'))
+      return looks(async (world) => (await loadWords()).recoveryText(world), null);
     if (args.has('abort')) return asks({ type: 'abort-recovery' });
     const isDryRun = args.flag('dry-run');
     const timeout = timeoutOf(args);
     const stores = storesOf(args);
-    const forecast = (world: World): string => forecastText(forecastRecovery(world, stores));
+    const forecast = (world: World): Promise<string> => forecastOf(world, stores);
     if (isDryRun) return looks(forecast, null);
     return { ...asks({ type: 'remove-failed-stores', stores, timeout }), note: forecast };
   },

@@ -70,7 +70,7 @@ export type Action =
   | {
       readonly type: 'command';
       readonly command: Command;
-      readonly note?: string | ((world: World) => string);
+      readonly note?: string | ((world: World) => string | Promise<string>);
     }
   | { readonly type: 'try'; readonly wish: Wish }
   | { readonly type: 'wait'; readonly for: Micros }
@@ -87,7 +87,11 @@ export type Action =
   | { readonly type: 'histories'; readonly request: HistoryRequest }
   | { readonly type: 'help'; readonly word: string | null }
   /** Something is looked up: that is not recorded, and changes nothing. */
-  | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
+  | {
+      readonly type: 'look';
+      readonly tell: (asked: Asked) => string | Promise<string>;
+      readonly look?: Look;
+    }
   | { readonly type: 'why'; readonly subject: WhySubject | null }
   | { readonly type: 'trace'; readonly subject: TraceSubject }
   | FigureLook
@@ -123,7 +127,7 @@ export const does = (command: Command): CommandAction => ({ type: 'command', com
 
 /** An action that only looks something up in the world. */
 export const looks = <T>(
-  tell: (world: World, of: T, asked: Asked) => string,
+  tell: (world: World, of: T, asked: Asked) => string | Promise<string>,
   of: T,
   look?: Look,
 ): Action => ({

@@ -12,7 +12,7 @@ async function answers(lines: readonly string[], secret = RULE) {
   const told = [];
   for (const line of lines) {
     const answer = await lab.run(line);
-    told.push({ plain: answer, kept: keepSecret(line, answer, lab.world) });
+    told.push({ plain: answer, kept: await keepSecret(line, answer, lab.world) });
   }
   return told;
 }

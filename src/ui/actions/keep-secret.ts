@@ -14,19 +14,23 @@ const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')}
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
 
-export function keepSecret(line: string, answer: RunAnswer, world: World): RunAnswer {
+export async function keepSecret(
+  line: string,
+  answer: RunAnswer,
+  world: World,
+): Promise<RunAnswer> {
   // A line that cannot be read is answered with examples, which say nothing about this cluster.
   if (!answer.ok)
     return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
   if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;
-  return { ...answer, text: rulesAnswer(line, world) ?? withoutNames(answer.text) };
+  return { ...answer, text: (await rulesAnswer(line, world)) ?? withoutNames(answer.text) };
 }
 
 /** Answers `rules` as if none were broken. Null for any other line. */
-function rulesAnswer(line: string, world: World): string | null {
+async function rulesAnswer(line: string, world: World): Promise<string | null> {
   if (verbIn(line)?.verb.word !== 'rules') return null;
   const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
   if (!read.ok || read.action.type !== 'look') return null;
-  const text = read.action.tell({ world: { ...world, broken: [] }, records: recordsOf([]) });
+  const text = await read.action.tell({ world: { ...world, broken: [] }, records: recordsOf([]) });
   return world.broken.length === 0 ? text : [secretRuleWords(), text].join('\n');
 }

@@ -3,6 +3,7 @@
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { isFigure, replacesCluster } from '../../../projections/views/names.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { isQuestionShown } from '../../actions/lesson/sayings.ts';
@@ -13,7 +14,7 @@ import { useIsPast, useLive, useModel } from '../../state/cluster/live.ts';
 import { isQuestionOpen, setScene, useScene } from '../../state/lesson/scene-store.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
-import { isApart, useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
+import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import { Totals } from '../../views/cluster/totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
@@ -24,7 +25,9 @@ import { isFree, killOrRestart } from './embed-store.ts';
 import { useFittingScale } from './use-fitting-scale.ts';
 
 const PHONE_WIDTH = 700;
-const FOOT = 44;
+/** Below this scale a figure gets its phone layout, which is lower and so keeps larger type. */
+const COMPACT_BELOW = 0.8;
+const FOOT = 56;
 const UNTAGGED = { tags: {}, arrows: [] };
 
 export function EmbedPicture(): ReactNode {
@@ -36,13 +39,14 @@ export function EmbedPicture(): ReactNode {
   // The list of calls needs a whole window.
   const view = own === 'calls' ? (hasMany ? 'weave' : 'ring') : own;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
-  const room = size && { width: size.width / scale, height: size.height / scale };
+  const widest = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
+  const room = size && { width: Math.min(widest, size.width / scale), height: size.height / scale };
   const phone = room !== null && room.width < PHONE_WIDTH;
   useEffect(() => returnToFigure(), []);
   useKillSelected();
   return (
     <>
-      <Invitation isFigure={isApart(view)} />
+      <Invitation hidesStores={replacesCluster(view)} />
       <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
         {!isPast && <SceneMarks />}
         {room !== null && room.height > 0 && (
@@ -75,15 +79,15 @@ function useKillSelected(): void {
 const hasStoreDown = (world: World): boolean =>
   Object.values(world.nodes).some(({ kind, status }) => kind === 'store' && status === 'down');
 
-function Invitation({ isFigure }: { readonly isFigure: boolean }): ReactNode {
+function Invitation({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
   const isSwitched = useScene(({ shows }) => shows !== null);
   const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
   const isDown = useModel(hasStoreDown);
   const words = isDown ? t('Click a store to kill or restart it') : t('Click a store to kill it');
   return (
     <div className="embed-hint">
-      {!isFigure && !isAsking && <span>{words}</span>}
-      {(isFigure || isSwitched) && (
+      {!hidesStores && !isAsking && <span>{words}</span>}
+      {(hidesStores || isSwitched) && (
         <button type="button" onClick={() => setScene({ shows: isSwitched ? null : 'cluster' })}>
           {isSwitched ? t('Back to the figure') : t('Choose a store to kill')}
         </button>
@@ -127,7 +131,7 @@ function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
         hasSentence={false}
         onNode={onNode}
       />
-      <div className="embed-foot" style={{ height: foot }}>
+      <div className="embed-foot" data-narrow style={{ height: foot }}>
         {isBank && <Totals keys={accounts} />}
         {verdict && <VerdictLine verdict={isQuestionOpen(state) ? null : verdict} />}
       </div>

@@ -10,6 +10,7 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
+import { Ticked } from '../../components/ticked.tsx';
 import { hasModifier, listenToKeys } from '../../navigation/keys.ts';
 import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -68,7 +69,7 @@ function Problem({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <Words isAlone>
       <h1>{t('Loom cannot show this figure.')}</h1>
-      <p>{children}</p>
+      <p>{typeof children === 'string' ? <Ticked>{children}</Ticked> : children}</p>
     </Words>
   );
 }
@@ -85,7 +86,10 @@ function Phases(): ReactNode {
   }, [refused, session, playing]);
   if (refused !== undefined) return <Problem>{refused.reason}</Problem>;
   if (phase.name === 'failed') return <Problem>{phase.reason}</Problem>;
-  return (steps === null ? phase.name === 'starting' : steps === 0) ? <Starting /> : <Figure />;
+  // A link's run is replayed unseen up to its moment.
+  const isOpening =
+    phase.name === 'starting' || (phase.name === 'rerunning' && phase.whose === 'opened');
+  return (steps === null ? isOpening : steps === 0) ? <Starting /> : <Figure />;
 }
 
 /** Stops time while the reader has scrolled past the embed, or its slide is hidden, until the returned function is called. */

@@ -12,9 +12,10 @@ const SHRINK = 0.93;
 const SHRINKS_MAX = 14;
 const CHECK_AFTER_MS = 100;
 
-const scrolls = (element: Element): boolean =>
+/** A figure does not scroll as a whole, but a long verdict can reach beyond it. */
+const overflows = (element: Element): boolean =>
   (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
-  getComputedStyle(element).overflow.includes('auto');
+  (element.matches('figure') || getComputedStyle(element).overflow.includes('auto'));
 
 /** The scale only gets smaller, until the size or what the frame `shows` changes. */
 export function useFittingScale(
@@ -31,7 +32,7 @@ export function useFittingScale(
     let timer: number | undefined;
     const check = (): void => {
       timer = undefined;
-      if ([...element.querySelectorAll('*')].some(scrolls))
+      if ([...element.querySelectorAll('*')].some(overflows))
         setLast({ setting, shrinks: shrinks + 1 });
     };
     const observer = new MutationObserver(() => {

@@ -6,31 +6,38 @@ const GUTTER = 14;
 /** A padlock reaches this far above its row. */
 const PADLOCK = 12;
 
+/** An element's box in the root's own pixels, which differ from the window's where an embed scales the view. */
+function boxIn(root: HTMLElement, element: Element): DOMRect {
+  const frame = root.getBoundingClientRect();
+  const scale = frame.width / root.offsetWidth || 1;
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return new DOMRect((x - frame.x) / scale, (y - frame.y) / scale, width / scale, height / scale);
+}
+
 export function drawLinks(root: HTMLElement | null): void {
   const label = root?.querySelector<HTMLElement>('.inside-link > span');
-  const strip = root?.querySelector('.inside-log')?.getBoundingClientRect();
-  const cell = root?.querySelector('.inside-log [data-linked]')?.getBoundingClientRect();
+  const log = root?.querySelector('.inside-log');
+  const linked = log?.querySelector('[data-linked]');
   const path = root?.querySelector('.inside-lines path');
   if (!root || !path) return;
-  if (!label || !strip || !cell) return path.removeAttribute('d');
-  const { left, top, width } = root.getBoundingClientRect();
-  const words = label.getBoundingClientRect();
-  const from = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2)) - left;
-  const level = words.top + words.height / 2 - top;
+  if (!label || !log || !linked) return path.removeAttribute('d');
+  const strip = boxIn(root, log);
+  const cell = boxIn(root, linked);
+  const words = boxIn(root, label);
+  const from = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2));
+  const level = words.top + words.height / 2;
   const ends = [...root.querySelectorAll('.inside-rows [data-linked]')].flatMap((tile) => {
-    const row = tile.getBoundingClientRect();
-    const list = tile.closest('.inside-rows')?.getBoundingClientRect() ?? row;
+    const row = boxIn(root, tile);
+    const list = boxIn(root, tile.closest('.inside-rows') ?? tile);
     const middle = row.top + row.height / 2;
-    return middle < list.top || middle > list.bottom
-      ? []
-      : [{ x: row.left - left, y: middle - top }];
+    return middle < list.top || middle > list.bottom ? [] : [{ x: row.left, y: middle }];
   });
   const lines = ends.map(
     ({ x, y }) => `M${from} ${level}H${x - GUTTER}V${y}H${x - 2}m-5 -5l5 5l-5 5`,
   );
-  path.setAttribute('d', `M${from} ${cell.bottom - top}V${level}${lines.join('')}`);
+  path.setAttribute('d', `M${from} ${cell.bottom}V${level}${lines.join('')}`);
   const middle = (from + (ends[0]?.x ?? from)) / 2;
-  label.style.left = `${Math.max(0, Math.min(width - words.width, middle - words.width / 2))}px`;
+  label.style.left = `${Math.max(0, Math.min(root.offsetWidth - words.width, middle - words.width / 2))}px`;
 }
 
 /** Scrolls only the log and the lists, and never the page. */
