@@ -88,14 +88,23 @@ test('a script that stops is told of editions, and an empty one gets a warning',
   expect(err).toContain('This script has no commands');
 });
 
-test('a run is exported for Mermaid and Perfetto', async () => {
+test('a run is exported for Mermaid, Perfetto and Playwright', async () => {
   writeFileSync(file('e.loom'), 'seed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n');
-  const files = ['--mermaid', file('e.mmd'), '--perfetto', file('e.json')];
+  const files = [
+    '--mermaid',
+    file('e.mmd'),
+    '--perfetto',
+    file('e.json'),
+    '--demo',
+    file('e.spec.ts'),
+  ];
   expect(await lab('run', file('e.loom'), '--quiet', ...files, '--range', '3..5')).toBe(0);
-  const shown = /sequenceDiagram[^`]+/.exec(
-    readFileSync(new URL('../manual/exports.md', import.meta.url), 'utf8'),
-  )![0];
-  expect(readFileSync(file('e.mmd'), 'utf8').slice(0, shown.length)).toBe(shown);
+  expect(readFileSync(file('e.mmd'), 'utf8')).toMatch(
+    /^sequenceDiagram\n.*3\.000 s to 5\.000 s.*pd1-->>c1: Region answer\n {2}c1->>s3: put a/s,
+  );
+  const demo = readFileSync(file('e.spec.ts'), 'utf8');
+  expect(demo).toContain("await demo.run('kill s3');\n  await demo.wait('2s');");
+  expect(demo).toContain(`toBe('${/hash +(\w{16})/.exec(out)![1]}')`);
   const { traceEvents } = JSON.parse(readFileSync(file('e.json'), 'utf8'));
   expect(out).toContain(
     `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,

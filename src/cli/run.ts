@@ -28,6 +28,7 @@ import {
 import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
 import { ruleNaming } from '../lab/verbs/raft-looks.ts';
+import { demoFromRun } from '../scenes/demo-from-run.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
@@ -46,7 +47,7 @@ import { readLimited } from './read-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
-                   [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]]
+                   [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]] [--demo FILE]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
                 edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
@@ -60,6 +61,7 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   --perfetto F  writes the journal to F as a trace for Perfetto or Chrome DevTools
   --mermaid F   writes the messages to F as a Mermaid sequence diagram
   --range A..B  limits that diagram to these seconds, such as 3..4.5
+  --demo FILE   writes the run to FILE as a Playwright demo, such as failover.spec.ts
   --seed N      uses another seed
   --edition N   uses this edition of the engine (1 to ${NEWEST_EDITION}), whichever the file names
   --set n=v     changes a setting, such as --set network.latency=40
@@ -83,6 +85,7 @@ const OPTIONS = {
   mermaid: text,
   range: text,
   perfetto: text,
+  demo: text,
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;
@@ -335,6 +338,14 @@ async function runSource(
   return [];
 }
 
+async function writeDemo(file: string, lab: Lab): Promise<void> {
+  const run = { recording: lab.conductor.recording(), hash: lab.hash() };
+  const made = await demoFromRun(run, lab.version.build);
+  if (!made.ok) throw new ExitError(1, `--demo: ${made.reason}`);
+  writeOut(file, made.text);
+  warn(made.warnings);
+}
+
 export async function runFile(args: readonly string[]): Promise<void> {
   const plan = readPlan(args);
   const source = readSource(plan);
@@ -342,6 +353,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     for (const line of numberedCommands(await recordingOf(source, plan))) say(line);
     return;
   }
+  if (plan.demo !== undefined) ensureWritable(plan.demo);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (place: Linking | null) => {
     if (place !== null) showReplayed(place.done, place.of);
@@ -358,6 +370,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     const lacks = editionWords(edition);
     if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
     for (const line of notices) say(line);
+    if (plan.demo !== undefined) await writeDemo(plan.demo, lab);
     const isMet = checkExpectations(lab, plan.expect ?? []);
     if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {

@@ -4,9 +4,9 @@
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { planOf } from '../sim/recording.ts';
+import { planOf, type Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
-import { Lab } from './lab.ts';
+import { Lab, type LabOptions } from './lab.ts';
 import { runTo } from './histories/destination.ts';
 import { Histories, type Draft } from './histories/histories.ts';
 import { memoryShelf } from './histories/shelf.ts';
@@ -47,15 +47,17 @@ export function historiesInMemory(
       return { ok: true, draft: { conductor, dropped, enter: enter(conductor) } };
     },
   });
-  return Object.assign(histories, { copyOfLab: () => copyOf(lab) });
+  const copyOfLab = () =>
+    replayedLab(lab.conductor.recording(), { ...lab.version, edition: lab.edition });
+  return Object.assign(histories, { copyOfLab });
 }
 
-async function copyOf(lab: Lab): Promise<Lab> {
-  const recording = lab.conductor.recording();
+/** A lab in memory, at the end of this recording. */
+export async function replayedLab(recording: Recording, options: LabOptions): Promise<Lab> {
   const { base } = recording;
-  const copy = new Lab({ ...lab.version, edition: lab.edition });
-  if (base !== undefined) copy.begin(base);
+  const lab = new Lab(options);
+  if (base !== undefined) lab.begin(base);
   const hosts = memoryHosts({ images: base ?? [] });
-  copy.attach(await replay(recording, { hosts, onRecords: (records) => copy.take(records) }));
-  return copy;
+  lab.attach(await replay(recording, { hosts, onRecords: (records) => lab.take(records) }));
+  return lab;
 }

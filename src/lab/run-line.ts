@@ -72,15 +72,8 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       const { fragment } = made;
       return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: lab.now() };
     }
-    case 'step': {
-      const { moved } = await lab.step();
-      return moved
-        ? { ok: true, kind: 'time', at: lab.now() }
-        : lab.refuse(
-            'nothing-runs',
-            t('Nothing can happen, because no node is running. Start one with: restart s1'),
-          );
-    }
+    case 'step':
+      return step(lab, action);
     case 'try':
       return runWish(lab, action.wish);
     case 'undo':
@@ -105,6 +98,23 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
     case 'command':
       return lab.give(action.command);
   }
+}
+
+async function step(lab: LabCore, { stopsBefore }: Action & { type: 'step' }): Promise<RunAnswer> {
+  if (stopsBefore && lab.upstream !== null)
+    return lab.refuse('bad-line', t('This tab follows a playground’s clock. Leave out --before.'));
+  const moveClock = () => {
+    const at = lab.conductor.nextAt();
+    if (at !== null) lab.conductor.moveTo(at);
+    return { moved: at !== null };
+  };
+  const { moved } = await (stopsBefore ? lab.serve(moveClock) : lab.step());
+  return moved
+    ? { ok: true, kind: 'time', at: lab.now() }
+    : lab.refuse(
+        'nothing-runs',
+        t('Nothing can happen, because no node is running. Start one with: restart s1'),
+      );
 }
 
 /** Gives the commands that undo the newest fault, one after the other. */

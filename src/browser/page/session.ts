@@ -2,7 +2,7 @@
 // if it crashes.
 
 import { t } from '../../language/translate.ts';
-import { PAGE_SETTINGS } from '../../tikv/config.ts';
+import { PAGE_SETTINGS, SETTINGS, type SettingChanges } from '../../tikv/config.ts';
 import { withPds, withZones } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
@@ -125,7 +125,7 @@ export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: (
   return { on, takeLab };
 }
 
-/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed`. */
+/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed` and settings. */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const whole = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
@@ -142,15 +142,26 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
       clients: Math.min(Math.max(whole('clients', zones), 1), 4),
       seed: whole('seed', rng()) % 2 ** 32,
       // A link with a seed gives the same run as a script with that seed.
-      settings: withPds(
-        withZones(query.has('seed') ? {} : PAGE_SETTINGS, zones),
-        [3, 5].find((pds) => pds === whole('pds', 1)),
-      ),
+      settings: {
+        ...withPds(
+          withZones(query.has('seed') ? {} : PAGE_SETTINGS, zones),
+          [3, 5].find((pds) => pds === whole('pds', 1)),
+        ),
+        ...settingsIn(query),
+      },
       ...(filled ? { filled } : {}),
     },
     cluster: null,
     stopped: null,
   };
+}
+
+/** The parameters that name a setting. The conductor checks their values. */
+function settingsIn(query: URLSearchParams): SettingChanges {
+  const valueOf = (text: string) =>
+    text === 'true' || text === 'false' ? text === 'true' : Number(text || Number.NaN);
+  const named = [...query].filter(([name]) => Object.hasOwn(SETTINGS, name));
+  return Object.fromEntries(named.map(([name, text]) => [name, valueOf(text)]));
 }
 
 /** `playground`, with the secret as its value if there is one. The visitor's stored clusters are not touched. */

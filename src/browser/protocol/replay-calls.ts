@@ -1,5 +1,5 @@
-// Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
-// they search for a reproduction.
+// Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson or a
+// demo, or they search for a reproduction.
 
 import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
@@ -17,6 +17,7 @@ import type { Voice } from '../../projections/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { demoFromRun } from '../../scenes/demo-from-run.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';
@@ -36,6 +37,7 @@ export interface ReplayCalls {
   questionsOf: Judges['questions'];
   checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
+  demoFromRun: typeof demoFromRun;
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
@@ -122,6 +124,8 @@ export function replayTable(): Answering<ReplayCalls> {
     recordingOfScript: async (...args) =>
       (await import('../../scenes/script-recording.ts')).recordingOfScript(...args),
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
+    demoFromRun: async (...args) =>
+      (await import('../../scenes/demo-from-run.ts')).demoFromRun(...args),
     runTrial,
     experimentJob: async (kind, job) =>
       doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),

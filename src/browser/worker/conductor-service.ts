@@ -4,7 +4,12 @@
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
-import { readRecording, refuse, writeRecording } from '../../lab/recording/recording-format.ts';
+import {
+  clusterProblem,
+  readRecording,
+  refuse,
+  writeRecording,
+} from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -478,11 +483,15 @@ class ConductorService {
   }
 
   /** Opens the URL's link, or the last cluster if that fails. */
-  async #open(request: OpenRequest): Promise<{ linked: boolean }> {
+  async #open(asked: OpenRequest): Promise<{ linked: boolean }> {
+    const problem = clusterProblem(asked.first);
+    const request =
+      problem === null ? asked : { ...asked, first: { ...asked.first, settings: {} } };
     const read =
       request.link === null ? null : (await this.#cluster.loadSoon()).readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
     if (request.feed !== undefined) await this.#meet(request.feed, request);
+    if (problem !== null) this.#cluster.notice({ kind: 'link-refused', reason: problem });
     if (read === null) return { linked: false };
     const refused = read.ok ? done : read;
     if (!refused.ok) this.#cluster.notice({ kind: 'link-refused', reason: refused.reason });

@@ -4,7 +4,7 @@
 
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
-import { firstWrites } from '../../lab/first-writes.ts';
+import { runOpening } from '../../lab/first-writes.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -16,7 +16,6 @@ import {
   type Recording,
   type TimedCommand,
 } from '../../sim/recording.ts';
-import { replayOn } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { Checkpoints, CheckpointSchedule, type JournalReaders } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
@@ -263,10 +262,7 @@ export async function startAtBeginning(
   return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
 }
 
-/**
- * Starts a new cluster and silently runs it until just before something happens, or with `filled` until it has a leader
- * and some data.
- */
+/** Starts a new cluster, and silently runs its opening. */
 export async function startNew(
   home: Home | null,
   plan: Plan,
@@ -274,8 +270,7 @@ export async function startNew(
   filled = false,
 ): Promise<LiveCluster> {
   const cluster = await startAtBeginning(home, plan, surroundings);
-  if (filled) await replayOn(cluster.conductor, await firstWrites(plan), {});
-  else await cluster.conductor.advance(await openingInstant(plan));
+  await runOpening(cluster.conductor, filled);
   cluster.noteClock(true);
   return cluster;
 }
@@ -305,28 +300,6 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
   interrupt: () => undefined,
   stop: () => Promise.resolve(),
 });
-
-/** How long before the first election timeout a new cluster is first shown. */
-const BEFORE_TIMEOUT: Micros = 150_000;
-const OPENING_AT_MOST: Micros = 10_000_000;
-
-/** Shortly before the first election of this cluster, found by running it in memory. */
-async function openingInstant({ seed, cluster }: Plan): Promise<Micros> {
-  let first: Micros | null = null;
-  const conductor = await Conductor.start({
-    seed,
-    cluster,
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
-    },
-  });
-  await conductor.advance(OPENING_AT_MOST, () => first !== null);
-  return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
-}
-
-const isCampaign = (type: string): boolean =>
-  type === 'raft/became-pre-candidate' || type === 'raft/became-candidate';
 
 /**
  * Runs a recording to its end in memory; then the cluster goes on over databases that hold what its disks held. `onRun`

@@ -35,10 +35,10 @@ export type LinkMade =
 export type LinkRead = Read<{ readonly moment: Moment }>;
 
 const MARK = '#m=';
-/** Longer ones are not made. */
+/** Longer ones are not made for sharing. */
 export const MADE_MAX = 16_000;
 
-export function writeLink({ recording, hash, build }: Moment): LinkMade {
+export function writeLink({ recording, hash, build }: Moment, most = MADE_MAX): LinkMade {
   const json = canonicalJson({ build, hash, recording });
   if (json.length > JSON_MAX) {
     const reason = t(
@@ -47,10 +47,10 @@ export function writeLink({ recording, hash, build }: Moment): LinkMade {
     return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
   }
   const fragment = `${MARK}${writeBody(json)}`;
-  if (fragment.length > MADE_MAX) {
+  if (fragment.length > most) {
     const reason = t(
       'This link would have {length} characters, and many programs cut off links longer than {most}. Save the recording as a file and send that.',
-      { length: fragment.length, most: MADE_MAX },
+      { length: fragment.length, most },
     );
     return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
   }

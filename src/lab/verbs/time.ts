@@ -19,10 +19,10 @@ export const TIME_VERBS: readonly Verb[] = [
     read: wait,
   },
   {
-    usage: 'step',
-    what: () => t('Processes exactly one event.'),
+    usage: 'step [--before]',
+    what: () => t('Processes exactly one event. With --before, it only moves the clock there.'),
     example: 'step',
-    read: () => ({ type: 'step' }),
+    read: (args) => ({ type: 'step', ...(args.flag('before') && { stopsBefore: true }) }),
   },
   {
     aliases: ['play'],

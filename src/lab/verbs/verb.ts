@@ -81,7 +81,7 @@ export type Action =
       readonly from: number;
       readonly within: Micros | null;
     }
-  | { readonly type: 'step' }
+  | { readonly type: 'step'; readonly stopsBefore?: true }
   /** The commands that take the newest fault back. */
   | { readonly type: 'undo' }
   | { readonly type: 'histories'; readonly request: HistoryRequest }

@@ -1,12 +1,11 @@
 // `startInMemory` with the defaults that most tests want, and ways to run lines on it.
 
+import { replayedLab } from '../../lab/histories-in-memory.ts';
 import { startInMemory, type InMemory } from '../../lab/in-memory.ts';
-import { Lab } from '../../lab/lab.ts';
+import type { Lab } from '../../lab/lab.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { replay } from '../../sim/replay.ts';
 
 export const labOf = (
   seed = 7,
@@ -46,12 +45,5 @@ export async function recorded(
 export async function labOfRecording(text: string): Promise<Lab> {
   const read = readRecording(text);
   if (!read.ok) throw new Error(read.reason);
-  const lab = new Lab({ loom: 'test', build: 'test' });
-  lab.attach(
-    await replay(read.recording, {
-      hosts: memoryHosts(),
-      onRecords: (records) => lab.take(records),
-    }),
-  );
-  return lab;
+  return replayedLab(read.recording, { loom: 'test', build: 'test' });
 }

@@ -71,7 +71,7 @@ function showActions(isChallenge: boolean): Action[] {
       label: t('Export…'),
       icon: 'download',
       // Untranslated: these are names of formats.
-      keywords: ['SVG', 'Mermaid', 'Perfetto'],
+      keywords: ['SVG', 'Mermaid', 'Perfetto', 'Playwright demo'],
       run: () => openDialog('export'),
     },
     {

@@ -1,6 +1,9 @@
-// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto.
+// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto,
+// and the run for Playwright.
 
-import { t } from '../../../language/translate.ts';
+import { startReplays } from '../../../browser/page/replays.ts';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
 import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
 import { clock, commas } from '../../../projections/state/format.ts';
@@ -53,4 +56,18 @@ function savePerfetto({ session, source }: Live): void {
   );
 }
 
-export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto };
+async function saveDemo({ session }: Live): Promise<void> {
+  showStatus('export', t('Loom is replaying what you did.'));
+  const read = readRecording(await session.exportRecording());
+  if (!read.ok) return showStatus('export', read.reason, true);
+  const { call, end } = await startReplays();
+  const made = await call.demoFromRun(read, __BUILD_ID__).finally(end);
+  if (!made.ok) return showStatus('export', made.reason, true);
+  // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
+  const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
+  offerFile(made.text, name, 'text/plain');
+  const saved = t('Saved {name}. Run it with `npx playwright test`.', { name });
+  return showStatus('export', paragraph([saved, ...made.warnings]));
+}
+
+export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto, demo: saveDemo };

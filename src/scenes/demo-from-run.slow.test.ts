@@ -1,0 +1,197 @@
+// Runs the text of exported demos on a cluster in memory. The page's test runs them in a browser.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { below, newRng } from '../base/rng.ts';
+import { runOpening } from '../lab/first-writes.ts';
+import { replayedLab } from '../lab/histories-in-memory.ts';
+import type { Lab } from '../lab/lab.ts';
+import { readLink } from '../lab/recording/moment-link.ts';
+import { writeRecording } from '../lab/recording/recording-format.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import { replayTo } from '../sim/replay.ts';
+import { SAME_LINES, STAND } from '../testing/fixtures/same-line.ts';
+import { anyLine, ODD_KEYS, runDemoText } from '../testing/fixtures/free-play.ts';
+import { labOf, labOfRecording, runAll } from '../testing/harness/lab-of.ts';
+import { firstVisit, undoNewest } from '../testing/harness/visitor.ts';
+import { FIRST_STALE_SEED, whyRun } from '../testing/harness/why-runs.ts';
+import { demoFromRun } from './demo-from-run.ts';
+
+async function opened(address: string): Promise<Lab> {
+  const link = readLink(address);
+  if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test' });
+  const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
+    name,
+    JSON.parse(text || 'true'),
+  ]);
+  const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
+  const lab = await labOf(seed, { stores, clients, settings });
+  await runOpening(lab.conductor, !bench);
+  return lab;
+}
+
+const demoOf = (lab: Lab, hash: string | null = lab.hash()) =>
+  demoFromRun({ recording: lab.conductor.recording(), hash }, 'test');
+
+/** The demo of this run, once it has given the same journal. */
+async function exported(original: Lab) {
+  const made = await demoOf(original);
+  if (!made.ok) expect.fail(made.reason);
+  let lab!: Lab;
+  const demo = {
+    open: async (address: string) => (lab = await opened(address)).conductor.goLive(),
+    run: (line: string) => runAll(lab, [line]),
+    wait: (time: string) => runAll(lab, [`wait ${time}`]),
+    hash: () => lab.hash(),
+  };
+  await runDemoText(made.text, demo, expect);
+  expect(lab.hash()).toBe(original.hash());
+  return { ...made, lab };
+}
+
+async function after(...lines: string[]): Promise<Lab> {
+  const lab = await labOf();
+  await runAll(lab, ['wait 3s', ...lines]);
+  return lab;
+}
+
+const seeds = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
+
+test.each(seeds(40))('free play with seed %i becomes lines alone', async (seed) => {
+  const rng = newRng(seed, 'free-play');
+  const lab = await (seed % 2
+    ? firstVisit(seed)
+    : opened(`?bench&seed=${seed}&stores=5&clients=2&network.zones=3`));
+  const began = lab.conductor.now;
+  for (let move = 0; move < 30; move++) {
+    const kind = below(rng, 25);
+    if (kind === 0) await undoNewest(lab);
+    else if (kind === 1)
+      await lab.run(`back to ${began + below(rng, lab.conductor.now - began + 1)}us`);
+    else await lab.run(anyLine(rng));
+  }
+  expect((await exported(lab)).text).not.toContain('#m=');
+});
+
+test.each([...seeds(4), ...seeds(2, FIRST_STALE_SEED)])(
+  'so do the requests and faults of seed %i',
+  async (seed) => {
+    for await (const { lab, isOver } of whyRun(seed))
+      if (isOver) expect((await exported(lab)).warnings).toEqual([]);
+  },
+);
+
+test('so does every command that a button can give', async () => {
+  for (const { before = [], line } of SAME_LINES) {
+    const lab = await labOf();
+    await runAll(lab, [...STAND.lines, "wait until {messages().some(m => m.kind == 'heartbeat')}"]);
+    const { id } = lab.world.flights.find(({ kind }) => kind === 'heartbeat')!;
+    await runAll(
+      lab,
+      [...before, line].map((each) => each.replace('MESSAGE', id)),
+    );
+    expect((await exported(lab)).text, line).not.toContain('#m=');
+  }
+});
+
+test('the first screen’s actions stay whole, so their setup stays hidden', async () => {
+  const lab = await firstVisit(7);
+  for (const action of ['kill', 'write --restart', 'split', 'move', 'conflict', 'put amy 1'])
+    await runAll(lab, [`try ${action}`, 'wait 9s']);
+  const demo = await exported(lab);
+  expect(demo.lab.export()).toBe(lab.export());
+  expect(demo.text.match(/demo\.run/g)).toHaveLength(6);
+});
+
+test('odd keys stay text', async () => {
+  const { text } = await exported(await after(...ODD_KEYS.map((key) => `put ${key} ${key}`)));
+  expect(text.match(/^ {2}await demo\.run\(.put .*\);$/gm)).toHaveLength(ODD_KEYS.length);
+});
+
+test('a command between two inputs of one instant is reached by steps', async () => {
+  const { text } = await exported(
+    await after('wait 999.999ms', 'step', 'step', 'kill s3', 'wait 1s'),
+  );
+  expect(text).toContain("i < 2; i++) await demo.run('step');\n  await demo.run('kill s3');");
+});
+
+test('so is one in the past, where an instant’s inputs had not run yet', async () => {
+  const past = { at: 3_100_000, records: 0 };
+  const whole = (await after('wait 1s')).conductor.recording();
+  const then = await replayTo(whole, past, { hosts: memoryHosts() });
+  const lab = await labOfRecording(writeRecording(then.recording()));
+  await runAll(lab, ['kill s3', 'wait 1s']);
+  const demo = await exported(lab);
+  expect(demo.text).toContain("run('step --before');\n  await demo.run('kill s3');");
+  expect(demo.lab.export()).toBe(lab.export());
+});
+
+test('a command that PD refused is given again', async () => {
+  const lab = await after();
+  expect(await lab.run('store cancel-delete s1')).toMatchObject({ kind: 'pd-refused' });
+  expect((await exported(lab)).text).toContain("cancel-delete s1').catch(");
+});
+
+test('more than a day takes several waits', async () => {
+  const kills = ['s1', 's2', 's3', 'pd', 'c1', 'c2'].map((node) => `kill ${node}`);
+  await exported(await after(...kills, 'wait 1440m', 'wait 1440m', 'wait 1us', 'restart s1'));
+});
+
+test.each<[string, (lab: Lab) => Promise<unknown>]>([
+  ['a reload', ({ conductor }) => conductor.give({ type: 'power-cut', kept: [] })],
+  ['a crash', ({ conductor }) => conductor.give({ type: 'crash', node: 's1', kept: null })],
+  [
+    'a command without a line of its own',
+    (lab) =>
+      lab.give({
+        type: 'admin',
+        node: 's1',
+        region: 1,
+        request: { type: 'split', policy: 'usekey', keys: [] },
+      }),
+  ],
+])('the run up to %s is a link, and a warning says so', async (_, act) => {
+  const lab = await after('put a 1');
+  await act(lab);
+  await runAll(lab, ['kill s2', 'wait 1.25s']);
+  const { text, warnings } = await exported(lab);
+  expect(text).toMatch(/'#m=.*\n.*run\('kill s2'\);\n.*wait\('1.25s'\);\n.*expect/);
+  expect(warnings).toEqual([expect.stringMatching(/begins at 3\.000/)]);
+});
+
+test('a start that no query gives is a link that skips nothing', async () => {
+  for (const cluster of [{}, { accounts: ['a'] }, { broken: ['raft/vote-log'] }]) {
+    const lab = await labOf(7, cluster);
+    await runAll(lab, ['put a 1', 'wait 3s']);
+    expect(await exported(lab)).toMatchObject({
+      text: expect.stringContaining('put a 1'),
+      warnings: [],
+    });
+  }
+});
+
+test('an older edition is a link up to its upgrade', async () => {
+  const file = new URL('../testing/testdata/820c564/raft-faults.json', import.meta.url);
+  const lab = await labOfRecording(readFileSync(file, 'utf8'));
+  expect((await exported(lab)).text).not.toContain('demo.wait');
+  lab.conductor.goLive();
+  await runAll(lab, ['wait 1s', 'put new 1', 'wait 1s']);
+  expect((await exported(lab)).text).toContain("run('put new 1')");
+});
+
+test('no demo is made for another hash, or with a link that Loom would not read', async () => {
+  const lab = await after('kill s1');
+  expect(await demoOf(lab, null)).toMatchObject({ hash: lab.hash() });
+  expect(await demoOf(lab, '0'.repeat(16))).toMatchObject({ ok: false });
+  const rng = newRng(1, 'noise');
+  const noise = () =>
+    seeds(8000)
+      .map(() => below(rng, 36).toString(36))
+      .join('');
+  await runAll(
+    lab,
+    seeds(40).map(() => `put a ${noise()}`),
+  );
+  await lab.conductor.give({ type: 'power-cut', kept: [] });
+  expect(await demoOf(lab)).toMatchObject({ reason: expect.stringContaining('too long') });
+});

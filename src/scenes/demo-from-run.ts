@@ -1,0 +1,233 @@
+// Turns a run into the steps of an exact demo. It gives each line to a cluster in memory as it writes it down, and returns
+// only steps that have reached the run's hash there.
+
+import { equalPlain } from '../base/plain.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
+import { printWish } from '../lab/commands/print-wish.ts';
+import { readLine } from '../lab/console/console.ts';
+import { runOpening } from '../lab/first-writes.ts';
+import { replayedLab } from '../lab/histories-in-memory.ts';
+import type { Lab } from '../lab/lab.ts';
+import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
+import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
+import { refuse, type Read, type RecordingFile } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import type { Wish } from '../projections/actions/offer.ts';
+import { offerOf } from '../projections/actions/offers.ts';
+import { clock } from '../projections/state/format.ts';
+import type { Command } from '../sim/command.ts';
+import { isBefore, startOf } from '../sim/key.ts';
+import { actionAround, isSetup } from '../sim/mark.ts';
+import { keyAt, rebase, type Place } from '../sim/rebase.ts';
+import { askedIn, type Recording, type TimedCommand } from '../sim/recording.ts';
+import type { ClientRequest } from '../tikv/client/request.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { demoText, queryOf, type DemoStep } from './demo-text.ts';
+
+export interface MadeDemo {
+  readonly text: string;
+  readonly hash: string;
+  readonly warnings: readonly string[];
+}
+
+export async function demoFromRun(file: RecordingFile, build: string): Promise<Read<MadeDemo>> {
+  const { recording } = file;
+  const run = { recording, hash: file.hash ?? (await rebase(recording)).hash, build };
+  const draft = (await draftOf(run, 'query')) ?? (await draftOf(run, 'link'));
+  if (draft === null)
+    return refuse(t('A demo would not give the same run. Save the recording instead.'));
+  const { linked, steps } = draft;
+  const link = linked && writeLink(linked, LINK_LENGTH_MAX);
+  const skipped = linked?.recording.end?.at ?? 0;
+  const time = clock(skipped);
+  if (link?.ok === false)
+    return refuse(
+      t(
+        'Console lines cannot repeat the first {time}\u00a0s of this run, and that part is too long for a link. Save the recording instead.',
+        { time },
+      ),
+    );
+  const warning = t(
+    'The demo begins at {time}\u00a0s, from a link, because console lines cannot repeat the run up to there.',
+    { time },
+  );
+  const address = link?.fragment ?? queryOf(recording);
+  return {
+    ok: true,
+    text: demoText({ ...run, address, linkedAt: link?.at ?? null, steps }),
+    hash: run.hash,
+    warnings: skipped > 0 ? [warning] : [],
+  };
+}
+
+/** Null if a demo that opens in this way cannot give the run. */
+async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | null> {
+  const start = startOfLines(run.recording);
+  if (opening === 'query' && !fitsQuery(start)) return null;
+  const strays = new Set<string>();
+  for (;;) {
+    const lab = await replayedLab(start, { loom: 'demo', build: run.build });
+    const draft = new Draft(lab, run, strays);
+    if (opening === 'link') draft.linkHere();
+    else await runOpening(lab.conductor, run.recording.commands[0]?.mark?.isOpening === true);
+    const known = strays.size;
+    if (await draft.follow()) return draft;
+    if (strays.size === known) return null;
+  }
+}
+
+/** The part of a run that ends with its last reload, crash or upgrade. Nobody can type those. */
+function startOfLines(recording: Recording): Recording {
+  const { edition, commands } = recording;
+  const isUpgraded = commands.some(
+    ({ command }) => command.type === 'upgrade' && command.edition === NEWEST_EDITION,
+  );
+  // The page would upgrade such a cluster before the demo's first line.
+  if (edition < NEWEST_EDITION && !isUpgraded) return recording;
+  const last = commands.findLastIndex(({ command }) =>
+    ['power-cut', 'crash', 'upgrade'].includes(command.type),
+  );
+  return { ...recording, commands: commands.slice(0, last + 1), end: null };
+}
+
+function fitsQuery({ edition, cluster, base, commands }: Recording): boolean {
+  const { stores, clients, settings } = cluster;
+  const isNew = edition === NEWEST_EDITION && base === undefined && commands.length === 0;
+  return isNew && equalPlain(cluster, { stores, clients, settings });
+}
+
+class Draft {
+  /** The moment that the demo opens. Null if it opens a new cluster. */
+  linked: Moment | null = null;
+  steps: DemoStep[] = [];
+  readonly #lab: Lab;
+  readonly #run: Moment;
+  /** The `try` lines that led away from the run in an earlier draft, each after its command's index. */
+  readonly #strays: Set<string>;
+
+  constructor(lab: Lab, run: Moment, strays: Set<string>) {
+    this.#lab = lab;
+    this.#run = run;
+    this.#strays = strays;
+  }
+
+  /** Puts everything so far into the opening link. */
+  linkHere(): void {
+    const { conductor } = this.#lab;
+    this.linked = { ...this.#run, recording: conductor.recording(), hash: conductor.hash() };
+    this.steps = [];
+  }
+
+  /** Writes the remaining steps. False if they lead to another run. */
+  async follow(): Promise<boolean> {
+    const { conductor } = this.#lab;
+    const { commands, end } = this.#run.recording;
+    if (!this.#isOnCourse(0)) return false;
+    for (;;) {
+      const index = conductor.commands.length;
+      const next = commands[index];
+      if (next === undefined) break;
+      await this.#goTo(next);
+      const wish = this.#wishAt(index);
+      if (wish === undefined) await this.#give(next);
+      else await this.#runLine(wish);
+      if (conductor.commands.length > index && this.#isOnCourse(index)) continue;
+      if (wish !== undefined) this.#strays.add(`${index} ${wish}`);
+      return false;
+    }
+    if (end !== null) await this.#goTo(end);
+    return conductor.hash() === this.#run.hash;
+  }
+
+  /** Whether the commands from this index on are the run's, and what comes next in it is still ahead. */
+  #isOnCourse(index: number): boolean {
+    const { commands, end } = this.#run.recording;
+    const { commands: given, now, stand } = this.#lab.conductor;
+    const next = commands[given.length] ?? end ?? stand;
+    const isAhead = now <= next.at && (stand.after === null || isBefore(stand.after, keyAt(next)));
+    const isSame = (timed: TimedCommand, i: number): boolean =>
+      equalPlain({ ...timed, mark: null }, { ...commands[index + i], mark: null });
+    return isAhead && given.slice(index).every(isSame);
+  }
+
+  /**
+   * A wait runs every input of its last instant. So for a place before one of those, the demo waits until a microsecond
+   * earlier, and then takes single steps.
+   */
+  async #goTo(place: Place): Promise<void> {
+    const { conductor } = this.#lab;
+    const time = place.at - conductor.now;
+    const until = keyAt(place);
+    if (time > 1) await conductor.advanceBefore(startOf(place.at));
+    let count = 0;
+    for (; isBefore(conductor.nextKey() ?? until, until); count++) await conductor.step();
+    if (time > 0 && conductor.nextAt() !== place.at) {
+      this.steps.push({ type: 'wait', time });
+      return conductor.moveTo(place.at);
+    }
+    if (time > 1) this.steps.push({ type: 'wait', time: time - 1 });
+    if (count > 0) this.steps.push({ type: 'inputs', count });
+    // Untranslated: this is a console line.
+    if (conductor.now < place.at) await this.#runLine('step --before');
+  }
+
+  async #give({ command, mark }: TimedCommand): Promise<void> {
+    const line = printCommand(command);
+    const read = readLine(line, this.#lab.names());
+    if (read.ok && read.action.type === 'command' && equalPlain(read.action.command, command))
+      return this.#runLine(line);
+    await this.#lab.conductor.give(command, { mark });
+    this.linkHere();
+  }
+
+  async #runLine(line: string): Promise<void> {
+    const { ok } = await this.#lab.run(line);
+    this.steps.push({ type: 'line', line, isRefused: !ok });
+  }
+
+  /** The `try` line that seems to have given the action at this index. Its single commands would show the hidden setup. */
+  #wishAt(index: number): string | undefined {
+    const { commands } = this.#run.recording;
+    if (commands[index]?.mark?.continues) return undefined;
+    const action = commands.slice(index, actionAround(commands, index).to);
+    if (action.every(({ mark }) => mark === undefined)) return undefined;
+    const fits = (wish: Wish): boolean => {
+      const offer = offerOf(this.#lab.world, wish);
+      if (!offer.ok) return false;
+      const from = Math.max(0, action.length - offer.commands.length);
+      const own = action.slice(from).map(({ command }) => command);
+      return action.slice(0, from).every(isSetup) && equalPlain(own, offer.commands);
+    };
+    return [...askedIn(action).flatMap(({ command }) => wishesFor(command)), ...BUTTONS]
+      .filter(fits)
+      .map(printWish)
+      .find((line) => !this.#strays.has(`${index} ${line}`));
+  }
+}
+
+const BUTTONS: readonly Wish[] = [
+  { type: 'write' },
+  { type: 'write', restartsStores: true },
+  { type: 'split' },
+  { type: 'move' },
+  { type: 'conflict' },
+  { type: 'load' },
+  { type: 'prepare' },
+];
+
+/** The wishes that name this command's arguments. */
+function wishesFor(command: Command): Wish[] {
+  if (command.type === 'pd' && command.request.type === 'split-region')
+    return command.request.keys.map((key) => ({ type: 'split', key }));
+  if (command.type !== 'request') return [];
+  const { client, request } = command;
+  if (request.type === 'move') return [{ type: 'move', client, payment: request }];
+  return [{ type: 'request', client, request: asAsked(request) }];
+}
+
+/** `try` takes a raw request, and fits it to a transactional key by itself. */
+function asAsked(request: ClientRequest): ClientRequest {
+  if (request.type === 'txn-put') return { ...request, type: 'put' };
+  if (request.type === 'txn-delete') return { ...request, type: 'delete' };
+  return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;
+}

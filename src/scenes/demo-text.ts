@@ -1,0 +1,80 @@
+// Writes a demo's steps as a Playwright test.
+// Untranslated file: it writes a program.
+
+import type { Moment } from '../lab/recording/moment-link.ts';
+import { WITHIN_MAX } from '../lab/syntax/argument-limits.ts';
+import { decimal } from '../lab/syntax/print-duration.ts';
+import type { Recording } from '../sim/recording.ts';
+import type { Micros } from '../tikv/ids.ts';
+
+export type DemoStep =
+  | { readonly type: 'line'; readonly line: string; readonly isRefused: boolean }
+  | { readonly type: 'wait'; readonly time: Micros }
+  | { readonly type: 'inputs'; readonly count: number };
+
+interface DemoPlan extends Moment {
+  readonly address: string;
+  /** The instant that the address opens, if it is a link. */
+  readonly linkedAt: Micros | null;
+  readonly steps: readonly DemoStep[];
+}
+
+/** The query that opens this run's cluster. The first screen writes the sample keys, and the workbench does not. */
+export function queryOf({ seed, cluster, commands }: Recording): string {
+  const { stores, clients, settings } = cluster;
+  const pairs = Object.entries({ seed, stores, clients, ...settings });
+  const screen = commands[0]?.mark?.isOpening ? '' : 'bench&';
+  return `?${screen}${pairs.map((pair) => pair.join('=')).join('&')}`;
+}
+
+export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan): string {
+  const body = [
+    '// A demo plays at a viewer’s speed, so it may take long.',
+    'test.setTimeout(0);',
+    ...(linkedAt === null ? [] : [linkRemark(linkedAt)]),
+    `await demo.open(${literal(address)}, { exact: true });`,
+    ...steps.flatMap(statements),
+    `expect(await demo.hash()).toBe('${hash}');`,
+  ];
+  return [
+    "import { expect, test } from 'tikv-loom/playwright';",
+    '',
+    `test('a run with seed ${recording.seed}', async ({ demo }) => {`,
+    ...body.map((line) => `  ${line}`),
+    '});',
+    '',
+  ].join('\n');
+}
+
+const linkRemark = (at: Micros): string =>
+  at === 0
+    ? '// The link opens the cluster at its very beginning.'
+    : `// The link holds the first ${exactly(at)} of the run, which console lines cannot repeat.`;
+
+function statements(step: DemoStep): string[] {
+  switch (step.type) {
+    case 'line': {
+      const call = `await demo.run(${literal(step.line)})`;
+      return [
+        step.isRefused ? `${call}.catch(() => {}); // The cluster refuses this.` : `${call};`,
+      ];
+    }
+    case 'wait': {
+      const time = Math.min(step.time, WITHIN_MAX);
+      const rest = time < step.time ? statements({ ...step, time: step.time - time }) : [];
+      return [`await demo.wait('${exactly(time)}');`, ...rest];
+    }
+    case 'inputs': {
+      const loop = step.count === 1 ? '' : `for (let i = 0; i < ${step.count}; i++) `;
+      return [`${loop}await demo.run('step');`];
+    }
+  }
+}
+
+/** People stop time at any microsecond, and `1.250017s` is easier to read than `1250017us`. */
+const exactly = (time: Micros): string =>
+  time < 1_000_000 ? `${decimal(time, 1000)}ms` : `${decimal(time, 1_000_000)}s`;
+
+/** It is never a template, so backticks and dollar signs stay text. */
+const literal = (text: string): string =>
+  /['\\]|[^ -~]/.test(text) ? JSON.stringify(text) : `'${text}'`;
