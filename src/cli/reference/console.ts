@@ -12,11 +12,14 @@ export const consoleParts = (): Parts => ({
 });
 
 function section({ word, usage, what, aliases, before = [], example }: NamedVerb): string {
+  const isObvious = before.length === 0 && example === word;
   return blocks(
     `### ${word}`,
     aliases.length === 0 ? what() : `${what()} Also: ${codes(aliases)}.`,
     fenced('text', usage.split(new RegExp(` \\| (?=${word} )`))),
     // These need a cluster in the right state and the id of a real message, which that test provides.
-    fenced('loom run-by=src/lab/console/help-examples.test.ts', [...before, example]),
+    isObvious
+      ? ''
+      : fenced('loom run-by=src/lab/console/help-examples.test.ts', [...before, example]),
   );
 }

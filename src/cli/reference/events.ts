@@ -27,14 +27,30 @@ const ALIASES: Readonly<Record<string, string>> = {
 /** An object with more alternatives than this is described by its first few. */
 const TYPES_SHOWN = 8;
 
+/** A field that this many events share is described once, at the top of the page. */
+const COMMON_FROM = 6;
+
 export function eventParts(): Parts {
+  const events = variantsOf(declared('src/sim/event.ts', 'EventOf'));
+  const common = commonLines(events.flatMap(({ fields }) => fields));
   const chapters = new Map<string, string[]>();
-  for (const event of variantsOf(declared('src/sim/event.ts', 'EventOf'))) {
+  for (const event of events) {
     const chapter = tagOf(event).replace(/\/.*/, '');
-    chapters.set(chapter, [...(chapters.get(chapter) ?? []), section(event)]);
+    chapters.set(chapter, [...(chapters.get(chapter) ?? []), section(event, common)]);
   }
   const all = [...chapters].flatMap(([chapter, sections]) => [`## ${chapter}`, ...sections]);
-  return { events: blocks(...all) };
+  return { 'common fields': common.join('\n'), events: blocks(...all) };
+}
+
+/** A name can have several types, and only its most frequent one can go without saying. */
+function commonLines(fields: readonly Field[]): string[] {
+  const names = [...new Set(fields.map(({ name }) => name))].toSorted();
+  return names.flatMap((name) => {
+    const lines = fields.filter((field) => field.name === name).map(fieldLine);
+    const uses = (line: string) => lines.filter((each) => each === line).length;
+    const [usual = ''] = lines.toSorted((a, b) => uses(b) - uses(a));
+    return uses(usual) >= COMMON_FROM ? [usual] : [];
+  });
 }
 
 /** The value of a variant's tag field, if that is one literal. */
@@ -43,11 +59,14 @@ export function tagOf({ fields }: Variant, tag = 'type'): string {
   return type?.node.type === 'TSLiteralType' ? textOf(type.node, type.source).slice(1, -1) : '';
 }
 
-function section(event: Variant): string {
+function section(event: Variant, common: readonly string[]): string {
   if (event.comment === '')
     throw new Error(`Write a /** comment */ above the declaration of ${tagOf(event)}.`);
   const fields = event.fields.filter(({ name }) => name !== 'type');
-  return blocks(`### ${tagOf(event)}`, linked(event.comment), fields.map(fieldLine).join('\n'));
+  const shared = fields.filter((field) => common.includes(fieldLine(field)));
+  const lines = fields.filter((field) => !shared.includes(field)).map(fieldLine);
+  if (shared.length > 0) lines.unshift(`- ${codes(shared.map(({ name }) => name))}`);
+  return blocks(`### ${tagOf(event)}`, linked(event.comment), lines.join('\n'));
 }
 
 const fieldLine = ({ name, optional, type, comment }: Field): string =>
