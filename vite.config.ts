@@ -7,6 +7,7 @@ import { firstScreen } from './src/scripts/first-screen.mjs';
 import { root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { licenseList } from './src/scripts/licenses.mjs';
+import { manualPictures } from './src/scripts/manual-pictures.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';
 import { singleFile } from './src/scripts/single-file.mjs';
@@ -44,6 +45,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     react(),
     ownFilesOnly(),
     languages(),
+    manualPictures(),
     pageParts(),
     firstScreen(),
     singleFile(),

@@ -1,6 +1,7 @@
 // The network may go after the first visit: lessons go on, and where the browser keeps pages, a reload works too.
 
 import { expect, freshTest as test, type Page } from './support/test.ts';
+import { expectPictureInHelp } from './support/help.ts';
 import { waitForPhase } from './support/live-page.ts';
 import { openCourse } from './support/road.ts';
 
@@ -34,6 +35,7 @@ test('after one visit lessons work without a network, also when the page is load
   await context.setOffline(true);
   await page.reload();
   await playLesson(page);
+  await expectPictureInHelp(page);
 });
 
 test('where the browser keeps no pages, lessons work until the page is loaded again', async ({
@@ -48,4 +50,5 @@ test('where the browser keeps no pages, lessons work until the page is loaded ag
   await context.setOffline(true);
   await expect(page.getByText('There is no network.')).toBeVisible();
   await playLesson(page);
+  await expectPictureInHelp(page);
 });

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
 import { examplesOf } from '../src/testing/manual.ts';
 import { chooseWith } from './support/files.ts';
+import { expectPictureInHelp } from './support/help.ts';
 import { openDoor } from './support/road.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
@@ -44,6 +45,7 @@ test('a student’s tour, on real workers and without a network', async ({ page,
   let workers = 0;
   page.on('worker', () => (workers += 1));
   await tourOfSingleFile(page, info.outputDir, '?seed=7');
+  await expectPictureInHelp(page);
   expect(troubles).toEqual([]);
   expect(workers).toBeGreaterThan(5);
 });

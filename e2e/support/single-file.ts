@@ -22,7 +22,7 @@ Object.assign(globalThis, { __BUILD_ID__: 'test' });
 async function written(folder: string, name: string, content: ClassContent): Promise<string> {
   const made = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
   if (!made.ok) throw new Error(made.reason);
-  expect(made.html.length).toBeLessThan(6e6);
+  expect(made.html.length).toBeLessThan(5e6);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, name), made.html);
   return pathToFileURL(join(folder, name)).href;

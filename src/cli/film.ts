@@ -172,7 +172,7 @@ async function loadScript(file: string): Promise<Script> {
   return film as Script;
 }
 
-async function launchChromium(): Promise<Browser> {
+export async function launchChromium(): Promise<Browser> {
   const { chromium } = await import('playwright').catch(() => {
     throw new ExitError(1, 'Films need Playwright. Install it: npm install --save-dev playwright');
   });

@@ -17,4 +17,10 @@ await runLoom([
     usage: 'npm run lab -- guides',
     main: async (args) => (await import('./guides.ts')).writeGuides(args),
   },
+  {
+    name: 'pictures',
+    summary: 'Makes the manual’s pictures and the README’s animation.',
+    usage: 'npm run pictures -- [NAME…]',
+    main: async (args) => (await import('./pictures.ts')).makePictures(args),
+  },
 ]);

@@ -27,8 +27,8 @@ function leadsSomewhere(from: string, href: string): boolean {
 }
 
 test('relative links lead to files and headings that exist', () => {
-  const broken = [...pages].flatMap(([path, { links }]) =>
-    links
+  const broken = [...pages].flatMap(([path, { links, sections }]) =>
+    [...links, ...sections.flatMap(({ images }) => images)]
       .filter((href) => !/^[a-z]+:/.test(href) && !leadsSomewhere(path, href))
       .map((href) => `${path}: ${href}`),
   );

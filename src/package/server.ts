@@ -66,7 +66,7 @@ export async function serveFolder(
 
 /** The build names these files by their content, so a browser never needs to ask for them again. */
 function keepHashedFiles(response: ServerResponse, path: string): void {
-  if (/^\/(?:assets|embed)\/[^/]+-[\w-]{8}\.(?:js|json|css|woff2)$/.test(path))
+  if (/^\/(?:assets|embed)\/[^/]+-[\w-]{8}\.(?:js|json|css|webp|woff2)$/.test(path))
     response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
 }
 

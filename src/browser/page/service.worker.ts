@@ -13,7 +13,7 @@ const CACHE = `${OURS}${__BUILD_ID__}`;
 const PATIENCE_MS = 4000;
 
 /** These names have a fingerprint, so what is kept under them never changes. */
-const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|woff2|html|json)$/;
+const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
 /** Only a reader of that language gets such a file. (scripts/languages.mjs) */
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;

@@ -252,5 +252,5 @@ export const VIEWS = {
     manual: 'views.md#trace',
     about: () => t('where an operation’s time went'),
   },
-  compare: { manual: 'console.md#compare' },
+  compare: { manual: 'views.md#commit-paths' },
 } as const satisfies Record<string, ViewRow>;

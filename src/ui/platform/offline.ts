@@ -85,6 +85,10 @@ async function loadRest(parts: readonly string[]): Promise<void> {
   await Promise.all([
     ...programs.map((part) => import(/* @vite-ignore */ part) as Promise<unknown>),
     ...[...document.fonts].map((font) => font.load()),
+    // Help's pictures can only wait in the browser's cache.
+    ...parts
+      .filter((part) => part.endsWith('.webp'))
+      .map(async (part) => (await fetch(part)).blob()),
   ]);
 }
 

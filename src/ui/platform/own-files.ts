@@ -15,11 +15,10 @@ export async function readOwnFile(path: string): Promise<Uint8Array> {
 
 const addresses = new Map<string, string>();
 
-/** An address that shows one of the page's text files. */
-export function ownTextAddress(path: string): string {
+/** An address that shows one of the page's files, which has this media type. */
+export function ownAddress(path: string, type: string): string {
   const carried = singleFile();
   if (carried === undefined) return `./${path}`;
-  const type = 'text/plain;charset=utf-8';
   const address =
     addresses.get(path) ?? URL.createObjectURL(new Blob([carried.read(path)], { type }));
   addresses.set(path, address);

@@ -16,13 +16,21 @@ test('Help has every page of the manual once, in the order of its table', () => 
   expect(groups().map(({ title }) => title)).toContain('Reference');
 });
 
-test('HTML, images and script links stay text, and markers are hidden', () => {
+test('HTML, unknown images and script links stay text, and markers are hidden', () => {
   const shown = html(
     '<!-- end -->\n\n<b>Bo</b> ![a](a.png) [b](javascript:void(0))\n\n| "x" |\n| - |\n| y |',
   );
   expect(shown).toContain('&lt;b&gt;Bo&lt;/b&gt;');
   expect(shown).toContain('data-column="&quot;x&quot;"');
   expect(shown).not.toMatch(/<img|<a |--/);
+});
+
+test('only the manual’s own pictures show, with their size and description', () => {
+  expect(html('![a "b" <c>](pictures/race.webp)')).toMatch(
+    /<img .*race\.webp" width="\d{3}" height="\d{3}" alt="a &quot;b&quot; &lt;c&gt;">/,
+  );
+  for (const source of ['https://example.org/pictures/race.webp', 'data:image/png;base64,AA'])
+    expect(html(`![<b>](${source})`)).toBe('<p>&lt;b&gt;</p>\n');
 });
 
 test('links lead to a page, to a new tab, or name a source file', () => {

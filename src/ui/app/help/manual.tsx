@@ -16,7 +16,7 @@ import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { useOffline } from '../../platform/offline.ts';
-import { ownTextAddress } from '../../platform/own-files.ts';
+import { ownAddress } from '../../platform/own-files.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { useSession } from '../../state/cluster/live.ts';
@@ -232,7 +232,7 @@ function Colophon() {
           version: LOOM_VERSION,
           revision: __BUILD_ID__,
         })}{' '}
-        <a href={ownTextAddress('licenses.txt')} target="_blank">
+        <a href={ownAddress('licenses.txt', 'text/plain;charset=utf-8')} target="_blank">
           {t('Licenses of the packages in it')}
         </a>
       </p>

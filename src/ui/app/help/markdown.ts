@@ -4,6 +4,7 @@
 import Slugger from 'github-slugger';
 import MarkdownIt, { type Token } from 'markdown-it';
 import { t } from '../../../language/translate.ts';
+import { pictureHtml } from './pictures.ts';
 
 export interface Section {
   /** As GitHub makes it, so that a link works there and in Help. */
@@ -12,6 +13,8 @@ export interface Section {
   readonly level: number;
   /** Its words without markup, up to the next heading. */
   text: string;
+  /** The files of its images, as written. */
+  readonly images: string[];
 }
 
 export interface Page {
@@ -33,13 +36,19 @@ export function placeOf(href: string, from: string): string | null {
   return /^(?:\.\/|\.\.\/manual\/)?([\w-]+\.md(?:#.*)?)$/.exec(href)?.[1] ?? null;
 }
 
-const markdown = new MarkdownIt({ html: false }).disable('image');
+const markdown = new MarkdownIt({ html: false });
 const MARKERS = /^<!--.*-->$/gm;
 
 const plain = (token: Token | undefined): string =>
   (token?.children ?? [])
+    .filter(({ type }) => type !== 'image')
     .map(({ type, content }) => (type.endsWith('break') ? ' ' : content))
     .join('');
+
+const sourceOf = (image: Token | undefined): string => String(image?.attrGet('src'));
+
+markdown.renderer.rules['image'] = (tokens, i) =>
+  pictureHtml(sourceOf(tokens[i]), markdown.utils.escapeHtml(plain(tokens[i])));
 
 /** `anchors` replace those that the headings would have. */
 export function readPage(name: string, source: string, anchors: readonly string[] = []): Page {
@@ -54,7 +63,7 @@ export function readPage(name: string, source: string, anchors: readonly string[
     if (token.type === 'heading_open') {
       const heading = plain(tokens[i + 1]);
       const anchor = anchors[sections.length] ?? slugger.slug(heading);
-      sections.push({ anchor, heading, level: Number(token.tag[1]), text: '' });
+      sections.push({ anchor, heading, level: Number(token.tag[1]), text: '', images: [] });
       token.attrSet('id', idOf(anchor));
     } else if (section && token.content !== '' && tokens[i - 1]?.type !== 'heading_open') {
       section.text += `${token.type === 'inline' ? plain(token) : token.content} `;
@@ -67,7 +76,9 @@ export function readPage(name: string, source: string, anchors: readonly string[
     if (token.type === 'tr_open') column = 0;
     if (token.type === 'th_open') columns.push(plain(tokens[i + 1]));
     if (token.type === 'td_open') token.attrSet('data-column', columns[column++] ?? '');
-    links.push(...routeLinks(token.children ?? [], name));
+    const inline = token.children ?? [];
+    links.push(...routeLinks(inline, name));
+    section?.images.push(...inline.filter(({ type }) => type === 'image').map(sourceOf));
   }
   const html = () => markdown.renderer.render(tokens, markdown.options, {});
   return { name, title: sections[0]?.heading ?? name, sections, links, html };

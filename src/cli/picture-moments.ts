@@ -1,0 +1,82 @@
+// The moment that each of the manual's pictures shows, as an exact demo. The manual's alt texts describe these moments.
+
+import type { Locator } from 'playwright';
+import type { Demo } from '../package/demo.ts';
+import type { ViewName } from '../projections/views/names.ts';
+
+/** Plays to the moment, and returns the part of the page that has the picture. */
+export type Moment = (demo: Demo) => Promise<Locator>;
+
+const EXACT = { exact: true, captions: false };
+
+const inLesson =
+  (id: string, step: number): Moment =>
+  async (demo) => {
+    await demo.open(`?scene=${id}&step=${step}&present=0`, EXACT);
+    return demo.loom.locator('.learn-picture');
+  };
+
+/** Some views open only for a line that is `typed` into the palette. */
+const onBench =
+  (view: string, lines: readonly string[], typed?: string): Moment =>
+  async (demo) => {
+    await demo.open(`?bench=${view}&seed=7&present=0`, EXACT);
+    for (const line of lines) await demo.run(line);
+    if (typed !== undefined) {
+      await demo.loom.getByRole('button', { name: 'Search or type a command' }).click();
+      const prompt = demo.loom.getByRole('dialog').getByRole('combobox');
+      await prompt.fill(typed);
+      await prompt.press('Enter');
+      await prompt.waitFor({ state: 'hidden' });
+    }
+    return demo.loom.locator('.stage');
+  };
+
+const SETTLE = 'wait 3s';
+const RAW_KEYS = [SETTLE, 'put ann 100', SETTLE, 'put bob 70', SETTLE];
+const ACCOUNTS = [
+  SETTLE,
+  'begin',
+  'put ann 100',
+  'put bob 70',
+  'put joe 30',
+  'put zoe 100',
+  'commit',
+  SETTLE,
+];
+const TWO_REGIONS = [...ACCOUNTS, 'try split', SETTLE];
+const TRANSFER = 'move 30 ann zoe';
+const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
+
+export const MOMENTS: Readonly<Record<ViewName | 'bank', Moment>> = {
+  logs: inLesson('figure-8', 6),
+  election: inLesson('elect', 7),
+  majority: inLesson('four-stores', 6),
+  timestamps: inLesson('lose-pd-leader', 5),
+  race: inLesson('txn-same-key', 5),
+  merge: inLesson('merge', 8),
+  freshness: inLesson('read-nearby', 4),
+  ring: onBench('region', [...RAW_KEYS, 'put zoe 100', 'wait 48ms']),
+  weave: onBench('regions', [...TWO_REGIONS, ...LOCKED, 'wait 15ms']),
+  bank: async (demo) => {
+    const stage = await onBench('regions', [...TWO_REGIONS, ...LOCKED])(demo);
+    await demo.view('bank', 'ann', 'zoe');
+    await demo.see('locks().length == 1');
+    return stage;
+  },
+  inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
+  map: inLesson('one-map', 6),
+  versions: inLesson('versions-seek', 3),
+  'range-or-hash': inLesson('range-or-hash', 5),
+  'client-map': inLesson('client-map', 7),
+  chronicle: onBench('versions', [...ACCOUNTS, TRANSFER, SETTLE, 'move 20 bob joe', SETTLE]),
+  spacetime: async (demo) => {
+    const stage = await onBench('messages', [...RAW_KEYS, 'put zoe 100', 'wait 200ms'])(demo);
+    // The newest operation comes right after the choice of everything.
+    await demo.loom.getByLabel('What the diagram is about').selectOption({ index: 1 });
+    return stage;
+  },
+  calls: inLesson('first-program', 6),
+  trace: onBench('region', [...TWO_REGIONS, `${TRANSFER} as T`, SETTLE], 'trace txn T'),
+  compare: onBench('regions', [], 'compare move 30 ann bob'),
+};

@@ -1,0 +1,75 @@
+// `npm run pictures [-- NAME…]`: makes the manual's pictures and the README's animation, in a checkout.
+
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { builtPage } from '../package/built-page.ts';
+import { Demo } from '../package/demo.ts';
+import { serveFolder } from '../package/server.ts';
+import { ExitError } from './exit-error.ts';
+import { launchChromium, makeFilm } from './film.ts';
+import { MOMENTS, type Moment } from './picture-moments.ts';
+import { say } from './program.ts';
+
+const ANIMATION = 'four-acts';
+const NAMES = [...Object.keys(MOMENTS), ANIMATION];
+/** Git ignores this folder. */
+const DRAFTS = 'films';
+const MARGIN = 16;
+
+/** Returns ffmpeg's log. */
+function ffmpeg(...args: string[]): string {
+  const { error, status, stderr } = spawnSync('ffmpeg', ['-y', ...args], { encoding: 'utf8' });
+  if (error !== undefined) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
+  if (status !== 0) throw new Error(stderr);
+  return stderr;
+}
+
+/** Crops a still to what is drawn. With few colors, a lossless file is small and its text stays sharp. */
+function finish(still: string, picture: string): void {
+  const log = ffmpeg('-i', still, '-vf', 'format=gray,negate,bbox=12', '-f', 'null', '-');
+  const [crop] = /crop=[\d:]+/.exec(log) ?? [];
+  if (crop === undefined) throw new Error(`${still} is blank.`);
+  const filters = [
+    `${crop},pad=iw+${2 * MARGIN}:ih+${2 * MARGIN}:-1:-1:#fbfaf7,split[picture][sample]`,
+    '[sample]palettegen=max_colors=96:reserve_transparent=0[palette]',
+    '[picture][palette]paletteuse=dither=none,format=bgra',
+  ];
+  ffmpeg('-i', still, '-vf', filters.join(';'), '-lossless', '1', '-quality', '100', picture);
+}
+
+async function takePictures(moments: readonly [string, Moment][]): Promise<void> {
+  const folder = builtPage();
+  const browser = await launchChromium();
+  const served = await serveFolder(folder);
+  try {
+    for (const [name, play] of moments) {
+      const page = await browser.newPage({
+        viewport: { width: 1280, height: 824 },
+        reducedMotion: 'reduce',
+        serviceWorkers: 'block',
+      });
+      const demo = new Demo(page, served.address, Infinity);
+      const still = `${DRAFTS}/${name}.png`;
+      const picture = `src/manual/pictures/${name}.webp`;
+      await demo.still(still, { of: await play(demo) });
+      await page.close();
+      finish(still, picture);
+      say(picture);
+    }
+  } finally {
+    served.close();
+    await browser.close();
+  }
+}
+
+export async function makePictures(args: string[]): Promise<void> {
+  const asked = args.length > 0 ? args : NAMES;
+  const unknown = asked.find((name) => !NAMES.includes(name));
+  if (unknown !== undefined)
+    throw new ExitError(2, `Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
+  mkdirSync(DRAFTS, { recursive: true });
+  await takePictures(Object.entries(MOMENTS).filter(([name]) => asked.includes(name)));
+  if (!asked.includes(ANIMATION)) return;
+  await makeFilm([ANIMATION, '--gif', '--no-pictures']);
+  copyFileSync(`${DRAFTS}/${ANIMATION}.gif`, `public/${ANIMATION}.gif`);
+}

@@ -1,0 +1,34 @@
+// Every view has its picture in the manual, and every picture is shown.
+
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { MOMENTS } from '../cli/picture-moments.ts';
+import { VIEWS } from '../projections/views/registry.ts';
+import { allPages } from '../ui/app/help/pages.ts';
+
+const pathOf = (name: string) => `pictures/${name}.webp`;
+const files = readdirSync(join(import.meta.dirname, 'pictures')).map((name) => `pictures/${name}`);
+const shown = new Map(
+  allPages().flatMap(({ name, sections }) =>
+    sections.map(({ anchor, images }) => [`${name}#${anchor}`, images]),
+  ),
+);
+
+test.each(Object.entries(VIEWS))('the section on %s has its picture', (name, { manual }) => {
+  expect(shown.get(manual)).toContain(pathOf(name));
+});
+
+test('the pictures are those that `npm run pictures` makes, and those that the pages show', () => {
+  expect(new Set(files)).toEqual(new Set(Object.keys(MOMENTS).map(pathOf)));
+  expect(new Set(files)).toEqual(new Set([...shown.values()].flat()));
+});
+
+test('every picture is described', () => {
+  expect(allPages().filter((page) => page.html().includes('alt=""'))).toEqual([]);
+});
+
+test('the pictures stay small, because the single file and the offline copy hold them all', () => {
+  const sizes = files.map((file) => statSync(join(import.meta.dirname, file)).size);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(400_000);
+});
