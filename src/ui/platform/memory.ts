@@ -17,6 +17,7 @@ const known = new Map<string, string>();
 
 /** An embed behaves as if the browser blocked storage, so that it is the same for every reader and leaves nothing behind. */
 function storage(where: Where): Storage {
+  // Untranslated: every caller catches this.
   if (isEmbedScreen()) throw new Error('An embed has no storage.');
   return globalThis[where];
 }

@@ -78,7 +78,11 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
     >
       <div className="cluster-ground" />
       {overview.groupedBy === 'side' && extras && <extras.Sides {...drawn} />}
-      {overview.groupedBy === 'zone' && extras && <extras.Zones {...drawn} />}
+      {overview.groupedBy === 'zone' && extras && (
+        <extras.ZoneTools value={tools}>
+          <extras.Zones {...drawn} />
+        </extras.ZoneTools>
+      )}
       <StoreFrames {...drawn} />
       {extras && <extras.RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />}
       {rows.length < overview.rows.length && extras && (

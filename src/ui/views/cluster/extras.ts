@@ -9,4 +9,4 @@ export { MoveEnds, moveLines } from './parts/moves.tsx';
 export { closedRows, Stripes } from './parts/stripes.tsx';
 export { CheckAbove, Cut, PrintedFace, SmallFace } from './parts/topic-faces.tsx';
 export { spreadZones } from './layout/zones-layout.ts';
-export { Zones } from './parts/zones.tsx';
+export { Zones, ZoneTools } from './parts/zones.tsx';

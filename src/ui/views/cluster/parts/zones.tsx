@@ -1,6 +1,6 @@
 // The frames of the zones, and the ways between them. A zone's name and a way's delay each open a menu.
 
-import { Fragment, type HTMLAttributes, type ReactNode } from 'react';
+import { createContext, Fragment, useContext, type HTMLAttributes, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { zonePair, eachWay } from '../../../../projections/cluster/zone-words.ts';
@@ -16,8 +16,11 @@ import { around } from '../layout/glide.ts';
 import { boxIn, idOf, LABEL_HEIGHT } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { BRIDGE, GAP } from '../layout/zones-layout.ts';
-import { useTools } from '../use-tools.ts';
+import type * as Menus from './zone-menu.tsx';
 import { styleOf } from './place.ts';
+
+/** The picture offers the menu once its tools have arrived. */
+export const ZoneTools = createContext<typeof Menus | null>(null);
 
 /** A frame reaches this far beyond what is in it. */
 const RIM = 4;
@@ -95,7 +98,7 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
 
 /** In a lesson, it is a button only if the step has a handle for it, or the challenge allows cutting. */
 function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
-  const tools = useTools();
+  const tools = useContext(ZoneTools);
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
