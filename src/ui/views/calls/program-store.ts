@@ -80,6 +80,7 @@ function watchLog(live: Live): () => void {
     const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
     if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
   };
+  if (session.isScripted) return source.subscribe(look);
   const timer = setInterval(look, REFRESH_MS);
   return () => clearInterval(timer);
 }

@@ -80,7 +80,7 @@ export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
         REST_MS.most,
         Math.max(REST_MS.least, 2 * (performance.now() - started)),
       );
-      await new Promise((go) => setTimeout(go, rest));
+      if (!session.isScripted) await new Promise((go) => setTimeout(go, rest));
       isBusy = false;
       follow();
     };

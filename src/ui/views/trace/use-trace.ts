@@ -67,7 +67,8 @@ export function useTrace(): Measured {
   const live = useLive();
   const wanted = useRoute(tracedIn);
   const highlight = useScene(highlightOf);
-  const { playing } = useSessionState();
+  // An exact demo may hold any frame, so none may be out of date.
+  const playing = useSessionState().playing && !live.session.isScripted;
   return useLiveModel(
     (world) => measure(live, wanted ?? newestSubject(world, highlight), playing),
     [live, wanted, highlight, playing],
