@@ -36,11 +36,12 @@ test('the manual lists the URL parameters that the page reads, and no others', (
   const code = ['browser', 'ui'].flatMap(sourcesOf);
   const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
   // The HTML chooses the language, before any module has arrived.
-  const early = readFileSync(`${src}index.html`, 'utf8').match(/(?<=\[\?&\])[a-z]+(?==)/g) ?? [];
+  const early = readFileSync(`${src}index.html`, 'utf8').match(/(?<=\[\?&\])[a-z]+(?=\(?=)/g) ?? [];
   const hosting = readFileSync(`${src}manual/hosting.md`, 'utf8');
   const section = (title: string) => hosting.split(`## ${title}`)[1]?.split('\n## ')[0] ?? '';
   const listed = [
-    ...section('URL parameters').matchAll(/^\| `\??([a-z]+)/gm),
+    // A name with a dot is an example of a setting.
+    ...section('URL parameters').matchAll(/^\| `\??([a-z]+)[=`]/gm),
     ...section('Addresses').matchAll(/[?&]([a-z-]+)/g),
   ];
   // `still` serves the tests of pictures. Only Loom writes the others, into the address of a hand-in.

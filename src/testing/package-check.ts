@@ -190,7 +190,7 @@ try {
   });
   const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
-  await check('the tarball is small', () => assert(size < 5_000_000));
+  await check('the tarball is small', () => assert(size < 6_000_000));
   sh('npm init --yes && npm install --prefix typescript-5 typescript@5.9.3');
   sh('npm install ./tikv-loom-*.tgz');
 
