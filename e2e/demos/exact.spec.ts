@@ -87,6 +87,21 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
 });
 
+test('a demo can speak in Loom’s place, and its held trace is current', async ({
+  page,
+  baseURL,
+}) => {
+  const demo = new Demo(page, baseURL!, Infinity);
+  await demo.open('?seed=7', { exact, captions: 'headline' });
+  await demo.say(`${String(await demo.value("leader('r1')"))} leads.`);
+  await expect(demo.sentence).toHaveText('s3 leads.');
+  await demo.point('client:c1', 'pd');
+  await demo.view('trace');
+  await demo.run('put zoe 100');
+  await demo.wait('1s');
+  await expect(demo.loom.locator('[data-view=trace]')).toContainText(/took/);
+});
+
 test('a lesson file beside the script plays to the hash that it has in Node', async ({
   page,
   baseURL,

@@ -35,7 +35,7 @@ export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif
   NAME           a built-in lesson, or a built-in film: ${NAMES}
   FILE           a lesson file, or a JavaScript module that exports async function film(demo)
   --at ADDRESS   films a Loom that is on a server
-  --dry-run      plays an exact film quickly, and only prints its captions’ times and its length
+  --dry-run      renders nothing: prints an exact film’s captions and length, and saves its stills
   --gif          writes a looping GIF instead of a video, for a README or a slide
   --no-pictures  deletes the single frames once the video is written
   --pace N       divides the time of captions, titles and rests by N (1)
@@ -88,7 +88,7 @@ export async function makeFilm(args: string[]): Promise<void> {
       fills,
       folder: dirname(name),
     });
-    await orExit(() => script(demo), name);
+    await play(script, demo, name);
     if (take instanceof Stopwatch) return say(timetable(demo, take.now()));
     const { look } = await take.end();
     const { chapters, captions } = demo;
@@ -115,6 +115,17 @@ export async function makeFilm(args: string[]): Promise<void> {
     progress.clear();
     served?.close();
     await browser.close();
+  }
+}
+
+/** A failure names the script's line, if the stack has it. */
+async function play(script: Script, demo: Demo, name: string): Promise<void> {
+  try {
+    await script(demo);
+  } catch (error) {
+    const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
+    const line = /^\d+/.exec(stack.split(`${pathToFileURL(name).href}:`)[1] ?? '')?.[0];
+    throw new ExitError(1, `${name}: ${line === undefined ? '' : `line ${line}: `}${message}`);
   }
 }
 

@@ -17,8 +17,8 @@ const QUESTION_SECONDS = 3;
 export interface OpenOptions {
   /** Only the script moves time, so every take is the same run. */
   readonly exact?: boolean;
-  /** False gives the band for captions to the picture. `say` then writes only subtitles. */
-  readonly captions?: boolean;
+  /** Captions are in a band below the picture. With `headline` they replace Loom's own words, and with false they are only subtitles. */
+  readonly captions?: boolean | 'headline';
 }
 
 interface Setup {
@@ -49,6 +49,7 @@ export class Demo {
   #opened: Stage | null = null;
   #isUnseen = false;
   #isPointing = false;
+  #hasHeadlines = false;
 
   constructor(page: Page, address: string, pace: number, setup: Setup = {}) {
     this.page = page;
@@ -71,7 +72,12 @@ export class Demo {
     const given = address.searchParams;
     await serveOwnLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
-    this.#opened = await Stage.open(this.page, address, { exact, captions, fills: fills || exact });
+    this.#opened = await Stage.open(this.page, address, {
+      exact,
+      captions: captions === true,
+      fills: fills || exact,
+    });
+    this.#hasHeadlines = captions === 'headline';
     // The bank is set up after the first picture, and the last client's read ends that.
     if (given.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
@@ -83,6 +89,7 @@ export class Demo {
       await this.#stage.remote('begin');
       throwIf(await this.#stage.remote('refusal'));
     }
+    await this.#write('');
     await this.#take.begin(this.#stage);
   }
 
@@ -119,13 +126,17 @@ export class Demo {
     if (!DEMO_VIEWS.includes(view))
       throw new Error(`Unknown view \`${view}\`. Use one of: ${DEMO_VIEWS.join(', ')}.`);
     throwIf(await this.#stage.remote('view', view, keys));
-    await this.loom.locator(isLarge(view) ? '.present-words' : '.bench').waitFor();
+    await this.loom
+      .locator(isLarge(view) ? '.present-words' : '.bench')
+      .waitFor({ state: 'attached' });
     await this.loom.locator('[data-loading]').first().waitFor({ state: 'detached' });
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */
   async say(words: string): Promise<void> {
     if (this.#isUnseen) return;
+    if (this.#hasHeadlines && (await this.loom.locator('.present-words').count()) === 0)
+      throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
   }
@@ -136,7 +147,7 @@ export class Demo {
     await this.#endCaption();
     await this.point();
     this.chapters.push({ at: this.#take.now(), title });
-    await this.#stage.write('p', '');
+    await this.#write('');
     await this.#stage.write('h1', title);
     await this.rest(1.8);
     await this.#stage.write('h1', '');
@@ -178,7 +189,7 @@ export class Demo {
     });
   }
 
-  /** Saves the picture without its caption, or only the part that `of` names. The file ends in `.png` or `.jpg`. */
+  /** Saves the picture without the band, or only the part that `of` names. The file ends in `.png` or `.jpg`. */
   async still(file: string, { of }: { of?: Locator } = {}): Promise<void> {
     await this.#stage.remote('settle');
     if (this.#isExact) await this.#take.finishMotion(this.#stage);
@@ -213,6 +224,13 @@ export class Demo {
   /** What Loom itself says about the picture: the lesson's sentence, or the headline in large type. */
   get sentence(): Locator {
     return this.page.frameLocator('iframe').locator('.present-words, .lesson-words');
+  }
+
+  /** The present value of an expression, such as `leader('r1')`. */
+  async value(expression: string): Promise<unknown> {
+    const found = await this.#stage.remote('evaluate', expression);
+    if (!found.ok) throw new Error(`${expression}: ${found.reason}`);
+    return found.value;
   }
 
   /** The journal's fingerprint. */
@@ -262,7 +280,13 @@ export class Demo {
 
   async #caption(words: string): Promise<void> {
     this.captions.push({ at: this.#take.now(), words });
-    await this.#stage.write('p', words);
+    await this.#write(words);
+  }
+
+  #write(words: string): Promise<void> {
+    return this.#hasHeadlines
+      ? this.#stage.remote('headline', words)
+      : this.#stage.write('p', words);
   }
 
   /** In an exact demo, a caption describes one moment. It goes before anything can make it false. */

@@ -1,5 +1,6 @@
 // What the demo kit may ask of the screen, through `window.loomRemote`. Programs use the kit, never this.
 
+import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { DemoView } from '../../projections/views/names.ts';
 
@@ -27,6 +28,9 @@ export interface Remote {
   onward(): void;
   /** Returns why the address could not be opened, or null. */
   refusal(): string | null;
+  /** Shows these words in large type, in place of Loom's own. */
+  headline(words: string): void;
+  evaluate(expression: string): Promise<Evaluation>;
   /** Highlights these things and no others. Returns why one of them cannot be highlighted, or null. */
   point(things: readonly string[]): Promise<string | null>;
   /** Returns the CSS selector of a thing that can be highlighted, or null. */

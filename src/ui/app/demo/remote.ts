@@ -14,11 +14,11 @@ import { kindOf } from '../../navigation/route.ts';
 import { onward } from '../../actions/lesson/talk-steps.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { PINS_MAX } from '../../state/view/pins.ts';
-import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { pictureShown, setScene, useScene } from '../../state/lesson/scene-store.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { hasCalls } from '../../state/cluster/program.ts';
 import { noticesNow } from '../../platform/notices.ts';
-import { drawFrame, settle } from './frames.ts';
+import { conductorOf, drawFrame, settle } from './frames.ts';
 import { filledIn, placeOf, point } from './pointing.ts';
 import * as time from './scripted-time.ts';
 
@@ -37,6 +37,8 @@ export function remoteOf(home: Live): Remote {
     scene: scenePlace,
     onward: () => onward(live),
     refusal: () => refusalOf(live),
+    headline: (headline) => setScene({ headline }),
+    evaluate: conductorOf(live).call.evaluate,
     point: (things) => point(live, things),
     selector: async (thing) => placeOf(await filledIn(live, thing)),
     begin: () => time.begin(live),

@@ -75,7 +75,8 @@ function Wall({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarrator();
   const live = { head: what, lines: then === null ? [] : [then] };
-  const saying = sayingOf(scene, chosen, live);
+  const saying: Saying =
+    scene.headline === null ? sayingOf(scene, chosen, live) : { head: scene.headline, lines: [] };
   const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);
   const name = isChosen ? view : named(pictureShown(scene)).view;

@@ -35,6 +35,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   const isWhole = useView() === 'weave' || hasMany;
   const shown = useRegionShown();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
+  const needsAll = useScene(({ pointed }) => pointed.some((ref) => /^(?:client|pd)/.test(ref)));
   const options: PictureOptions = {
     region: isWhole ? null : shown,
     cast: keys.length > 0 ? 'clients' : hasMany ? 'all' : 'stores',
@@ -43,6 +44,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
     favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
     ...useTopicOptions(true),
+    ...(needsAll && { cast: 'all' }),
     hasSentence: false,
   };
   const { region, cast, topic } = options;

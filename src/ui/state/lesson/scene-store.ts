@@ -81,6 +81,8 @@ export interface SceneState {
   readonly refused: string | null;
   /** A demo points at these, in place of the step's highlights. It needs no scene for that. */
   readonly pointed: readonly string[];
+  /** A demo's own words, in place of Loom's in large type. */
+  readonly headline: string | null;
 }
 
 export const NO_MOVES = { moves: NONE, drawnMoves: NONE, tried: null, refused: null } as const;
@@ -104,6 +106,7 @@ export const NO_SCENE: SceneState = {
   world: null,
   shows: null,
   pointed: NONE,
+  headline: null,
   ...NO_MOVES,
 };
 

@@ -54,8 +54,10 @@ function followPointer(): () => void {
 export function SceneMarks() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
+  // A demo's caption has no chips that lead the eye to the thing, so the thing glows.
+  const look = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
   useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
   if (highlight.length === 0) return null;
-  const rules = [...highlight.map((ref) => styleOf(ref, MARKED)), styleOf(lit ?? '', LIT)];
+  const rules = [...highlight.map((ref) => styleOf(ref, look)), styleOf(lit ?? '', LIT)];
   return <style data-highlight={highlight.join(' ')}>{`@layer fits { ${rules.join(' ')} }`}</style>;
 }
