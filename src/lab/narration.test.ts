@@ -132,3 +132,39 @@ test('a dead leader is not called harmless before its successor is elected', asy
   ]);
   expect(JSON.stringify(told(lab))).not.toContain('needs only a majority');
 });
+
+async function fiveLedByS1(): Promise<Lab> {
+  const lab = await labOf(7, {
+    stores: 5,
+    clients: 1,
+    settings: { 'replication.max-replicas': 5 },
+  });
+  await runAll(lab, ['wait 4s', 'transfer-leader r1 s1', 'wait 1s', 'put ann 1', 'wait 1s']);
+  return lab;
+}
+
+test('a store on the side of a cut-off leader still hears it', async () => {
+  const lab = await fiveLedByS1();
+  await lab.run('partition s1,s2,c1|s3,s4,s5');
+  expect(told(lab).what).toBe('S1 is cut off from the majority.');
+  expect(told(lab).then).toMatch(/^S2 can still hear it/);
+  await lab.run('kill s2');
+  expect(told(lab).then).toMatch(/no longer hear from it/);
+});
+
+test('a write in the log of a cut-off leader waits for a majority', async () => {
+  const lab = await fiveLedByS1();
+  await runAll(lab, ['partition s1,s2,c1|s3,s4,s5', 'put ann 2', 'wait 300ms']);
+  expect(told(lab).what).toBe('The write waits for a majority.');
+  await lab.run('kill s1');
+  expect(told(lab).what).toBe('The write waits for a leader.');
+});
+
+test.each([
+  ['s4,s5,c1|s1,s2,s3', 'S1'],
+  ['s4,s5,pd1|s1,s2,s3,c1', 'PD'],
+])('a client may have to wait although the leader has a majority: %s', async (sides, node) => {
+  const lab = await fiveLedByS1();
+  await lab.run(`partition ${sides}`);
+  expect(told(lab).then).toBe(`Three of five are enough, but c1 can’t reach ${node}.`);
+});

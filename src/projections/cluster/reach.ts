@@ -8,11 +8,11 @@ import { linkKey, type StableWorld } from '../state/world.ts';
 export const canTalk = ({ links }: StableWorld, a: NodeId, b: NodeId): boolean =>
   links[linkKey(a, b)]?.cut !== true && links[linkKey(b, a)]?.cut !== true;
 
-/** The stores and PD's leader that a client cannot talk to. */
-export const cutFrom = (world: StableWorld, client: NodeId): NodeId[] =>
+/** The stores and PD's leader that a node cannot talk to. */
+export const cutFrom = (world: StableWorld, node: NodeId): NodeId[] =>
   Object.values(world.nodes)
     .filter(({ id, kind }) => kind === 'store' || id === pdNode(world))
-    .filter(({ id }) => !canTalk(world, client, id))
+    .filter(({ id }) => !canTalk(world, node, id))
     .map(({ id }) => id);
 
 export const hasCuts = ({ links }: StableWorld): boolean =>

@@ -86,7 +86,7 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
   return found !== undefined && regionHolds(found, key) ? found.id : null;
 }
 
-const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
+export const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
 /** True where both can talk both ways, and `b` takes in what it hears: a paused store does not. */

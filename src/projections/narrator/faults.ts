@@ -3,19 +3,27 @@
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { hasManyRegions, isAlive, leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
-import { hasCuts } from '../cluster/reach.ts';
-import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import {
+  hasManyRegions,
+  isAlive,
+  leaderOf,
+  replicasOf,
+  storesOf,
+  termSpans,
+} from '../cluster/questions.ts';
+import { canTalk, hasCuts } from '../cluster/reach.ts';
+import { mapRegions, passes, reachesMajority, type MappedRegion } from '../cluster/region-map.ts';
 import { canElect } from '../pd/pd-group-words.ts';
 import type { Deed } from '../state/deeds.ts';
-import { capital, counted, nodeName, nodeNames } from '../state/format.ts';
+import { capital, counted, nameIn, nodeName, nodeNames } from '../state/format.ts';
 import type { World } from '../state/world.ts';
-import { availabilityOf } from '../status/availability.ts';
+import { availabilityOf, type Availability } from '../status/availability.ts';
 import { troubleSentence, troubleWords } from '../status/outage-words.ts';
 import { lastLeadership } from '../status/region-status.ts';
 import { headed } from './news.ts';
 import { sameDataHeadline } from './same-data.ts';
-import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
+import { claiming, telling, type Claim, type Story, type Told, type Words } from './told.ts';
 import {
   isSound,
   missingStores,
@@ -141,24 +149,44 @@ export function elections(world: World, deed: Deed | undefined): Told | null {
       needLeaders(world),
       t('The first store whose election timer runs out will ask for votes.'),
     );
+  const { what, then } = lostLeaderWords(world, first.id, old);
+  return claiming(tell(what, then), [
+    ...outClaims(world, [old]),
+    { type: 'led', store: old, region: first.id },
+  ]);
+}
+
+function lostLeaderWords(world: World, region: RegionId, old: NodeId): Words {
   const isMany = hasManyRegions(world);
-  const told = tell(
-    isAlive(world, old)
+  const running = replicasOf(world, region)
+    .map(({ store }) => store)
+    .filter((store) => world.nodes[store]?.status === 'up');
+  const hearing = running.filter((store) => store !== old && passes(world, old, store));
+  if (
+    !isMany &&
+    running.includes(old) &&
+    hearing.length > 0 &&
+    !reachesMajority(world, region, old)
+  )
+    return {
+      what: t('{store} is cut off from the majority.', { store: nodeName(old) }),
+      then: t('{stores} can still hear it, but a leader needs answers from a majority.', {
+        stores: nodeNames(hearing),
+      }),
+    };
+  return {
+    what: isAlive(world, old)
       ? troubleSentence(world, [old])
       : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
           store: nodeName(old),
           isMany,
         }),
-    isMany
+    then: isMany
       ? t('Each Region that it led has to elect a new leader. Only those Regions have to wait.')
       : t(
           'The other computers, or stores, no longer hear from it. The first whose timer runs out will ask for votes.',
         ),
-  );
-  return claiming(told, [
-    ...outClaims(world, [old]),
-    { type: 'led', store: old, region: first.id },
-  ]);
+  };
 }
 
 /** The last store to be elected by that instant. */
@@ -218,21 +246,35 @@ function takenOver(world: World, since: Micros): Told | null {
   );
 }
 
+function enoughSentence(world: World, only: Availability): string | null {
+  const leader = leaderOf(world, only.region.id)?.store ?? '';
+  // A leader with a bad disk is missing, and yet nobody replaces it.
+  if (!only.working.includes(leader)) return null;
+  const working = counted(only.working.length);
+  const voters = counted(only.voters.length);
+  for (const node of [leader, pdNode(world)]) {
+    const cut = Object.values(world.nodes).filter(
+      ({ id, kind }) => kind === 'client' && !canTalk(world, id, node),
+    );
+    if (cut.length > 0)
+      return t('{working} of {voters} are enough, but {clients} can’t reach {node}.', {
+        working: capital(working),
+        voters,
+        clients: nodeNames(cut.map(({ id }) => id)),
+        node: nameIn(world, node),
+      });
+  }
+  return t('Nobody has to wait: {working} of {voters} are enough.', { working, voters });
+}
+
 function storesOut(world: World): Told {
   const missing = missingStores(world);
   const regions = mapRegions(world);
   const only = regions.length === 1 && regions[0] ? availabilityOf(world, regions[0]) : null;
-  // A leader with a bad disk is missing, and yet nobody replaces it.
-  const isLed = only?.working.includes(leaderOf(world, only.region.id)?.store ?? '');
   const { what, then } = headed(
     troubleSentence(world, missing),
     t('Several stores are out.'),
-    only !== null && isLed
-      ? t('Nobody has to wait: {working} of {voters} are enough.', {
-          working: counted(only.working.length),
-          voters: counted(only.voters.length),
-        })
-      : t('Every Region still has a majority.'),
+    (only && enoughSentence(world, only)) ?? t('Every Region still has a majority.'),
   );
   const working = regionClaims(
     regions.map(({ id }) => id),

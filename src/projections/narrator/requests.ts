@@ -2,13 +2,13 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { isRaw } from '../../tikv/client/request.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../clients/failure-words.ts';
 import { endedSentence } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { leaderOf, operation, replicasOf } from '../cluster/questions.ts';
-import { mapRegions, regionAt } from '../cluster/region-map.ts';
+import { mapRegions, reachesMajority, regionAt } from '../cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import type { Deed } from '../state/deeds.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
@@ -130,6 +130,21 @@ function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Sto
     : null;
 }
 
+/** A leader that is cut off still takes a write into its log. */
+function heldWrite(world: World, region: RegionId, entry: Deed['entry']): Told {
+  const told = leaderAwaited(world, region, t('The write waits for a leader.'));
+  const leader = leaderOf(world, region);
+  if (entry?.region !== region || entry.term !== leader?.term) return told;
+  if (entry.index <= leader.commit || reachesMajority(world, region, leader.store)) return told;
+  return {
+    ...claiming(told, [{ type: 'entry', ...entry, savedBy: [] }]),
+    what: t('The write waits for a majority.'),
+    then: t('{store} has it in its log, but reaches too few stores to commit it.', {
+      store: nodeName(leader.store),
+    }),
+  };
+}
+
 function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): Told {
   const { client, request, waiting, startedAt, pdCall } = asked;
   const pace = waiting === null ? 'watch' : 'wait';
@@ -153,8 +168,7 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
     return telling('asking', pace)(what, then);
   }
   const region = regionAt(mapRegions(world), boundOf('raw', request.key)) ?? 0;
-  if (isVacant(world, region))
-    return leaderAwaited(world, region, t('The write waits for a leader.'));
+  if (isVacant(world, region)) return heldWrite(world, region, entry);
   const leader = leaderOf(world, region);
   const silent = world.flights.some(
     ({ from, to, message }) => (from === client || to === client) && !isForResolvedTs(message),

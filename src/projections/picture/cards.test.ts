@@ -73,6 +73,8 @@ test('each side of a partition says what it can do, until the logs agree again',
       .join(''),
   ];
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
+  expect(told()[1]).toBe('Can only wait');
+  await lab.run('config set client.lease-reads true');
   expect(told()).toEqual([
     'Can go on',
     'Can read for now',

@@ -18,6 +18,7 @@ import {
   replicasOf,
   termSpans,
 } from '../cluster/questions.ts';
+import { cutFrom } from '../cluster/reach.ts';
 import { entryState, lastIndexOf, type EntryState } from '../raft/entry.ts';
 import {
   asksForVotes,
@@ -104,6 +105,8 @@ export interface OpenRow extends Row {
   readonly isComplete: boolean;
   /** The store that leads, or else the one that led last. */
   readonly lastLeader: NodeId | null;
+  /** These nodes cannot talk to that leader. */
+  readonly cutOff: readonly NodeId[];
   /** How many keys its Region has, and at how many it is split. */
   readonly size?: { readonly count: number; readonly limit: number };
 }
@@ -154,6 +157,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       more: all.length - keys.length,
       isComplete: isListComplete(world, row),
       lastLeader: leader?.store ?? null,
+      cutOff: leader ? cutFrom(world, leader.store) : [],
     });
     for (const [store, column] of table.replicas) {
       const replica = column[i];

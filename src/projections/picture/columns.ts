@@ -121,7 +121,7 @@ function abilityOf(
   const isLeased = leadersOf(world, region).some(
     (leader) => stores.includes(leader.store) && leaseOf(world, leader, now)?.state === 'valid',
   );
-  return isLeased
+  return isLeased && world.settings['client.lease-reads']
     ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'lock' }
     : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };
 }

@@ -1,6 +1,6 @@
 // Fills either plan with cards and their tiles.
 
-import type { Card, OpenRows } from '../../../../projections/picture/cards.ts';
+import type { Card, OpenRow, OpenRows } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts';
@@ -76,8 +76,8 @@ export interface Layout {
   readonly plan: Plan;
   readonly cards: readonly Card[];
   readonly boxes: Boxes;
-  /** The store that leads each open Region, or that led it last. */
-  readonly leaders: ReadonlyMap<RegionId, NodeId>;
+  /** A row of each open Region whose last leader has a card. */
+  readonly led: ReadonlyMap<RegionId, OpenRow>;
 }
 
 export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
@@ -85,7 +85,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const { height, inset } = plan.card;
   // A lone tile that filled a plain card would look like the card itself.
   const widest = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
-  const leaders = new Map<RegionId, NodeId>();
+  const led = new Map<RegionId, OpenRow>();
   for (const card of cards) {
     const { store, parts, region } = card;
     const { head, padding, log, perLine } = cardRoom(plan, store);
@@ -95,9 +95,10 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
     const y = Math.min(...tops);
     const box = { x, y, width, height: Math.max(...tops) + height - y };
     boxes.set(idOf.card(card), box);
-    if (rows.some((row) => row.region === region && row.lastLeader === store)) {
+    const ledRow = rows.find((row) => row.region === region && row.lastLeader === store);
+    if (ledRow !== undefined) {
       boxes.set(idOf.leader(region), box);
-      leaders.set(region, store);
+      led.set(region, ledRow);
     }
     // Small tiles form one run until their replica splits, unless the name of a row is in between.
     const isOneRun = plan.topic === 'sizes' && plan.gutter > 0;
@@ -128,7 +129,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? place(i)));
     }
   }
-  return { plan, cards, boxes, leaders };
+  return { plan, cards, boxes, led };
 }
 
 function grid(area: Box, count: number, perLine: number): (index: number) => Box {

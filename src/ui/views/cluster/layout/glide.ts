@@ -17,7 +17,7 @@ export interface Glide {
   readonly ends: Boxes;
   /** The cards that the new layout lacks. They are drawn empty until they have gone. */
   readonly leaving: readonly Card[];
-  /** These Regions have a leader on another store. */
+  /** These Regions have a leader on another store. Nothing passes across a cut, or from a store that still thinks it leads. */
   readonly elected: readonly RegionId[];
 }
 
@@ -65,9 +65,12 @@ export function glideBetween(from: Layout, to: Layout): Glide {
     (card) => !ends.has(idOf.card(card)) && relativesOf(card, to).length < 2,
   );
   for (const card of leaving) ends.set(idOf.card(card), counterpart(card, from, to));
-  const elected = [...to.leaders].flatMap(([region, store]) =>
-    (from.leaders.get(region) ?? store) === store ? [] : region,
-  );
+  const elected = [...to.led].flatMap(([region, { lastLeader, cutOff }]) => {
+    const old = from.led.get(region)?.lastLeader;
+    if (!old || old === lastLeader || cutOff.includes(old)) return [];
+    const card = to.cards.find((it) => it.region === region && it.store === old);
+    return card?.status === 'leader' ? [] : region;
+  });
   return { starts, ends, leaving, elected };
 }
 

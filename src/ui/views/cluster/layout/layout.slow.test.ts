@@ -218,3 +218,19 @@ test('the three keys of a first visit do not cross each other in a split', async
   const [bob, joe] = tileIds(after.cards.at(-1)!).map((id) => boxIn(boxes, id));
   expect(overlaps(bob!, joe!)).toBe(false);
 });
+
+test.each([
+  ['transfer-leader r1 s1', [1]],
+  ['kill s3', [1]],
+  ['isolate s3', []],
+  ['pause s3', []],
+])(
+  'the leader’s mark crosses no cut and leaves no store that still leads: %s',
+  async (line, ids) => {
+    const lab = await labOf();
+    await runAll(lab, ['wait 4s']);
+    const before = draw(lab.world).layout;
+    await runAll(lab, [line, "wait until {leader() && leader() != 's3'}"]);
+    expect(glideBetween(before, draw(lab.world).layout).elected).toEqual(ids);
+  },
+);
