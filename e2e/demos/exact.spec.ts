@@ -95,11 +95,13 @@ test('a demo can speak in Loom’s place, and its held trace is current', async 
   await demo.open('?seed=7', { exact, captions: 'headline' });
   await demo.say(`${String(await demo.value("leader('r1')"))} leads.`);
   await expect(demo.sentence).toHaveText('s3 leads.');
-  await demo.point('client:c1', 'pd');
+  await demo.point('client:c1');
+  await expect(demo.loom.locator('[data-node=pd1]')).toHaveCount(0);
+  await demo.point('pd');
   await demo.view('trace');
   await demo.run('put zoe 100');
   await demo.wait('1s');
-  await expect(demo.loom.locator('[data-view=trace]')).toContainText(/took/);
+  await expect(demo.loom.locator('[data-view=trace]')).toContainText('The answer travels');
 });
 
 test('a lesson file beside the script plays to the hash that it has in Node', async ({

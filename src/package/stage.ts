@@ -96,7 +96,7 @@ export class Stage {
         if (answer === undefined) throw new Error('This Loom is too old for this demo. Update it.');
         return Reflect.apply(answer, undefined, call.args);
       },
-      { name, args: args as unknown[] },
+      { name, args },
     );
   }
 

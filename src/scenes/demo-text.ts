@@ -29,7 +29,7 @@ export function queryOf({ seed, cluster, commands }: Recording): string {
 
 export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan): string {
   const body = [
-    '// A demo plays at a viewer’s speed, so it may take long.',
+    '// A demo plays at a viewer’s speed. To skip all waiting, add test.use({ pace: Infinity }) above.',
     'test.setTimeout(0);',
     ...(linkedAt === null ? [] : [linkRemark(linkedAt)]),
     `await demo.open(${literal(address)}, { exact: true });`,

@@ -35,8 +35,8 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   const isWhole = useView() === 'weave' || hasMany;
   const shown = useRegionShown();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
-  const needsAll = useScene(({ pointed }) => pointed.some((ref) => /^(?:client|pd)/.test(ref)));
-  const options: PictureOptions = {
+  const pointed = useScene((scene) => scene.pointed);
+  const own: PictureOptions = {
     region: isWhole ? null : shown,
     cast: keys.length > 0 ? 'clients' : hasMany ? 'all' : 'stores',
     detail: hasMany ? 'usual' : 'plain',
@@ -44,9 +44,9 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
     favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
     ...useTopicOptions(true),
-    ...(needsAll && { cast: 'all' }),
     hasSentence: false,
   };
+  const options = withPointed(own, pointed);
   const { region, cast, topic } = options;
   // The rows of the first split need their smaller scale at once, or a key would lose its tile.
   const { box, scale, isAcross } = usePacedModel(
@@ -95,6 +95,15 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
       </div>
     </>
   );
+}
+
+/** A client or PD joins the picture while a demo points at it. */
+function withPointed(options: PictureOptions, pointed: readonly string[]): PictureOptions {
+  const pointsAt = (kind: string): boolean => pointed.some((ref) => ref.startsWith(kind));
+  if (pointsAt('pd')) return { ...options, cast: 'all' };
+  return pointsAt('client') && options.cast === 'stores'
+    ? { ...options, cast: 'clients' }
+    : options;
 }
 
 const RegionTitle = (): ReactNode =>
