@@ -82,6 +82,9 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   expect(new Set(take.pictures.slice(15).map(({ data }) => data)).size).toBe(6);
   await demo.see("leader('r1') == null", { seconds: 0 });
 
+  await demo.unseen(() => demo.click('store:s1'));
+  await expect(demo.loom.getByRole('button', { name: /^Kill/ }).first()).toBeVisible();
+
   await demo.still(info.outputPath('down.png'));
   const png = readFileSync(info.outputPath('down.png'));
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);

@@ -33,7 +33,7 @@ export interface Remote {
   evaluate(expression: string): Promise<Evaluation>;
   /** Highlights these things and no others. Returns why one of them cannot be highlighted, or null. */
   point(things: readonly string[]): Promise<string | null>;
-  /** Returns the CSS selector of a thing that can be highlighted, or null. */
+  /** Returns the CSS selector at which to click a thing that can be highlighted, or null. */
   selector(thing: string): Promise<string | null>;
 
   /** Prepares a page that has just opened for an exact demo. */

@@ -8,7 +8,7 @@ import { selectorOf } from '../../views/highlights/mark-places.ts';
 import { conductorOf, settle } from './frames.ts';
 
 /** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
-export async function filledIn(live: Live, thing: string): Promise<string> {
+async function filledIn(live: Live, thing: string): Promise<string> {
   let ref = thing;
   for (const [braces, expression = ''] of thing.matchAll(/\{(.*?)\}/g)) {
     const found = await conductorOf(live).call.evaluate(expression);
@@ -18,9 +18,17 @@ export async function filledIn(live: Live, thing: string): Promise<string> {
   return ref;
 }
 
-export function placeOf(ref: string): string | null {
+function placeOf(ref: string): string | null {
   const selector = selectorOf(ref);
   return selector && `${selector}, .stage [data-ref='${ref}']`;
+}
+
+/** A store's highlight is on its frame, which lies under its cards. Its head takes the click. */
+export async function clickTarget(live: Live, thing: string): Promise<string | null> {
+  const ref = await filledIn(live, thing);
+  const store = /^store:(s\d+)$/.exec(ref)?.[1];
+  const head = store && `.stage [data-node='${store}']`;
+  return head && document.querySelector(head) ? head : placeOf(ref);
 }
 
 export async function point(live: Live, things: readonly string[]): Promise<string | null> {

@@ -19,7 +19,7 @@ import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { hasCalls } from '../../state/cluster/program.ts';
 import { noticesNow } from '../../platform/notices.ts';
 import { conductorOf, drawFrame, settle } from './frames.ts';
-import { filledIn, placeOf, point } from './pointing.ts';
+import { clickTarget, point } from './pointing.ts';
 import * as time from './scripted-time.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
@@ -40,7 +40,7 @@ export function remoteOf(home: Live): Remote {
     headline: (headline) => setScene({ headline }),
     evaluate: conductorOf(live).call.evaluate,
     point: (things) => point(live, things),
-    selector: async (thing) => placeOf(await filledIn(live, thing)),
+    selector: (thing) => clickTarget(live, thing),
     begin: () => time.begin(live),
     aim: (condition, within) => time.aim(live, condition, within),
     advance: () => time.advance(live),
