@@ -49,6 +49,9 @@ const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype 
 /** Notices and offers to undo are for the person who acts, not for viewers. */
 const UNSEEN = '.status-row, .status-line > *, .learn-parts, .present-buttons';
 
+/** In an exact demo, the script says when time is stopped, and a step's words go once the next step changes the picture. */
+const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
+
 /** Releases before the package have no remote, and later ones may lack a call. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
 
@@ -80,7 +83,7 @@ export class Stage {
       );
     await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
     await loom.locator('.present-words, .bench, .learn').first().waitFor();
-    const unseen = look.exact ? `${UNSEEN}, .present-foot` : UNSEEN;
+    const unseen = look.exact ? `${UNSEEN}, ${OUTDATED}` : UNSEEN;
     await loom.addStyleTag({ content: `${unseen} { display: none !important }` });
     await page.evaluate(borrowStyles);
     return new Stage(page, loom, look);
