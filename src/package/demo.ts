@@ -298,6 +298,7 @@ export class Demo {
   async #read(): Promise<void> {
     if (this.#isHurried) return;
     await this.#endCaption();
+    await this.#stage.remote('settle');
     const words = (await this.sentence.allInnerTexts()).join(' ').replaceAll(/\s+/g, ' ');
     this.captions.push({ at: this.#take.now(), words });
     await this.rest(secondsToRead(words));
@@ -322,9 +323,9 @@ export class Demo {
         throw new Error(`No scene is open. ${why ?? remedy}`);
       }
       throwIf(place.failure);
+      if (!place.busy) return place;
       // A lesson gets to its first step by itself.
       if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
-      if (!place.busy) return place;
       await this.page.waitForTimeout(POLL_MS);
     }
   }
