@@ -5,7 +5,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { frames, openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { recorded } from '../src/testing/harness/lab-of.ts';
+import { recorded } from '../src/testing/harness/drivers/lab-of.ts';
 import { fromClusterMenu, menuEntry, sidePanel } from './support/bench.ts';
 import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
 

@@ -7,7 +7,7 @@ import {
   CHRONICLE_SEED,
   CHRONICLE_FIXTURE,
 } from '../src/testing/fixtures/chronicle-fixture.ts';
-import { recorded } from '../src/testing/harness/lab-of.ts';
+import { recorded } from '../src/testing/harness/drivers/lab-of.ts';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';

@@ -3,8 +3,8 @@
 import { must } from '../src/base/assert.ts';
 import { SCRIPTED } from '../src/lessons/catalogue.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
-import { playTry, sceneOf } from '../src/testing/harness/figure-runs.ts';
-import { FIGURE_NAMES } from '../src/projections/views/names.ts';
+import { playTry, sceneOf } from '../src/testing/harness/drivers/figure-runs.ts';
+import { FIGURE_NAMES } from '../src/projections/pictures/views/names.ts';
 import { fromPanels } from './support/bench.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';

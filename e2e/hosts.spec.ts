@@ -5,7 +5,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
-import { runSwarmOnce } from '../src/storm/swarm-storm.ts';
+import { runSwarmOnce } from '../src/storm/mixed/mixed-storm.ts';
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { openLoom, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {

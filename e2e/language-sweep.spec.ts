@@ -5,7 +5,7 @@ import { placeOf } from '../src/lessons/road.ts';
 import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import { readTranslations } from '../src/scripts/translation-files.mjs';
 import { scramble } from '../src/testing/scrambled-language.ts';
-import { PICTURES } from '../src/projections/views/names.ts';
+import { PICTURES } from '../src/projections/pictures/views/names.ts';
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { layoutInspector } from './support/layout-faults.ts';
 import { SCREENS, type Reader, type State } from './support/screens.ts';

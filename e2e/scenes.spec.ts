@@ -2,7 +2,7 @@
 // it, follows a remote, comes from a file, and leaves the visitor's cluster as it was.
 
 import { devices, expect, test, type Page } from './support/test.ts';
-import { termsOf } from '../src/projections/wording/terms.ts';
+import { termsOf } from '../src/projections/topics/wording/terms.ts';
 import { showView } from './support/bench.ts';
 import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';

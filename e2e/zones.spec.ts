@@ -6,7 +6,7 @@ import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { sweep } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { labOfRecording } from '../src/testing/harness/lab-of.ts';
+import { labOfRecording } from '../src/testing/harness/drivers/lab-of.ts';
 import { readScene } from '../src/scenes/scene-reader.ts';
 import { sceneFragment } from '../src/scenes/scene-link.ts';
 

@@ -112,10 +112,23 @@ const CHAPTERS: Record<string, number> = {
   kv: 1,
 };
 
-/** The folders of ui from the top down, as the source map lists them. */
-const UI_FOLDERS = [
-  ...readFileSync(join(root, 'src/README.md'), 'utf8').matchAll(/\]\(ui\/(\w+)\)/g),
-].map(([, name]) => name);
+const listedIn = (readme: string, link: RegExp): string[] =>
+  [...readFileSync(join(root, readme), 'utf8').matchAll(link)].map(([, name = '']) => name);
+
+/** The floors whose folders have an order, each with its folders from the top down, as a README lists them. */
+const FOLDERS: Record<string, string[]> = {
+  ui: listedIn('src/README.md', /\]\(ui\/(\w+)\)/g),
+  projections: listedIn('src/projections/README.md', /^\| \[`\w+`\]\((\w+)\)/gm),
+};
+
+/** What the tests under each path may import besides the floors below, because they need a real run or a real lesson. */
+const FOR_TESTS: Record<string, string[]> = {
+  'src/': ['testing', 'storm'],
+  'src/projections/': ['lab'],
+  'src/projections/pictures/': ['scenes', 'lessons'],
+  'src/scenes/': ['lessons'],
+  'src/grading/': ['lessons'],
+};
 
 const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
@@ -163,9 +176,10 @@ function importProblem(path: string, name: string): string | null {
     return isTest(path) ? null : packageProblem(path, allowed.packages, name);
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
-  if (isTest(path) && ['testing', 'storm'].includes(targetFloor)) return null;
+  if (isForTest(path, targetFloor)) return null;
   if (floor === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
-  if (floor === 'ui' && targetFloor === 'ui') return uiProblem(path, chapter, targetChapter);
+  const order = FOLDERS[floor];
+  if (order && targetFloor === floor) return orderProblem(path, order, chapter, targetChapter);
   if (targetFloor === floor)
     return floor === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
   return allowed.below.includes(targetFloor)
@@ -180,10 +194,22 @@ function packageProblem(path: string, allowed: string[], name: string): string |
     : `${path}: imports the package ${name}, which this floor may not use`;
 }
 
-function uiProblem(path: string, folder: string, target: string): string | null {
+const isForTest = (path: string, floor: string): boolean =>
+  isTest(path) &&
+  Object.entries(FOR_TESTS).some(
+    ([under, floors]) => path.startsWith(under) && floors.includes(floor),
+  );
+
+function orderProblem(
+  path: string,
+  order: string[],
+  folder: string,
+  target: string,
+): string | null {
   if (isTest(path) || [folder, target].includes('styles.ts')) return null;
-  if (!UI_FOLDERS.includes(folder)) return `${path}: the source map does not list ui/${folder}`;
-  return UI_FOLDERS.indexOf(target) >= UI_FOLDERS.indexOf(folder)
+  if (!order.includes(folder))
+    return `${path}: no README lists ${folder} among this floor's folders`;
+  return order.indexOf(target) >= order.indexOf(folder)
     ? null
     : `${path}: ${folder} may not import ${target}`;
 }
@@ -289,6 +315,13 @@ describe('the floors', () => {
     ['src/ui/app/app.tsx', '../../manual/views.md?raw', true],
     ['src/ui/views/stage.tsx', '../drawing/place.ts', true],
     ['src/ui/views/stage.tsx', '../panels/side-panel.tsx', false],
+    ['src/projections/fold/fold.ts', '../topics/cluster/region.ts', true],
+    ['src/projections/topics/raft/vote.ts', '../../fold/fold.ts', false],
+    ['src/projections/extra/thing.ts', '../state/world.ts', false],
+    ['src/projections/fold/fold.ts', '../../lab/lab.ts', false],
+    ['src/projections/fold/fold.test.ts', '../../lab/lab.ts', true],
+    ['src/projections/fold/fold.test.ts', '../../lessons/catalogue.ts', false],
+    ['src/sim/journal.test.ts', '../lab/lab.ts', false],
     ['src/lab/lab.ts', '../manual/views.md?raw', false],
     ['src/lab/console/console.ts', '../../cli/loom.ts', false],
     ['src/cli/loom.ts', 'node:process', true],

@@ -1,6 +1,6 @@
 // The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
 
-import { PICTURES, type Picture } from '../../src/projections/views/names.ts';
+import { PICTURES, type Picture } from '../../src/projections/pictures/views/names.ts';
 import { OUTSIDE } from '../../src/lab/verbs/program.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 import { Demo } from './film.mjs';

@@ -5,7 +5,7 @@ import { writeAssignmentLink } from '../../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../../src/grading/assignment-text.ts';
 import { assignmentWith, generateClass, RULES } from '../../src/testing/fixtures/class.ts';
 import { played, S1_LEADS } from '../../src/testing/fixtures/odds-runs.ts';
-import { FIGURE_NAMES } from '../../src/projections/views/names.ts';
+import { FIGURE_NAMES } from '../../src/projections/pictures/views/names.ts';
 import { openBench, SLOW_WRITE, splits } from './bench-runs.ts';
 import { menuEntry, nodeOf } from './bench.ts';
 import { fileOf, openStopped } from './live-page.ts';

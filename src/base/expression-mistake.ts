@@ -1,4 +1,4 @@
-// What can be wrong with an expression or a written rule, as facts. `projections/wording` has the sentences.
+// What can be wrong with an expression or a written rule, as facts. `projections/topics/wording` has the sentences.
 
 export type ValueKind = 'nothing' | 'list' | 'text' | 'number' | 'boolean' | 'record';
 

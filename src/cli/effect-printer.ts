@@ -1,13 +1,13 @@
 // What the commands of a script cause first, told as it comes: under the line that made time pass.
 
-import { Consequences } from '../projections/triggers/consequences.ts';
-import { listRecord, newEventList } from '../projections/events/event-list.ts';
+import { Consequences } from '../projections/explanations/triggers/consequences.ts';
+import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
 import { clock } from '../projections/state/format.ts';
-import { lineText, type Line } from '../projections/wording/line.ts';
+import { lineText, type Line } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
-import { RecordNumbers } from '../projections/triggers/record-numbers.ts';
+import { RecordNumbers } from '../projections/explanations/triggers/record-numbers.ts';
 
 interface Open {
   readonly record: number;

@@ -29,7 +29,7 @@ import { failureWords, measureWords } from '../experiments/value-words.ts';
 import type { Read } from '../lab/recording/recording-format.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
 import { commas, suggestion } from '../projections/state/format.ts';
-import { textOfParts } from '../projections/wording/line.ts';
+import { textOfParts } from '../projections/topics/wording/line.ts';
 import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';

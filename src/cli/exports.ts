@@ -1,10 +1,10 @@
 // The files that `loom run` writes for other tools: a Mermaid sequence diagram and a Perfetto trace.
 
 import { closeSync, writeFileSync } from 'node:fs';
-import { Diagram } from '../projections/spacetime/diagram.ts';
-import { mermaidOf } from '../projections/spacetime/mermaid.ts';
-import { TraceWriter } from '../projections/spacetime/perfetto.ts';
-import type { Span } from '../projections/journal/search.ts';
+import { Diagram } from '../projections/pictures/spacetime/diagram.ts';
+import { mermaidOf } from '../projections/pictures/spacetime/mermaid.ts';
+import { TraceWriter } from '../projections/pictures/spacetime/perfetto.ts';
+import type { Span } from '../projections/topics/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ExitError } from './exit-error.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { finishSteps } from '../base/steps.ts';
-import { OutsideProgram, prewriteOf } from '../testing/harness/outside-program.ts';
+import { OutsideProgram, prewriteOf } from '../testing/harness/drivers/outside-program.ts';
 import { Judged } from './judged.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { labOf } from '../testing/harness/lab-of.ts';
+import { labOf } from '../testing/harness/drivers/lab-of.ts';
 import { limitProblem } from '../lab/recording/gate.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from '../lab/recording/limits.ts';
 import { readLimited } from './read-file.ts';

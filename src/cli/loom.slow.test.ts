@@ -9,7 +9,7 @@ import { writeHandIn } from '../grading/hand-in.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-lab-'));
 const file = (name: string) => join(folder, name);

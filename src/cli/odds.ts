@@ -11,7 +11,7 @@ import { recordContinuation } from '../experiments/odds/work/continuations.ts';
 import { outcomeName } from '../experiments/odds/work/outcome.ts';
 import { surveyRun, type Survey } from '../experiments/odds/work/survey.ts';
 import { commas } from '../projections/state/format.ts';
-import { textOfParts } from '../projections/wording/line.ts';
+import { textOfParts } from '../projections/topics/wording/line.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';

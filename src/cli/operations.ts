@@ -1,9 +1,9 @@
 // What became of each operation of the clients, one line for each.
 
 import type { Operation } from '../projections/state/clients.ts';
-import { operation } from '../projections/cluster/questions.ts';
-import { endedWords } from '../projections/clients/outcome-words.ts';
-import { requestWords } from '../projections/clients/request-words.ts';
+import { operation } from '../projections/topics/cluster/questions.ts';
+import { endedWords } from '../projections/topics/clients/outcome-words.ts';
+import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Lab } from '../lab/lab.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Locator } from 'playwright';
 import type { Demo } from '../package/demo.ts';
-import type { ViewName } from '../projections/views/names.ts';
+import type { ViewName } from '../projections/pictures/views/names.ts';
 
 /** Plays to the moment, and returns the part of the page that has the picture. */
 export type Moment = (demo: Demo) => Promise<Locator>;

@@ -6,7 +6,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
 import type { Action } from '../lab/verbs/verb.ts';
-import { operation } from '../projections/cluster/questions.ts';
+import { operation } from '../projections/topics/cluster/questions.ts';
 import { clock } from '../projections/state/format.ts';
 import { lineOf } from './operations.ts';
 import type { Playground } from './playground/playground.ts';

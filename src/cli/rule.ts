@@ -13,7 +13,7 @@ import { judgeRule } from '../exercises/referee.ts';
 import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';

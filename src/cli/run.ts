@@ -10,7 +10,7 @@ import { rebase, type Rebased } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { editionWords } from '../projections/cluster/edition-words.ts';
+import { editionWords } from '../projections/topics/cluster/edition-words.ts';
 import { clock } from '../projections/state/format.ts';
 import { findLinks } from '../grading/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';

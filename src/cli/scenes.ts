@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkExercise, type Check } from '../exercises/check-exercise.ts';
 import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
-import { RETIRED } from '../lessons/challenges/retired.ts';
 import { PLAN_IDS } from '../lessons/plans.ts';
 import { clock } from '../projections/state/format.ts';
 import { checkScene, failuresOf } from '../scenes/check-scene.ts';
@@ -117,10 +116,6 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
     );
   return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
 }
-
-/** The earlier revisions of a built-in challenge, oldest first. */
-export const retiredOf = (name: string): Scene[] =>
-  RETIRED.filter(({ id }) => id === name).map(sceneOf);
 
 function sceneOf(source: SceneSource): Scene {
   const read = readScene(source);

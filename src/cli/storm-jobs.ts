@@ -6,16 +6,16 @@ import {
   findReproduction,
   type Found,
   type Search,
-} from '../storm/find-reproduction.ts';
-import { firstHarm, type Reproduction } from '../storm/harm.ts';
-import { runLostMajority } from '../storm/lost-majority.ts';
-import { shrink } from '../storm/shrink.ts';
-import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
-import { STORES_IN_TURN } from '../storm/storm-profiles.ts';
+} from '../storm/shrink/find-reproduction.ts';
+import { firstHarm, type Reproduction } from '../storm/shrink/harm.ts';
+import { runLostMajority } from '../storm/lost-majority/lost-majority.ts';
+import { shrink } from '../storm/shrink/shrink.ts';
+import { runStorm, type StormPlan } from '../storm/profiles/kinds.ts';
+import { STORES_IN_TURN } from '../storm/profiles/profiles.ts';
 import { SAFE_TS_MIXES, whyHarmless } from '../storm/storm-rules.ts';
-import type { StormResult } from '../storm/storm-run.ts';
-import { drawMix, staleReadMix, type Mix } from '../storm/swarm-mix.ts';
-import { runSwarm } from '../storm/swarm-storm.ts';
+import type { StormResult } from '../storm/run/storm-run.ts';
+import { drawMix, staleReadMix, type Mix } from '../storm/mixed/mix.ts';
+import { runSwarm } from '../storm/mixed/mixed-storm.ts';
 
 export interface StormJob {
   readonly seed: number;

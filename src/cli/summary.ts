@@ -3,9 +3,9 @@
 import { finishSteps, type Steps } from '../base/steps.ts';
 import type { Lab } from '../lab/lab.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
-import { momentOf } from '../projections/status/moment.ts';
+import { momentOf } from '../projections/topics/status/moment.ts';
 import type { Judged } from './judged.ts';
-import { culpritOf } from '../projections/rules/written-words.ts';
+import { culpritOf } from '../projections/topics/rules/written-words.ts';
 
 export interface Summary {
   readonly regions: readonly string[];

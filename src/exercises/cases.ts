@@ -2,7 +2,7 @@
 
 import type { Expression } from '../base/expression.ts';
 import { filledIn, ruleSays, type Facts, type FlatRule } from '../base/flat-rule.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { checkAnswer, type Exercise, type Fact, type Mistake } from './exercise.ts';
 import { everyCase, mistakeIn, placeOf } from './outcomes.ts';
 import type { WrongCase } from './verdict.ts';

@@ -1,8 +1,8 @@
 // What a teacher wants to know about an exercise before a class gets it.
 
 import { t } from '../language/translate.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
-import { yesOrNo } from '../projections/rules/written-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
+import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';

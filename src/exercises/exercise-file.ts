@@ -8,7 +8,7 @@ import { readShape } from '../lab/syntax/schema-problem.ts';
 import { inLanguage, type Text } from '../language/authored.ts';
 import { inEnglish, paragraph, perLanguage, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
@@ -20,7 +20,7 @@ import {
   type Kind,
   type Mistake,
 } from './exercise.ts';
-import { asSentence } from '../projections/wording/line.ts';
+import { asSentence } from '../projections/topics/wording/line.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 
 const FORMAT = 'loom-rule/1';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { isWholeMatrix } from '../testing/harness/whole-matrix.ts';

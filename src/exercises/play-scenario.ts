@@ -5,7 +5,7 @@ import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';
 import { t } from '../language/translate.ts';
-import { leaderOf, replicasOf, storesOf } from '../projections/cluster/questions.ts';
+import { leaderOf, replicasOf, storesOf } from '../projections/topics/cluster/questions.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';

@@ -5,18 +5,18 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
-import { tryRecording, type Target } from '../storm/harm.ts';
-import { shrink } from '../storm/shrink.ts';
-import { kindOf } from '../storm/storm-kinds.ts';
-import type { Profile } from '../storm/storm-profiles.ts';
+import { tryRecording, type Target } from '../storm/shrink/harm.ts';
+import { shrink } from '../storm/shrink/shrink.ts';
+import { kindOf } from '../storm/profiles/kinds.ts';
+import type { Profile } from '../storm/profiles/profiles.ts';
 import { profileFor } from '../storm/storm-rules.ts';
-import { Storm } from '../storm/storm-run.ts';
-import { reproductionSteps } from '../storm/reproduction-words.ts';
+import { Storm } from '../storm/run/storm-run.ts';
+import { reproductionSteps } from '../storm/shrink/reproduction-words.ts';
 import type { Exercise } from './exercise.ts';
 import type { Played } from './play-scenario.ts';
 import { isAboutTransactions } from './scenarios.ts';
 import { Witness, type RuleHarm } from './witness.ts';
-import { asSentence } from '../projections/wording/line.ts';
+import { asSentence } from '../projections/topics/wording/line.ts';
 
 const RECORDS_MAX = 30_000;
 /** The shrinker's work, in records: a few seconds. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { ruleSays } from '../base/flat-rule.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
-import { replayProblem } from '../storm/replays.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
+import { replayProblem } from '../storm/run/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } from './cases.ts';

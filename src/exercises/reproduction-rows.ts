@@ -1,11 +1,11 @@
 // What the picture of a reproduction's step shows: a row of cells for each store's log, or for each key.
 
 import { t } from '../language/translate.ts';
-import { entryLabel } from '../projections/picture/entry-label.ts';
-import { entryState, lastIndexOf } from '../projections/raft/entry.ts';
-import { isAlive, isPaused, replicasOf } from '../projections/cluster/questions.ts';
-import { canTalk } from '../projections/cluster/reach.ts';
-import { hasEntry } from '../projections/raft/writes.ts';
+import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
+import { entryState, lastIndexOf } from '../projections/topics/raft/entry.ts';
+import { isAlive, isPaused, replicasOf } from '../projections/topics/cluster/questions.ts';
+import { canTalk } from '../projections/topics/cluster/reach.ts';
+import { hasEntry } from '../projections/topics/raft/writes.ts';
 import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
 import { entryAt } from '../projections/state/log-window.ts';
 import {
@@ -16,10 +16,10 @@ import {
 } from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
-import { tsWord, txnName } from '../projections/transactions/txn-words.ts';
+import { tsWord, txnName } from '../projections/topics/transactions/txn-words.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
-import { asSentence } from '../projections/wording/line.ts';
-import { txnStateWords } from '../projections/transactions/progress-words.ts';
+import { asSentence } from '../projections/topics/wording/line.ts';
+import { txnStateWords } from '../projections/topics/transactions/progress-words.ts';
 
 export interface Cell {
   /** Its place in the row, from 0. */

@@ -3,9 +3,9 @@
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t, worded } from '../language/translate.ts';
 import { capital, nodeName, series } from '../projections/state/format.ts';
-import { brokenWords } from '../projections/rules/broken-words.ts';
-import { yesOrNo } from '../projections/rules/written-words.ts';
-import { endOf } from '../storm/shrink-edits.ts';
+import { brokenWords } from '../projections/topics/rules/broken-words.ts';
+import { yesOrNo } from '../projections/topics/rules/written-words.ts';
+import { endOf } from '../storm/shrink/edits.ts';
 import { mistakeAt } from './cases.ts';
 import type { Exercise } from './exercise.ts';
 import { PATIENCE, type Played, type Stall } from './play-scenario.ts';

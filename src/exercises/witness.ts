@@ -7,7 +7,7 @@ import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { knownCauseOf } from '../storm/storm-run.ts';
+import { knownCauseOf } from '../storm/run/storm-run.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
 import { EXERCISE_RULES } from '../tikv/writable-rules.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOfParts } from '../projections/wording/line.ts';
+import { textOfParts } from '../projections/topics/wording/line.ts';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
 import type { Run } from './experiment.ts';
 import { findingsOf } from './findings.ts';

@@ -14,7 +14,7 @@ import { evaluateText, valueWords } from '../lab/conditions/evaluation.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t, type Part } from '../language/translate.ts';
 import { series as inSeries } from '../projections/state/format.ts';
-import { textOfParts } from '../projections/wording/line.ts';
+import { textOfParts } from '../projections/topics/wording/line.ts';
 import type { Experiment, Measure, Remark, Run, Varied } from './experiment.ts';
 import { PLACEHOLDER, vocabularyWith } from './placeholders.ts';
 import { summarize } from './results.ts';

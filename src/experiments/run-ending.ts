@@ -1,10 +1,10 @@
 // Says what came of a run's last command, and what Why and the odds can be asked about it.
 
 import { t } from '../language/translate.ts';
-import { endedHeadline } from '../projections/clients/outcome-words.ts';
-import { requestWords } from '../projections/clients/request-words.ts';
+import { endedHeadline } from '../projections/topics/clients/outcome-words.ts';
+import { requestWords } from '../projections/topics/clients/request-words.ts';
 import { nodeName, nodeNames } from '../projections/state/format.ts';
-import { asSentence } from '../projections/wording/line.ts';
+import { asSentence } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { votesIn } from './odds/work/candidates.ts';

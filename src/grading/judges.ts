@@ -1,7 +1,7 @@
 // The judges of an assignment's tasks and their check, in the calling thread.
 
 import { ENGLISH, inEnglish, languageNow, t } from '../language/translate.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Assignment, Task } from './assignment.ts';
 import { checkExperimentTask, checkSceneTask, type TaskFinding } from './check-assignment.ts';
 import { Grader, type Breathe } from './grade.ts';

@@ -1,18 +1,18 @@
 // Answers the console lines that explain a run. Their code is large, and a lesson plays without it.
 
 import { t } from '../language/translate.ts';
-import { mapRegions } from '../projections/cluster/region-map.ts';
-import { figureText } from '../projections/figures/figure-text.ts';
-import { insideOf, insideText } from '../projections/inside/inside.ts';
-import { traced, tracedText, type TraceSubject } from '../projections/why/traced.ts';
-import { why, whyText } from '../projections/why/why.ts';
+import { mapRegions } from '../projections/topics/cluster/region-map.ts';
+import { figureText } from '../projections/pictures/figures/figure-text.ts';
+import { insideOf, insideText } from '../projections/pictures/inside/inside.ts';
+import { traced, tracedText, type TraceSubject } from '../projections/explanations/why/traced.ts';
+import { why, whyText } from '../projections/explanations/why/why.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { lookInside } from './look-inside.ts';
 import { withProgress } from './replay-progress.ts';
 import { askedOf } from './why-asked.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
-import { newestSubject } from '../projections/trace/newest-subject.ts';
+import { newestSubject } from '../projections/topics/trace/newest-subject.ts';
 import type { LabCore } from './lab-core.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import { lineRefused } from './verbs/refusals.ts';

@@ -6,14 +6,14 @@
 // (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
 // and their commands are recorded at that point.
 
-import { isDrawnFrom, type FigureRun } from '../projections/figures/kit/run.ts';
+import { isDrawnFrom, type FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { refusalWords } from '../projections/commands/refusal-words.ts';
+import { refusalWords } from '../projections/topics/commands/refusal-words.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
-import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Marked } from '../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -22,7 +22,7 @@ import type { Conductor } from '../sim/conductor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { RECORDING_FORMAT, type Recording } from '../sim/recording.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
-import { openOperations } from '../projections/cluster/questions.ts';
+import { openOperations } from '../projections/topics/cluster/questions.ts';
 import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { namesIn } from './console/world-names.ts';

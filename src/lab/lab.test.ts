@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { leaderOf } from '../projections/cluster/questions.ts';
+import { leaderOf } from '../projections/topics/cluster/questions.ts';
 import type { Lab } from './lab.ts';
 import { readRecording } from './recording/recording-format.ts';
 import { startInMemory } from './in-memory.ts';

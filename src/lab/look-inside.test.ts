@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { insideOf, insideText, linkWords } from '../projections/inside/inside.ts';
-import { labOf, runAll } from '../testing/harness/lab-of.ts';
+import { insideOf, insideText, linkWords } from '../projections/pictures/inside/inside.ts';
+import { labOf, runAll } from '../testing/harness/drivers/lab-of.ts';
 import type { Lab } from './lab.ts';
 import { lookInside } from './look-inside.ts';
 

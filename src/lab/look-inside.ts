@@ -4,7 +4,7 @@ import {
   replicaDisk,
   type ReplicaAsked,
   type ReplicaDisk,
-} from '../projections/inside/replica-disk.ts';
+} from '../projections/pictures/inside/replica-disk.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { DiskInspector, type InspectorOptions } from '../sim/disk-inspector.ts';
 import type { Cut } from '../sim/replay.ts';

@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
-import { irreversibleWords } from '../projections/commands/irreversible.ts';
+import { irreversibleWords } from '../projections/topics/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/history.ts';

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { activityLines } from '../projections/events/activity-words.ts';
-import { narrate } from '../projections/narrator/narrate.ts';
-import { openRowsOf } from '../projections/picture/cards.ts';
+import { activityLines } from '../projections/explanations/events/activity-words.ts';
+import { narrate } from '../projections/explanations/narrator/narrate.ts';
+import { openRowsOf } from '../projections/pictures/cluster/cards.ts';
 import { packRecords, unpackRecords } from '../sim/packed-records.ts';
-import { labOf, labOfRecording, runAll } from '../testing/harness/lab-of.ts';
+import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of.ts';
 import {
   drawnKeys,
   firstVisit,
   pressNext,
   tourNow,
   undoNewest,
-} from '../testing/harness/visitor.ts';
+} from '../testing/harness/drivers/visitor.ts';
 import type { Lab } from './lab.ts';
 
 async function ask(lab: Lab, line: string) {

@@ -4,13 +4,18 @@
 import { must } from '../base/assert.ts';
 import type { Bytes } from '../base/bytes.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { BALANCE, type ActionPlan, type Setup, type Wish } from '../projections/actions/offer.ts';
-import { offerOf } from '../projections/actions/offers.ts';
-import { endedSentence } from '../projections/clients/outcome-words.ts';
-import { openOperations, operation, replicasOf } from '../projections/cluster/questions.ts';
+import {
+  BALANCE,
+  type ActionPlan,
+  type Setup,
+  type Wish,
+} from '../projections/explanations/actions/offer.ts';
+import { offerOf } from '../projections/explanations/actions/offers.ts';
+import { endedSentence } from '../projections/topics/clients/outcome-words.ts';
+import { openOperations, operation, replicasOf } from '../projections/topics/cluster/questions.ts';
 import { duration } from '../projections/state/format.ts';
 import { SETUP_TXN } from '../projections/state/samples.ts';
-import { heldLocks } from '../projections/transactions/transaction.ts';
+import { heldLocks } from '../projections/topics/transactions/transaction.ts';
 import type { Command } from '../sim/command.ts';
 import type { Mark } from '../sim/mark.ts';
 import type { ClientRequest, ClientResult } from '../tikv/client/request.ts';
@@ -18,8 +23,12 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { LabCore } from './lab-core.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import type { LineRefused } from './verbs/refusals.ts';
-import { ageOf, isStaleRead, type StaleRead } from '../projections/transactions/staleness.ts';
-import { regionOfKey, versionsOfKey } from '../projections/transactions/key-home.ts';
+import {
+  ageOf,
+  isStaleRead,
+  type StaleRead,
+} from '../projections/topics/transactions/staleness.ts';
+import { regionOfKey, versionsOfKey } from '../projections/topics/transactions/key-home.ts';
 import { microsOf } from '../tikv/config.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;

@@ -1,7 +1,7 @@
 // What a lab knows for a question to `why`. It has no judges, so it asks them only if something could have broken a rule.
 
 import type { World } from '../projections/state/world.ts';
-import { lastCommand, type Asked } from '../projections/journal/search.ts';
+import { lastCommand, type Asked } from '../projections/topics/journal/search.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { JournalTail } from './conditions/journal-tail.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';
 import { CHALLENGES, SCRIPTED } from './catalogue.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as const))(
   '%s passes its check, and a challenge in it can be solved only in a right way',

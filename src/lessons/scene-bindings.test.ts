@@ -3,7 +3,7 @@ import { CHALLENGES, SCENES } from './catalogue.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { writeScene } from '../scenes/scene-reader.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 const source = (...binds: Record<string, string>[]) => ({
   format: 'loom/1',

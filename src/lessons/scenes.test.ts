@@ -8,10 +8,10 @@ import type { Scene } from '../scenes/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
-import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
+import { falseClaims, misreadTerms } from '../testing/harness/oracles/lesson-claims.ts';
 import { mainText } from '../language/authored.ts';
 import { SCENES, SCRIPTED } from './catalogue.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),

@@ -36,7 +36,7 @@ import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExperiment } from './experiments/all.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 /** It translates only two messages and the texts of two built-ins. */
 const CHINESE: Language = {

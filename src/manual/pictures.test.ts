@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MOMENTS } from '../cli/picture-moments.ts';
-import { VIEWS } from '../projections/views/registry.ts';
+import { VIEWS } from '../projections/pictures/views/view-table.ts';
 import { allPages } from '../ui/app/help/pages.ts';
 
 const pathOf = (name: string) => `pictures/${name}.webp`;

@@ -3,7 +3,7 @@
 import type { Frame, Locator, Page } from 'playwright';
 import type { ScenePlace } from '../browser/protocol/remote.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
-import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/views/names.ts';
+import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import { addressOf, serveOwnLesson } from './demo-address.ts';
 import { Cursor } from './cursor.ts';
 import './page.ts';

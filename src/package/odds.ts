@@ -10,7 +10,7 @@ import { searchOdds } from '../experiments/odds/search.ts';
 import { recordContinuation } from '../experiments/odds/work/continuations.ts';
 import { surveyRun } from '../experiments/odds/work/survey.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
-import { textOfParts } from '../projections/wording/line.ts';
+import { textOfParts } from '../projections/topics/wording/line.ts';
 
 export interface OddsOptions {
   /** A condition that counts if it holds at the recording's end, or a name such as `split-vote`. */

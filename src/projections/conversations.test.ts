@@ -9,16 +9,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { labOf } from '../testing/harness/lab-of.ts';
-import { alarmsOf } from './status/alarms.ts';
+import { labOf } from '../testing/harness/drivers/lab-of.ts';
+import { alarmsOf } from './topics/status/alarms.ts';
 import { foldRecord } from './fold/fold.ts';
-import { hasManyRegions } from './cluster/questions.ts';
-import { clusterSentence } from './status/alarm-words.ts';
-import { listRecord, newEventList } from './events/event-list.ts';
+import { hasManyRegions } from './topics/cluster/questions.ts';
+import { clusterSentence } from './topics/status/alarm-words.ts';
+import { listRecord, newEventList } from './explanations/events/event-list.ts';
 import { clock } from './state/format.ts';
-import { lineText } from './wording/line.ts';
-import { momentOf } from './status/moment.ts';
-import { narrate } from './narrator/narrate.ts';
+import { lineText } from './topics/wording/line.ts';
+import { momentOf } from './topics/status/moment.ts';
+import { narrate } from './explanations/narrator/narrate.ts';
 import { newWorld } from './state/world.ts';
 
 const FOLDER = new URL('./testdata/', import.meta.url);

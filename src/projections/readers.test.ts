@@ -6,14 +6,14 @@ import { WORLD } from '../sim/record.ts';
 import { foldRecord } from './fold/fold.ts';
 import { keepWorld } from './state/copy-on-write.ts';
 import { newWorld, type World } from './state/world.ts';
-import { listRecord, newEventList, type EventList } from './events/event-list.ts';
-import { doomWords } from './network/loss-words.ts';
+import { listRecord, newEventList, type EventList } from './explanations/events/event-list.ts';
+import { doomWords } from './topics/network/loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from './state/format.ts';
-import { lineKey, lineText } from './wording/line.ts';
-import { activityLines } from './events/activity-words.ts';
-import { momentOf } from './status/moment.ts';
-import { narrate } from './narrator/narrate.ts';
-import { ruleWords } from './rules/rule-words.ts';
+import { lineKey, lineText } from './topics/wording/line.ts';
+import { activityLines } from './explanations/events/activity-words.ts';
+import { momentOf } from './topics/status/moment.ts';
+import { narrate } from './explanations/narrator/narrate.ts';
+import { ruleWords } from './topics/rules/rule-words.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
 
 function read(fixture: HandJournal): { world: World; list: EventList } {

@@ -12,9 +12,9 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replayTo } from '../sim/replay.ts';
 import { SAME_LINES, STAND } from '../testing/fixtures/same-line.ts';
 import { anyLine, ODD_KEYS, runDemoText } from '../testing/fixtures/free-play.ts';
-import { labOf, labOfRecording, runAll } from '../testing/harness/lab-of.ts';
-import { firstVisit, undoNewest } from '../testing/harness/visitor.ts';
-import { FIRST_STALE_SEED, whyRun } from '../testing/harness/why-runs.ts';
+import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of.ts';
+import { firstVisit, undoNewest } from '../testing/harness/drivers/visitor.ts';
+import { FIRST_STALE_SEED, whyRun } from '../testing/harness/drivers/why-runs.ts';
 import { demoFromRun } from './demo-from-run.ts';
 
 async function opened(address: string): Promise<Lab> {

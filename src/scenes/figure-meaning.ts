@@ -4,10 +4,15 @@ import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { FIGURES } from '../projections/figures/all.ts';
-import type { Figure } from '../projections/figures/kit/figure.ts';
+import { FIGURES } from '../projections/pictures/figures/all.ts';
+import type { Figure } from '../projections/pictures/figures/kit/figure.ts';
 import { series } from '../projections/state/format.ts';
-import { FIGURE_NAMES, figureOf, named, type Picture } from '../projections/views/names.ts';
+import {
+  FIGURE_NAMES,
+  figureOf,
+  named,
+  type Picture,
+} from '../projections/pictures/views/names.ts';
 import type { Handle, Scene, Step, Try } from './scene-format.ts';
 import { partsOf, pictureOf } from './scene-picture.ts';
 import { stretchesOf } from './scene-words.ts';

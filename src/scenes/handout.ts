@@ -1,6 +1,6 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
-import { figureText } from '../projections/figures/figure-text.ts';
+import { figureText } from '../projections/pictures/figures/figure-text.ts';
 import type { LabCore } from '../lab/lab-core.ts';
 import { lookInside } from '../lab/look-inside.ts';
 import {
@@ -9,14 +9,14 @@ import {
   replicaHighlighted,
   storeToOpen,
   type InsideSection,
-} from '../projections/inside/inside.ts';
+} from '../projections/pictures/inside/inside.ts';
 import type { World } from '../projections/state/world.ts';
-import type { Trace } from '../projections/trace/trace.ts';
-import { newestSubject } from '../projections/trace/newest-subject.ts';
-import { traced } from '../projections/why/traced.ts';
+import type { Trace } from '../projections/topics/trace/trace.ts';
+import { newestSubject } from '../projections/topics/trace/newest-subject.ts';
+import { traced } from '../projections/explanations/why/traced.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { figureOf, type Picture } from '../projections/views/names.ts';
+import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
 import type { Scene } from './scene-format.ts';
 import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';

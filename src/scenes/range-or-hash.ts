@@ -6,7 +6,7 @@ import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { placementOf, type Placement, type ScanRange } from '../projections/pd/placement.ts';
+import { placementOf, type Placement, type ScanRange } from '../projections/topics/pd/placement.ts';
 import type { Command } from '../sim/command.ts';
 import type { RawClientRequest } from '../tikv/client/request.ts';
 

@@ -11,7 +11,7 @@ import { refereeIn } from './referee.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
 import { readScene } from './scene-reader.ts';
 import type { ChallengeSource, SceneSource } from './scene-format.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 const READY = { id: 'ready', until: "leader('r1') != null && quiet()", say: 'Ready.' } as const;
 const SOURCE: SceneSource = {

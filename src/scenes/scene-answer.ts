@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { withoutStop } from '../projections/wording/line.ts';
+import { withoutStop } from '../projections/topics/wording/line.ts';
 import { WITHHELD } from './scene-format.ts';
 import { Check } from './script-check.ts';
 

@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { named, PICTURES, FIGURE_NAMES } from '../projections/views/names.ts';
+import { named, PICTURES, FIGURE_NAMES } from '../projections/pictures/views/names.ts';
 import type {
   AskSource,
   ChallengeSource,

@@ -44,7 +44,7 @@
 
 import type { Micros } from '../tikv/ids.ts';
 import type { Text } from '../language/authored.ts';
-import type { Picture } from '../projections/views/names.ts';
+import type { Picture } from '../projections/pictures/views/names.ts';
 
 export const SCENE_FORMAT = 'loom/1';
 

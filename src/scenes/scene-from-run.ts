@@ -2,11 +2,11 @@
 // step with a sentence. Its author then changes the sentences, joins steps, and adds questions.
 
 import { textOf } from '../base/bytes.ts';
-import { newEventList, listRecord } from '../projections/events/event-list.ts';
-import { asSentence, lineText } from '../projections/wording/line.ts';
+import { newEventList, listRecord } from '../projections/explanations/events/event-list.ts';
+import { asSentence, lineText } from '../projections/topics/wording/line.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
-import { requestWords } from '../projections/clients/request-words.ts';
+import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { Command } from '../sim/command.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording, TimedCommand } from '../sim/recording.ts';
@@ -17,7 +17,7 @@ import { printDuration } from '../lab/syntax/print-duration.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
-import { statements } from '../projections/clients/failure-words.ts';
+import { statements } from '../projections/topics/clients/failure-words.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { readScene, STEPS_MAX } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';

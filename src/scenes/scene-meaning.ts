@@ -15,7 +15,7 @@ import { VERBS } from '../lab/console/all.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
-import { named, type Picture } from '../projections/views/names.ts';
+import { named, type Picture } from '../projections/pictures/views/names.ts';
 
 type Problem = FieldProblem | null;
 

@@ -1,8 +1,13 @@
 // Which picture a step has, and what it asks of a figure.
 
-import type { FigureAsk } from '../projections/figures/kit/figure.ts';
+import type { FigureAsk } from '../projections/pictures/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
-import { figureOf, named, replacesCluster, type Picture } from '../projections/views/names.ts';
+import {
+  figureOf,
+  named,
+  replacesCluster,
+  type Picture,
+} from '../projections/pictures/views/names.ts';
 import type { Scene, Step } from './scene-format.ts';
 
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>

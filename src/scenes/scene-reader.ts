@@ -8,7 +8,7 @@ import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { PICTURES } from '../projections/views/names.ts';
+import { PICTURES } from '../projections/pictures/views/names.ts';
 import {
   ACTING_FIELDS,
   anyCase,

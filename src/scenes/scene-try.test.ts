@@ -9,7 +9,7 @@ import { readScene, writeScene } from './scene-reader.ts';
 import { playMoves, tryOf, withMove } from './scene-try.ts';
 import { markedText, sayText } from './scene-words.ts';
 import { startTry } from './try-player.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 const WAIT = { name: '$wait', values: [1, 1.2, 1.8], start: 1.2, label: '{{$wait}} s' };
 const REPLAYS: TrySource = {

@@ -3,7 +3,7 @@
 
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
-import type { FigureRun } from '../projections/figures/kit/run.ts';
+import type { FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { HandleValue, Scene, Try } from './scene-format.ts';
 import type { SceneLab } from './step-parts.ts';

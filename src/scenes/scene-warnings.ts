@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { isRaw } from '../tikv/client/request.ts';
-import { operation } from '../projections/cluster/questions.ts';
+import { operation } from '../projections/topics/cluster/questions.ts';
 import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Scene } from './scene-format.ts';

@@ -5,7 +5,7 @@ import { clipped, escapeControls } from '../base/printable.ts';
 import { ownedText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
-import { yesOrNo } from '../projections/rules/written-words.ts';
+import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
 import { WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
 

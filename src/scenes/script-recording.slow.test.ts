@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
 import { recordingOfScript } from './script-recording.ts';
-import { labOfRecording } from '../testing/harness/lab-of.ts';
+import { labOfRecording } from '../testing/harness/drivers/lab-of.ts';
 
 const released = (name: string): string =>
   readFileSync(new URL(`../testing/testdata/d10de5c5/${name}`, import.meta.url), 'utf8');

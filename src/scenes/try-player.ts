@@ -3,7 +3,7 @@
 
 import { forkPoint } from '../lab/fork.ts';
 import type { Lab } from '../lab/lab.ts';
-import { isDrawnFrom } from '../projections/figures/kit/run.ts';
+import { isDrawnFrom } from '../projections/pictures/figures/kit/run.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { playScene } from './play-scene.ts';

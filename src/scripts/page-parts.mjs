@@ -38,9 +38,9 @@ const PARTS = {
   console: /\/(?:lab|later-code)\.ts$/,
   player: EMBED_NEEDS.embed,
   // The pictures of keys need this too, without the facts of the figure Merge.
-  merging: /\/projections\/pd\/merge\.ts$/,
+  merging: /\/projections\/topics\/pd\/merge\.ts$/,
   ...Object.fromEntries(
-    FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/figures/${name}/`)]),
+    FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
   ),
   explain: /\/lab\/explain\.ts$/,
   second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,

@@ -8,7 +8,7 @@ import type { AskPd } from './commands/pd.ts';
 import type { RaftCommand } from './commands/raft.ts';
 import type { SettingsCommand } from './commands/settings.ts';
 
-/** Each family is declared in `sim/commands`, and has one table there, in `lab/commands` and in `projections/commands`. */
+/** Each family is declared in `sim/commands`, and has one table there, in `lab/commands` and in `projections/topics/commands`. */
 export type Command =
   | NodesCommand
   | NetworkCommand

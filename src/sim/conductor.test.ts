@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
-import { inCuts, withSaves } from '../storm/replays.ts';
-import { createToyNode } from '../testing/harness/toy-node.ts';
+import { inCuts, withSaves } from '../storm/run/replays.ts';
+import { createToyNode } from '../testing/harness/fakes/toy-node.ts';
 import type { Command } from './command.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
 import { HostDied, type Hosts } from './host.ts';

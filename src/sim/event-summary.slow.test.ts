@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mix, ofInteger, ofIntegerField, ofName, ofPlain, ofText } from '../base/field-hash.ts';
-import { recorded } from '../testing/harness/lab-of.ts';
+import { recorded } from '../testing/harness/drivers/lab-of.ts';
 import { onceForEntry } from '../tikv/raft/entry.ts';
 import { newMessage } from '../tikv/raft/message.ts';
 import type { RaftMessage } from '../tikv/raftstore/message.ts';

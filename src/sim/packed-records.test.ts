@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../base/plain.ts';
 import type { JournalRecord } from './record.ts';
-import { labOf, recorded } from '../testing/harness/lab-of.ts';
+import { labOf, recorded } from '../testing/harness/drivers/lab-of.ts';
 import { packRecords, unpackRecords } from './packed-records.ts';
 import { Packer, Unpacker } from './packing.ts';
 

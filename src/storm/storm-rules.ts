@@ -1,7 +1,7 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
 import { t } from '../language/translate.ts';
-import { HARMLESS_ALONE } from '../projections/rules/rule-reasons.ts';
+import { HARMLESS_ALONE } from '../projections/topics/rules/rule-reasons.ts';
 import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
@@ -9,11 +9,11 @@ import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import type { SafeTsRule } from '../tikv/raftstore/safe-ts-rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
-import { runLostMajority } from './lost-majority.ts';
-import type { Twist } from './lost-majority-twists.ts';
-import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
-import { runToBreach } from './storm-kinds.ts';
-import type { StormResult } from './storm-run.ts';
+import { runLostMajority } from './lost-majority/lost-majority.ts';
+import type { Twist } from './lost-majority/twists.ts';
+import { STORES_IN_TURN, type Profile } from './profiles/profiles.ts';
+import { runToBreach } from './profiles/kinds.ts';
+import type { StormResult } from './run/storm-run.ts';
 import {
   drawMix,
   emptyPeerMix,
@@ -27,8 +27,8 @@ import {
   replacementMix,
   safeTsMix,
   tightRulesMix,
-} from './swarm-mix.ts';
-import { runSwarmOnce } from './swarm-storm.ts';
+} from './mixed/mix.ts';
+import { runSwarmOnce } from './mixed/mixed-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {

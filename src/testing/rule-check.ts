@@ -9,7 +9,7 @@ import { checkExercise, type Check } from '../exercises/check-exercise.ts';
 import { readExerciseText } from '../exercises/exercise-text.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
-import { replayProblem } from '../storm/replays.ts';
+import { replayProblem } from '../storm/run/replays.ts';
 import { timed } from './bench/figures.ts';
 import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
 import { isWholeMatrix } from './harness/whole-matrix.ts';

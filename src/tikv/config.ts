@@ -1,6 +1,6 @@
 // A cluster's settings, under TiKV's and PD's names. Each has Loom's default (`teach`), scaled so that a person can
 // watch, and TiKV's default. Durations are in milliseconds and sizes in bytes. All are integers, because the journal's
-// hash accepts no fractions. `projections/cluster/setting-words.ts` describes each setting.
+// hash accepts no fractions. `projections/topics/cluster/setting-words.ts` describes each setting.
 
 export interface NumberSetting {
   readonly teach: number;

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { mainText } from '../language/authored.ts';
 import type { Progress } from './state/library/progress.ts';
-import { sceneOf } from '../testing/harness/figure-runs.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 

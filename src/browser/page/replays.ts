@@ -6,8 +6,8 @@ import type { RefereeProgress } from '../../exercises/verdict.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
-import type { SearchProgress } from '../../storm/find-reproduction.ts';
-import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
+import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
+import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
@@ -78,7 +78,7 @@ async function watched<Answer, Progress>(
   }
 }
 
-/** As in storm/tell-reproduction.ts. */
+/** As in storm/shrink/tell-reproduction.ts. */
 export const searchReproduction = (
   { rule, from }: { readonly rule: string; readonly from: number },
   onProgress: (progress: SearchProgress) => void,

@@ -5,7 +5,7 @@ import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../projections/inside/replica-disk.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { Asked } from '../../lab/client/answer.ts';

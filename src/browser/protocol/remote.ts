@@ -2,7 +2,7 @@
 
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
-import type { DemoView } from '../../projections/views/names.ts';
+import type { DemoView } from '../../projections/pictures/views/names.ts';
 
 /** In a frame of this name, only a script moves time. A URL parameter would end up in shared links. */
 export const EXACT_FRAME = 'loom-exact';

@@ -9,11 +9,11 @@ import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import type { Judges } from '../../grading/marks.ts';
-import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
 import type { Playable } from '../../lab/what-if/frames.ts';
-import type { Voice } from '../../projections/wording/voice.ts';
+import type { Voice } from '../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
@@ -21,8 +21,8 @@ import type { demoFromRun } from '../../scenes/demo-from-run.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';
-import type { SearchProgress } from '../../storm/find-reproduction.ts';
-import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
+import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
+import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
 import type { Answering } from './rpc.ts';
 
 export interface Tested {
@@ -88,7 +88,7 @@ export function replayTable(): Answering<ReplayCalls> {
   let comparing = { done: 0 };
   return {
     async findReproduction(rule, from) {
-      const { tellReproduction } = await import('../../storm/tell-reproduction.ts');
+      const { tellReproduction } = await import('../../storm/shrink/tell-reproduction.ts');
       return tellReproduction(rule, from, __BUILD_ID__, async (now) => {
         progress = now;
         await breathe();

@@ -18,7 +18,7 @@ import type { Command } from '../../sim/command.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../projections/inside/replica-disk.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
 
 /** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */

@@ -6,7 +6,7 @@ import { Lab } from '../../lab/lab.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
 import { checkpointBefore } from './checkpoints.ts';
 import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

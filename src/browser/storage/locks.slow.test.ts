@@ -1,8 +1,8 @@
 import { forceCloseDatabase } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
-import { fakeLocks } from '../../testing/harness/fake-locks.ts';
-import { fakeBrowser } from '../../testing/harness/fake-tabs.ts';
+import { fakeLocks } from '../../testing/harness/fakes/fake-locks.ts';
+import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
 import { browserLocks, claim, type Locks } from './locks.ts';
 
 function locksOf(manager: LockManager | undefined): Locks {

@@ -3,7 +3,7 @@
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { isForResolvedTs } from '../../projections/network/message-kind.ts';
+import { isForResolvedTs } from '../../projections/topics/network/message-kind.ts';
 
 /** No message or write really takes this long. A stuck disk reports such a time. */
 const NEVER: Micros = 2 ** 50;

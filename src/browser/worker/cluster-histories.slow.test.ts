@@ -8,9 +8,9 @@ import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { replayProblem } from '../../storm/replays.ts';
-import { fakePage, type FakePage } from '../../testing/harness/fake-page.ts';
-import { fakeBrowser } from '../../testing/harness/fake-tabs.ts';
+import { replayProblem } from '../../storm/run/replays.ts';
+import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
+import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 

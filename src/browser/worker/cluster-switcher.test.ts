@@ -4,7 +4,7 @@ import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runLine } from '../../lab/run-line.ts';
-import { roomOf } from '../../testing/harness/room-of.ts';
+import { roomOf } from '../../testing/harness/fakes/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { ClusterList, LIST_NAME } from '../storage/cluster-list.ts';
 import type { Locks } from '../storage/locks.ts';

@@ -8,7 +8,7 @@ import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { misfitWords } from '../../projections/commands/refusal-words.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {

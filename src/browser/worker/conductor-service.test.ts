@@ -1,7 +1,7 @@
 // The first screen's cluster starts before the code in soon-code.ts has arrived.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fakePage, type FakePage } from '../../testing/harness/fake-page.ts';
+import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
 
 async function firstScreen(): Promise<FakePage> {
   vi.stubGlobal('navigator', {});

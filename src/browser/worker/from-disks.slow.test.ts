@@ -5,7 +5,7 @@ import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runLine } from '../../lab/run-line.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';

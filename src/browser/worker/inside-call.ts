@@ -3,7 +3,7 @@
 import { inspectorOf, lookInside } from '../../lab/look-inside.ts';
 import { runLine } from '../../lab/run-line.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../projections/inside/replica-disk.ts';
+import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { rareBreaths } from '../protocol/replay-calls.ts';
 import type { Readers } from './readers.ts';

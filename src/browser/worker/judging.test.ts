@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';

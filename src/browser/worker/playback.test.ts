@@ -4,7 +4,7 @@ import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { rebase } from '../../sim/rebase.ts';
-import { createToyNode } from '../../testing/harness/toy-node.ts';
+import { createToyNode } from '../../testing/harness/fakes/toy-node.ts';
 import { Playback } from './playback.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };

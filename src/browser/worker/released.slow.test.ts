@@ -14,8 +14,8 @@ import { rebase } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { challengesNamed, graded, markerOf } from '../../testing/fixtures/graded.ts';
-import { replayProblem } from '../../storm/replays.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import { replayProblem } from '../../storm/run/replays.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { ORIGINAL } from '../protocol/session-types.ts';
 

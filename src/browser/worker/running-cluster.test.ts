@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import { startNew } from './live-cluster.ts';
 import { SessionDb } from '../storage/session-db.ts';

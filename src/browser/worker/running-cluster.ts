@@ -2,7 +2,7 @@
 // journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
-import { misfitWords } from '../../projections/commands/refusal-words.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

@@ -3,8 +3,8 @@
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { fakePage, type FakePage } from '../../testing/harness/fake-page.ts';
-import { fakeBrowser, type FakeTab } from '../../testing/harness/fake-tabs.ts';
+import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
+import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';

@@ -3,7 +3,7 @@
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { misfitWords } from '../../projections/commands/refusal-words.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
 import { isQuotaExceeded } from '../protocol/stored.ts';

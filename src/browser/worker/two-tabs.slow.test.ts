@@ -3,8 +3,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
 import { ask } from '../../lab/client/ask.ts';
-import { fakeBrowser, type FakeTab } from '../../testing/harness/fake-tabs.ts';
-import { roomOf } from '../../testing/harness/room-of.ts';
+import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs.ts';
+import { roomOf } from '../../testing/harness/fakes/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { ANSWER_MS, PATIENCE_MS } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';

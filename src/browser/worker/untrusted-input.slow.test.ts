@@ -9,7 +9,7 @@ import { newRng } from '../../base/rng.ts';
 import { writeLink } from '../../lab/recording/moment-link.ts';
 import { failureWords, SceneRun } from '../../scenes/scene-run.ts';
 import { readSceneText } from '../../scenes/scene-text.ts';
-import { fakeLocks } from '../../testing/harness/fake-locks.ts';
+import { fakeLocks } from '../../testing/harness/fakes/fake-locks.ts';
 import { damaged } from '../../testing/fixtures/mutated.ts';
 import { damagedScene, untrustedRecordings } from '../../testing/fixtures/untrusted-input.ts';
 import type { Recording } from '../../sim/recording.ts';

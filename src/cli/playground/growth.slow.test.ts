@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { countCalls } from '../../testing/count-calls.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';

@@ -14,7 +14,7 @@ import { healthJson, leaderJson, membersJson } from '../../lab/pd-ctl/pd-members
 import type { PdNotation } from '../../lab/pd-ctl/pd-notation.ts';
 import { operatorsJson } from '../../lab/pd-ctl/pd-operator-json.ts';
 import { OPERATOR_WORDS, regionsBetween } from '../../lab/pd-ctl/pd-select.ts';
-import { pdLeader } from '../../projections/cluster/pd-group.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
 import { storeNode, type NodeId, type StoreId } from '../../tikv/ids.ts';

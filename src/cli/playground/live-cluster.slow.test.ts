@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
-import { prewriteOf } from '../../testing/harness/outside-program.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { prewriteOf } from '../../testing/harness/drivers/outside-program.ts';
 import { replayProblem } from '../../testing/playground/test-playground.ts';
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';

@@ -3,7 +3,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
-import { pdLeader } from '../../projections/cluster/pd-group.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { linkKey } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { FeedSocket } from '../../browser/worker/follower.ts';
-import { fakePage } from '../../testing/harness/fake-page.ts';
-import { OutsideProgram } from '../../testing/harness/outside-program.ts';
+import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
+import { OutsideProgram } from '../../testing/harness/drivers/outside-program.ts';
 import { servePage } from './page-server.ts';
 import type { Steering } from './steering.ts';
 

@@ -1,7 +1,7 @@
 // The calls on PD's port besides those for Regions and safe points. Clients repeat most of them in the background, so
 // only those that change something become commands. The rest are answered from what PD is known to believe.
 
-import { pdLeader, pdMembers } from '../../projections/cluster/pd-group.ts';
+import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';

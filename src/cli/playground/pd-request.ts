@@ -1,7 +1,7 @@
 // What PD's calls have in common: the header, and that only PD's leader answers them.
 
 import { assert } from '../../base/assert.ts';
-import { pdLeader } from '../../projections/cluster/pd-group.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
 import { checkClusterId, method, send, type Call, type Method } from './call.ts';

@@ -2,7 +2,7 @@
 // timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a time.
 // The ports bound the queue, by `IN_FLIGHT_MAX`.
 
-import { keysAsked } from '../../projections/programs/wire.ts';
+import { keysAsked } from '../../projections/topics/programs/wire.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { CommandSize } from './command-size.ts';

@@ -1,8 +1,8 @@
 // One segment of a playground, and how the next one begins from its disks with the same faults and the same leaders.
 
 import { Lab } from '../../lab/lab.ts';
-import { pdLeader } from '../../projections/cluster/pd-group.ts';
-import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { Command } from '../../sim/command.ts';

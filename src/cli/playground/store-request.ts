@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { OUTSIDE_COUNT_MAX } from '../../lab/commands/outside.ts';
 import { KEY_BYTES_MAX } from '../../lab/recording/limits.ts';
-import { keysAsked } from '../../projections/programs/wire.ts';
+import { keysAsked } from '../../projections/topics/programs/wire.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RequestContext } from '../../tikv/raftstore/message.ts';

@@ -1,9 +1,9 @@
 // The tables of invariants.md, taken from the judges and the rules themselves.
 
-import { invariantWords } from '../../projections/rules/invariant-words.ts';
-import { brokenName, mutations } from '../../projections/rules/mutation-words.ts';
-import { HARMLESS_ALONE } from '../../projections/rules/rule-reasons.ts';
-import { ruleWords } from '../../projections/rules/rule-words.ts';
+import { invariantWords } from '../../projections/topics/rules/invariant-words.ts';
+import { brokenName, mutations } from '../../projections/topics/rules/mutation-words.ts';
+import { HARMLESS_ALONE } from '../../projections/topics/rules/rule-reasons.ts';
+import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';

@@ -6,7 +6,7 @@ import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BUILT_IN, CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
 import { CHAPTERS, placeOf, type ItemKind } from '../../lessons/road.ts';
 import { capital } from '../../projections/state/format.ts';
-import { TERMS } from '../../projections/wording/terms.ts';
+import { TERMS } from '../../projections/topics/wording/terms.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
 import { inLanguage } from '../../language/authored.ts';
 import { blocks, code, codes, table, type Parts } from './markup.ts';

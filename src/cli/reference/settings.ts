@@ -1,7 +1,7 @@
 // The settings, grouped by the part of their name before the dot.
 
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
-import { settingDescription } from '../../projections/cluster/setting-words.ts';
+import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import {
   blocks,

@@ -1,6 +1,6 @@
 // The names of the views, and the words that a lesson can use in each.
 
-import { FIGURES } from '../../projections/figures/all.ts';
+import { FIGURES } from '../../projections/pictures/figures/all.ts';
 import { capital } from '../../projections/state/format.ts';
 import {
   rowOf,
@@ -12,7 +12,7 @@ import {
   FIGURE_NAMES,
   type FigureName,
   type DemoView,
-} from '../../projections/views/names.ts';
+} from '../../projections/pictures/views/names.ts';
 import { code, table, type Parts, type Row } from './markup.ts';
 
 export const viewParts = (): Parts => ({

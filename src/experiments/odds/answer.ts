@@ -3,7 +3,7 @@
 import { must } from '../../base/assert.ts';
 import { paragraph, rich, t, type Part } from '../../language/translate.ts';
 import { duration, nameIn, nodeName } from '../../projections/state/format.ts';
-import { actorName, type Actor } from '../../projections/wording/voice.ts';
+import { actorName, type Actor } from '../../projections/topics/wording/voice.ts';
 import { drawLabel, drawSentence, timeWords } from './draw-words.ts';
 import {
   biggestStep,

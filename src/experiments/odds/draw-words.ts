@@ -1,8 +1,8 @@
 // Names a random draw: in a few words for the chart, and in a sentence for the answer.
 
 import { t } from '../../language/translate.ts';
-import { traitsOf } from '../../projections/network/message-kind.ts';
-import { messageLabel } from '../../projections/network/message-label.ts';
+import { traitsOf } from '../../projections/topics/network/message-kind.ts';
+import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { clock, duration, nameIn } from '../../projections/state/format.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';

@@ -1,6 +1,6 @@
 // The stores' timeline under the odds: each store's roles in the Region that the outcome is about.
 
-import { traitsOf } from '../../projections/network/message-kind.ts';
+import { traitsOf } from '../../projections/topics/network/message-kind.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { biggestStep, type Odds } from './odds.ts';
 import type { Draw } from './work/draws.ts';

@@ -4,7 +4,7 @@ import { doJob, ThreadPool } from '../../base/thread-pool.ts';
 import type { InMemory } from '../../lab/in-memory.ts';
 import { Lab } from '../../lab/lab.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
-import { textOfParts } from '../../projections/wording/line.ts';
+import { textOfParts } from '../../projections/topics/wording/line.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';

@@ -1,7 +1,7 @@
 // The words for an outcome, in each place that names it.
 
 import { t } from '../../language/translate.ts';
-import { requestWords } from '../../projections/clients/request-words.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { nodeName } from '../../projections/state/format.ts';
 import type { Outcome } from './work/outcome.ts';
 

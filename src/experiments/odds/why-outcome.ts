@@ -1,6 +1,6 @@
 // Finds the outcome to measure when an answer of Why leads back to chance.
 
-import type { WhyAnswer } from '../../projections/why/why.ts';
+import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
 /** `records` go on without a gap from the record that Why calls chance. */

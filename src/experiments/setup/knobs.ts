@@ -3,7 +3,7 @@
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
 import { t } from '../../language/translate.ts';
-import { settingDescription } from '../../projections/cluster/setting-words.ts';
+import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { variedIn, type Experiment, type Varied, type VariedValue } from '../experiment.ts';
 import { unitOf } from '../value-words.ts';

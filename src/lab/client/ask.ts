@@ -2,7 +2,7 @@
 
 import { inEnglish } from '../../language/translate.ts';
 import type { Operation, Setback } from '../../projections/state/clients.ts';
-import { nextTransaction, operation } from '../../projections/cluster/questions.ts';
+import { nextTransaction, operation } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -13,7 +13,7 @@ import type { LabCore } from '../lab-core.ts';
 import type { Asked } from './answer.ts';
 import { Client } from './client.ts';
 import { capital } from '../../projections/state/format.ts';
-import { whyWords } from '../../projections/clients/failure-words.ts';
+import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
 /** Virtual time after which nobody waits any more. Only a lock that is never released takes so long. */
 const WITHIN = '10m';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { labOf } from '../../testing/harness/lab-of.ts';
+import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
 test('the example works in a cluster that has already run operations', async () => {
   const lab = await labOf(1, {});

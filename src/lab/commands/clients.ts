@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { LOAD_KINDS, RATE_MAX, ROUND_MAX } from '../../tikv/client/load.ts';

@@ -1,10 +1,14 @@
 // UnsafeDestroyRange and RawChecksum in virtual time: what the stores do, and what the judges and the views make of it.
 
 import { expect, test } from 'vitest';
-import { txnAnswerIn } from '../../projections/programs/wire.ts';
+import { txnAnswerIn } from '../../projections/topics/programs/wire.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
+import {
+  getAt,
+  OutsideProgram,
+  prewriteOf,
+} from '../../testing/harness/drivers/outside-program.ts';
 
 const STORES = ['s1', 's2', 's3'];
 const DESTROY = { type: 'unsafe-destroy-range', startKey: 'b', endKey: 'd' } as const;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { readRecording } from '../recording/recording-format.ts';
 
 const TSO = `c2: outside pd1 Tso '{"type":"pd-request","call":{"type":"tso","count":1}}'`;

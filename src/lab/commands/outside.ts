@@ -3,7 +3,7 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { OutsideMessage, OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { RawRequest } from '../../tikv/raftstore/message.ts';

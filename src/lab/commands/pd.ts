@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
-import { ruleGroupWords } from '../../projections/pd/rule-group-words.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';

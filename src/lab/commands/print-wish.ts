@@ -1,9 +1,9 @@
 // A wish as its console line.
 // Untranslated file: it writes console lines.
 
-import type { Wish } from '../../projections/actions/offer.ts';
+import type { Wish } from '../../projections/explanations/actions/offer.ts';
 import { by, printRequest } from './clients.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 
 export function printWish(wish: Wish): string {
   if (wish.type === 'request') return `${by(wish.client)}try ${printRequest(wish.request)}`;

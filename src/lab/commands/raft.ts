@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import type { RaftCommand } from '../../sim/commands/raft.ts';

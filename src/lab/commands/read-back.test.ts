@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
 import { clusterProblem, readRecording } from '../recording/recording-format.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../../tikv/config.ts';
-import { labOf } from '../../testing/harness/lab-of.ts';
+import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 import { comparisonText, roundTrips } from './compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare.ts';
 

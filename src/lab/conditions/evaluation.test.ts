@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Vocabulary } from '../../base/expression.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { inScrambled } from '../../testing/scrambled-language.ts';
 import { evaluateText } from './evaluation.ts';
 

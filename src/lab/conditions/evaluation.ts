@@ -7,7 +7,7 @@ import type { Expression, ExpressionProblem, Value, Vocabulary } from '../../bas
 import { clipped, escapeControls } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import { atCharacter } from '../syntax/field-path.ts';
 import type { Refused } from '../verbs/refusals.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseExpression } from '../../base/expression-parser.ts';
 import { evaluate } from '../../base/expression-interpreter.ts';
-import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { JournalTail } from './journal-tail.ts';

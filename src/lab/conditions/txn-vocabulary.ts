@@ -8,8 +8,8 @@ import {
   lockedKeys,
   txnState,
   type HeldKey,
-} from '../../projections/transactions/transaction.ts';
-import { storeOfKey } from '../../projections/transactions/key-home.ts';
+} from '../../projections/topics/transactions/transaction.ts';
+import { storeOfKey } from '../../projections/topics/transactions/key-home.ts';
 import {
   placeOf,
   versionsOn,

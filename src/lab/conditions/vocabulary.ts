@@ -1,7 +1,7 @@
 // The names and functions that conditions can use to ask about a cluster's state and journal, in `wait until`,
 // `lab.until`, scenes and goals.
 
-import { pdLeader, pdNode } from '../../projections/cluster/pd-group.ts';
+import { pdLeader, pdNode } from '../../projections/topics/cluster/pd-group.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { closestWord } from '../../base/closest-word.ts';
 import {
@@ -19,7 +19,7 @@ import { series } from '../../projections/state/format.ts';
 import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
-import { votersFor } from '../../projections/raft/vote.ts';
+import { votersFor } from '../../projections/topics/raft/vote.ts';
 import { dataAt } from '../../projections/state/region-data.ts';
 import { entryAt } from '../../projections/state/log-window.ts';
 import {
@@ -32,13 +32,13 @@ import {
   operation,
   replicasOf,
   storesOf,
-} from '../../projections/cluster/questions.ts';
+} from '../../projections/topics/cluster/questions.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
-import { whyWords } from '../../projections/clients/failure-words.ts';
+import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
-import { messageLabel } from '../../projections/network/message-label.ts';
+import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import { MATH_FUNCTIONS } from './math-functions.ts';
 import {

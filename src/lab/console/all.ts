@@ -3,7 +3,7 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { clipped, escapeControls } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { DATA_VERBS, TXN_VERBS } from '../verbs/clients.ts';

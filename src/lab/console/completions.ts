@@ -2,24 +2,24 @@
 // settings, durations, each with its meaning in a few words. A pure function of the line and the world.
 
 import { t } from '../../language/translate.ts';
-import { settingDescription } from '../../projections/cluster/setting-words.ts';
-import { versionsNow } from '../../projections/transactions/key-home.ts';
+import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
-import { leaderOf, openOperations } from '../../projections/cluster/questions.ts';
-import { requestWords } from '../../projections/clients/request-words.ts';
+import { leaderOf, openOperations } from '../../projections/topics/cluster/questions.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { nodeName, series, shown } from '../../projections/state/format.ts';
-import { brokenWords } from '../../projections/rules/mutation-words.ts';
-import { ruleWords } from '../../projections/rules/rule-words.ts';
+import { brokenWords } from '../../projections/topics/rules/mutation-words.ts';
+import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import type { Transaction } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import { takeClient, withoutTools } from './console.ts';
 import { eventWords, expressionWords, fieldWords } from '../conditions/expression-words.ts';
 import { Args, type Names } from '../syntax/line-args.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
-import { messageLabel } from '../../projections/network/message-label.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
 import { VERBS, verbOf } from './all.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
 import { readTokens } from '../../base/expression-tokens.ts';
 import { compileRule, filledIn, ruleSays } from '../../base/flat-rule.ts';
-import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
 import { lookAlikeNote } from './look-alikes.ts';

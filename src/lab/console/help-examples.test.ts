@@ -1,7 +1,7 @@
 // Every example that `help` and console.md show runs, and an operation that it begins ends well.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { completions } from './completions.ts';
 import { exampleNow, helpText, VERBS } from './all.ts';
 

@@ -2,11 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { kindOfKey, newKeyKind } from '../../projections/actions/key-kinds.ts';
-import { isInTransaction } from '../../projections/actions/obstacles.ts';
-import { valueIn } from '../../projections/clients/unseen.ts';
-import { keySpacesOf } from '../../projections/picture/replica-keys.ts';
-import { keysNamed } from '../../projections/picture/txn-stages.ts';
+import { kindOfKey, newKeyKind } from '../../projections/explanations/actions/key-kinds.ts';
+import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
+import { valueIn } from '../../projections/topics/clients/unseen.ts';
+import { keySpacesOf } from '../../projections/pictures/cluster/replica-keys.ts';
+import { keysNamed } from '../../projections/pictures/cluster/txn-stages.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { isRaw, isRawOnly, type ClientRequest } from '../../tikv/client/request.ts';
@@ -15,7 +15,7 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { by, printRequest } from '../commands/clients.ts';
 import { printWish } from '../commands/print-wish.ts';
 import type { LineRead } from './console.ts';
-import { isStaleRead } from '../../projections/transactions/staleness.ts';
+import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
 
 export interface Meant {
   /** It is null if no single line does what was meant. */

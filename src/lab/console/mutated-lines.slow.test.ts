@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { mutated } from '../../testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../../testing/fixtures/same-line.ts';
 import { completions } from './completions.ts';

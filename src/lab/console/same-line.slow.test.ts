@@ -1,7 +1,7 @@
 // Console and `lab.run` leave the line of the table that the page's tests use as well.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { SAME_LINES, STAND, type SameLine } from '../../testing/fixtures/same-line.ts';
 import type { Command } from '../../sim/command.ts';
 import { readLine } from './console.ts';

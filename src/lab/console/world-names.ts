@@ -1,11 +1,11 @@
 // What the names in a console line mean in a world.
 
-import { pdNode } from '../../projections/cluster/pd-group.ts';
-import { nextTransaction } from '../../projections/cluster/questions.ts';
+import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
+import { nextTransaction } from '../../projections/topics/cluster/questions.ts';
 import { timestampAt } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Names } from '../syntax/line-args.ts';
-import { nodesIn, zoneNames } from '../../projections/cluster/zone.ts';
+import { nodesIn, zoneNames } from '../../projections/topics/cluster/zone.ts';
 
 export function namesIn(world: World): Omit<Names, 'value'> {
   const nodes = Object.values(world.nodes);

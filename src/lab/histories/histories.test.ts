@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { HISTORIES_MAX } from '../recording/limits.ts';
 
 test('a lab that goes back knows nothing of the history that it left', async () => {

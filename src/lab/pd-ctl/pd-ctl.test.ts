@@ -1,6 +1,6 @@
 // A line that begins with `pd-ctl` gets what pd-ctl prints, in PD's own words.
 import { describe, expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';
 
 async function ready(...lines: readonly string[]): Promise<Lab> {

@@ -1,9 +1,9 @@
 // PD's members, as the console lists them and as pd-ctl prints them. (PD: server/api/member.go)
 
 import { paragraph, t } from '../../language/translate.ts';
-import { isPdGroup, pdLeader, pdMembers } from '../../projections/cluster/pd-group.ts';
+import { isPdGroup, pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
-import { groupWords, memberWords } from '../../projections/pd/pd-group-words.ts';
+import { groupWords, memberWords } from '../../projections/topics/pd/pd-group-words.ts';
 import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import { print } from './pd-json.ts';
 import type { PdNotation } from './pd-notation.ts';

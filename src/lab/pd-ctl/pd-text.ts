@@ -1,7 +1,7 @@
 // What PD knows and plans, as text: the answers to `store`, `region`, `operator show`, `scheduler show` and `tso`.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { journalWords } from '../../projections/journal/journal-sentences.ts';
+import { journalWords } from '../../projections/topics/journal/journal-sentences.ts';
 import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
@@ -14,7 +14,7 @@ import {
   withoutRoom,
   type OperatorState,
 } from '../../projections/state/pd.ts';
-import { mapped } from '../../projections/cluster/region-map.ts';
+import { mapped } from '../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
 import {
   planWords,
@@ -23,10 +23,10 @@ import {
   reasonWords,
   rejectionWords,
   roomWords,
-} from '../../projections/pd/operator-words.ts';
-import { ruleGroupWords } from '../../projections/pd/rule-group-words.ts';
+} from '../../projections/topics/pd/operator-words.ts';
+import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts';
 import { duration, series } from '../../projections/state/format.ts';
-import { settingDescription } from '../../projections/cluster/setting-words.ts';
+import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
 
 /** A row is a list of items that are each complete. This joins them, and skips the missing ones. */

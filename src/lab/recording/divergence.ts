@@ -2,7 +2,7 @@
 // decides whether the result is the history that its maker saw.
 
 import { t } from '../../language/translate.ts';
-import { refusalWords } from '../../projections/commands/refusal-words.ts';
+import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Dropped, Fitted } from '../../sim/rebase.ts';
 import { printCommand } from '../commands/print-command.ts';

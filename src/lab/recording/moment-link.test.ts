@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mutated } from '../../testing/fixtures/mutated.ts';
 import { resum } from '../../testing/fixtures/resum-link.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';

@@ -9,7 +9,7 @@ import { rebase, type Edit } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replayTo } from '../../sim/replay.ts';
-import { replayProblem } from '../../storm/replays.ts';
+import { replayProblem } from '../../storm/run/replays.ts';
 import { divergenceOf } from './divergence.ts';
 import { startInMemory } from '../in-memory.ts';
 

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { t } from '../../language/translate.ts';
 import { fieldOf, type FieldPath, type FieldProblem } from './field-path.ts';
-import { asSentence } from '../../projections/wording/line.ts';
+import { asSentence } from '../../projections/topics/wording/line.ts';
 
 type Issue = v.BaseIssue<unknown>;
 

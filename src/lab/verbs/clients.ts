@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { snapshotText } from '../../projections/clients/versions-text.ts';
+import { snapshotText } from '../../projections/topics/clients/versions-text.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';

@@ -1,7 +1,7 @@
 // The console's way to a figure. Like every query, it is not recorded and changes nothing.
 
 import { t } from '../../language/translate.ts';
-import { FIGURE_NAMES } from '../../projections/views/names.ts';
+import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
 import type { Verb } from './verb.ts';
 
 export const FIGURE: Verb = {

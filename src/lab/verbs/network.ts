@@ -1,7 +1,7 @@
 // The console's verbs for links, and for messages in flight.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { refusalWords } from '../../projections/commands/refusal-words.ts';
+import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
 import { suggestion } from '../../projections/state/format.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { anyNode, does, looks, type Action, type Verb } from './verb.ts';
 import { LABEL } from './pd.ts';
 import type { Timing } from '../../sim/geography.ts';
-import { zonesText } from '../../projections/cluster/zone-words.ts';
+import { zonesText } from '../../projections/topics/cluster/zone-words.ts';
 
 export const NETWORK_VERBS: readonly Verb[] = [
   {

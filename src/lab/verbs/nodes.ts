@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { commitStepMeaning } from '../../projections/transactions/commit-step-words.ts';
+import { commitStepMeaning } from '../../projections/topics/transactions/commit-step-words.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';

@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
-import { isPdGroup, pdLeader } from '../../projections/cluster/pd-group.ts';
+import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { does, looks, type Action, type CommandAction } from './verb.ts';

@@ -11,12 +11,12 @@ import { asks } from './pd-answers.ts';
 import { looks, type Action, type Verb } from './verb.ts';
 
 /** The forecast is large, and few lessons need it. */
-const loadWords = () => import('../../projections/recovery/recovery-words.ts');
+const loadWords = () => import('../../projections/topics/recovery/recovery-words.ts');
 
 async function forecastOf(world: World, stores: readonly StoreId[]): Promise<string> {
   const [{ forecastText }, { forecastRecovery }] = await Promise.all([
     loadWords(),
-    import('../../projections/recovery/recovery-forecast.ts'),
+    import('../../projections/topics/recovery/recovery-forecast.ts'),
   ]);
   return forecastText(forecastRecovery(world, stores));
 }

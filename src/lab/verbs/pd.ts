@@ -9,7 +9,7 @@ import { printable } from '../../base/printable.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { storeLimitsJson } from '../pd-ctl/pd-config-json.ts';
 import {
@@ -45,7 +45,7 @@ import { asks, knows, storeOf } from './pd-answers.ts';
 import { storeLimit } from './pd-config.ts';
 import { operator, scheduler } from './pd-operators.ts';
 import { does, looks, type Action, type Verb } from './verb.ts';
-import { labeling } from '../../projections/commands/labels.ts';
+import { labeling } from '../../projections/topics/commands/labels.ts';
 
 export const PD_VERBS: readonly Verb[] = [
   {

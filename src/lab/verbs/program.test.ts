@@ -1,11 +1,15 @@
 // The calls of an outside program, as the console and the page tell them, and its transactions in the other queries.
 
 import { expect, test } from 'vitest';
-import type { Call } from '../../projections/programs/call.ts';
-import { CallLog, CALLS_KEPT } from '../../projections/programs/program-calls.ts';
-import { explainCall } from '../../projections/programs/call-explanation.ts';
+import type { Call } from '../../projections/topics/programs/call.ts';
+import { CallLog, CALLS_KEPT } from '../../projections/topics/programs/program-calls.ts';
+import { explainCall } from '../../projections/topics/programs/call-explanation.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
+import {
+  getAt,
+  OutsideProgram,
+  prewriteOf,
+} from '../../testing/harness/drivers/outside-program.ts';
 
 function logOf(records: readonly JournalRecord[]): CallLog {
   const log = new CallLog();

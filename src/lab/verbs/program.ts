@@ -2,8 +2,8 @@
 
 import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
-import { CALL_EVENTS } from '../../projections/programs/program-calls.ts';
-import { callsText } from '../../projections/programs/program-words.ts';
+import { CALL_EVENTS } from '../../projections/topics/programs/program-calls.ts';
+import { callsText } from '../../projections/topics/programs/program-words.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { does, key, type Verb } from './verb.ts';

@@ -6,8 +6,8 @@ import {
   operationHistoryText,
   raftLogText,
   raftRegionText,
-} from '../../projections/raft/raft-text.ts';
-import { rulesText } from '../../projections/rules/rules-text.ts';
+} from '../../projections/topics/raft/raft-text.ts';
+import { rulesText } from '../../projections/topics/rules/rules-text.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
 

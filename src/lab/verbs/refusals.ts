@@ -1,6 +1,6 @@
 // How the lab says no. The kind is for programs and never changes. The reason is for people, and may be reworded.
 
-import type { JournalKind } from '../../projections/journal/journal-sentences.ts';
+import type { JournalKind } from '../../projections/topics/journal/journal-sentences.ts';
 import type { Refusal } from '../../sim/commands/refusal.ts';
 
 export type RefusalKind =

@@ -2,7 +2,7 @@
 
 import { closestWord } from '../../base/closest-word.ts';
 import { oneLine } from '../../base/flat-rule.ts';
-import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
 import { SEED_MAX } from '../../sim/recording.ts';

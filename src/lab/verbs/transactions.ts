@@ -1,7 +1,11 @@
 // Console queries about versions, locks and transactions. Queries are not recorded and change nothing.
 
 import { t } from '../../language/translate.ts';
-import { locksText, mvccText, transactionsText } from '../../projections/clients/versions-text.ts';
+import {
+  locksText,
+  mvccText,
+  transactionsText,
+} from '../../projections/topics/clients/versions-text.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { looks, type Verb, key } from './verb.ts';

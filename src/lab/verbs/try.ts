@@ -1,8 +1,8 @@
 // The console line for the page's six actions. The recording gets the ordinary commands that it chooses.
 
 import { t } from '../../language/translate.ts';
-import type { Wish } from '../../projections/actions/offer.ts';
-import { FITTED } from '../../projections/actions/request-offer.ts';
+import type { Wish } from '../../projections/explanations/actions/offer.ts';
+import { FITTED } from '../../projections/explanations/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';

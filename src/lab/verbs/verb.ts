@@ -2,21 +2,21 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { Wish } from '../../projections/actions/offer.ts';
+import type { Wish } from '../../projections/explanations/actions/offer.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
-import type { WhySubject } from '../../projections/why/subject.ts';
-import type { Traced, TraceSubject } from '../../projections/why/traced.ts';
-import type { WhyAnswer } from '../../projections/why/why.ts';
+import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
+import type { Traced, TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Asked } from '../../projections/journal/search.ts';
+import type { Asked } from '../../projections/topics/journal/search.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
 import type { Argument } from '../syntax/argument-words.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
-import type { FigureName } from '../../projections/views/names.ts';
+import type { FigureName } from '../../projections/pictures/views/names.ts';
 
 /** Without a Region, a figure is about the first one, or on the page about the one in focus. */
 interface FigureLook {

@@ -4,8 +4,8 @@ import { t } from '../../language/translate.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import type { WhySubject } from '../../projections/why/subject.ts';
-import type { TraceSubject } from '../../projections/why/traced.ts';
+import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
+import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;

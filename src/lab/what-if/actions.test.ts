@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { versionsNow } from '../../projections/transactions/key-home.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
 import { rebase } from '../../sim/rebase.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { actionLine, actionsIn, changeProblem, numberedCommands } from './change.ts';
 import { whatIf } from './what-if.ts';
 

@@ -2,9 +2,9 @@
 
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration, nodeName } from '../../projections/state/format.ts';
-import { brokenName } from '../../projections/rules/mutation-words.ts';
-import { firstFew, requestWords } from '../../projections/clients/request-words.ts';
-import { actorName, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
+import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
+import { firstFew, requestWords } from '../../projections/topics/clients/request-words.ts';
+import { actorName, OWN_VOICE, type Voice } from '../../projections/topics/wording/voice.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { printCommand } from '../commands/print-command.ts';

@@ -2,9 +2,9 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { versionsNow } from '../../projections/transactions/key-home.ts';
-import { versionsGap } from '../../projections/pd/ordered-map.ts';
-import { settledRead } from '../../projections/transactions/read-at.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
+import { versionsGap } from '../../projections/topics/pd/ordered-map.ts';
+import { settledRead } from '../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';

@@ -3,7 +3,11 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
-import { hasManyRegions, leaderOf, openOperations } from '../../projections/cluster/questions.ts';
+import {
+  hasManyRegions,
+  leaderOf,
+  openOperations,
+} from '../../projections/topics/cluster/questions.ts';
 import {
   capital,
   counted,
@@ -13,10 +17,10 @@ import {
   shown,
   seconds,
 } from '../../projections/state/format.ts';
-import { brokenClause } from '../../projections/rules/broken-words.ts';
-import { asSentence } from '../../projections/wording/line.ts';
-import { requestWords } from '../../projections/clients/request-words.ts';
-import type { Actor } from '../../projections/wording/voice.ts';
+import { brokenClause } from '../../projections/topics/rules/broken-words.ts';
+import { asSentence } from '../../projections/topics/wording/line.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
+import type { Actor } from '../../projections/topics/wording/voice.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isPartial, keyPairs, type KeyPair } from './data.ts';
 import type { Asked, Outcome } from './outcome.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { rebase } from '../../sim/rebase.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';
 import { whatIf } from './what-if.ts';
 

@@ -1,10 +1,10 @@
 // What if: runs a recording twice up to the same instant, as it is and with one change, and compares the journals.
 
 import { t } from '../../language/translate.ts';
-import { refusalWithoutAdvice } from '../../projections/commands/refusal-words.ts';
+import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { givesAway, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
+import { givesAway, OWN_VOICE, type Voice } from '../../projections/topics/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
 import { rebase, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';

@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { playScene } from '../../scenes/play-scene.ts';
-import { runAll } from '../../testing/harness/lab-of.ts';
+import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { CHALLENGES } from '../catalogue.ts';
 import { mainText } from '../../language/authored.ts';
-import { sceneOf } from '../../testing/harness/figure-runs.ts';
+import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
 
 /** The reason that is given for the win; null if these lines do not win. */
 async function outcomeOf(id: string, lines: string): Promise<string | null> {

@@ -5,7 +5,7 @@ import type { MeasuredRun } from '../../experiments/experiment.ts';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
 import { summarize } from '../../experiments/results.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
-import { labOfRecording } from '../../testing/harness/lab-of.ts';
+import { labOfRecording } from '../../testing/harness/drivers/lab-of.ts';
 import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { newWorld } from '../state/world.ts';
 import { foldRecord } from './fold.ts';
 

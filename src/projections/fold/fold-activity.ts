@@ -10,9 +10,9 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
-import { givenIn } from '../commands/given.ts';
-import { hasManyRegions, leaderOf, termSpans } from '../cluster/questions.ts';
-import { mapped } from '../cluster/region-map.ts';
+import { givenIn } from '../topics/commands/given.ts';
+import { hasManyRegions, leaderOf, termSpans } from '../topics/cluster/questions.ts';
+import { mapped } from '../topics/cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import {
@@ -24,7 +24,7 @@ import {
 } from '../state/activity.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
-import { attemptsOf } from '../transactions/transaction.ts';
+import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 
 type Item<Type> = ActivityItem & { readonly type: Type };

@@ -21,8 +21,8 @@ import {
   type Operation,
   type Try,
 } from '../state/clients.ts';
-import { setbackOf } from '../clients/setback.ts';
-import { unseenBy } from '../clients/unseen.ts';
+import { setbackOf } from '../topics/clients/setback.ts';
+import { unseenBy } from '../topics/clients/unseen.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';

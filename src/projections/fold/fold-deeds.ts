@@ -2,7 +2,7 @@
 
 import { isSetup, type Mark } from '../../sim/mark.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
-import { votingReplicas } from '../cluster/questions.ts';
+import { votingReplicas } from '../topics/cluster/questions.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { DEEDS_KEPT, type Deed } from '../state/deeds.ts';
 import { entryAt } from '../state/log-window.ts';

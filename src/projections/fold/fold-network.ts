@@ -14,10 +14,10 @@ import {
   flightSentBy,
   putFlight,
 } from '../state/flights.ts';
-import { isHeartbeat, traitsOf } from '../network/message-kind.ts';
+import { isHeartbeat, traitsOf } from '../topics/network/message-kind.ts';
 import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
 import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write.ts';
-import { isAlive } from '../cluster/questions.ts';
+import { isAlive } from '../topics/cluster/questions.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';

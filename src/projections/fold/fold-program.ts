@@ -16,7 +16,7 @@ import {
   startTsAsked,
   txnAnswerIn,
   writesAsked,
-} from '../programs/wire.ts';
+} from '../topics/programs/wire.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { Exchange, ProgramState } from '../state/program.ts';

@@ -8,7 +8,7 @@ import type { RaftEvent } from '../../tikv/raft/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
-import { storeOfPeer } from '../cluster/region.ts';
+import { storeOfPeer } from '../topics/cluster/region.ts';
 import { foldRegionData } from './fold-data.ts';
 import { foldApplied, foldRestarted } from './fold-stored.ts';
 import { emptyLog, takeEntries, truncateLog } from '../state/log-window.ts';

@@ -4,7 +4,7 @@
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { newestTerm } from '../cluster/questions.ts';
+import { newestTerm } from '../topics/cluster/questions.ts';
 import { splitData } from './fold-data.ts';
 import { markSplit } from './fold-timeline.ts';
 import { compactLog, emptyLog } from '../state/log-window.ts';

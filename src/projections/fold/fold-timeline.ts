@@ -5,7 +5,7 @@ import type { Command } from '../../sim/command.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
-import { mapped } from '../cluster/region-map.ts';
+import { mapped } from '../topics/cluster/region-map.ts';
 import { addMark, type TermSpan, type Timeline, type WriteMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';

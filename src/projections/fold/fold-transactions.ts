@@ -6,8 +6,8 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
-import { conflictKind } from '../transactions/refusal-words.ts';
-import { expiryOf, locksIn } from '../transactions/transaction.ts';
+import { conflictKind } from '../topics/transactions/refusal-words.ts';
+import { expiryOf, locksIn } from '../topics/transactions/transaction.ts';
 import {
   KEYS_KEPT,
   MEETINGS_KEPT,

@@ -10,7 +10,7 @@ import type { Replica } from '../state/raft.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
-import { messageLabel } from '../network/message-label.ts';
+import { messageLabel } from '../topics/network/message-label.ts';
 
 const replica = (world: World, store: string): Replica => must(world.replicas[store]?.[1], store);
 

@@ -40,7 +40,7 @@ import {
   foldPdKilled,
 } from './fold-pd.ts';
 import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
-import { isPdGroup } from '../cluster/pd-group.ts';
+import { isPdGroup } from '../topics/cluster/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';

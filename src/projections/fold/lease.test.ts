@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { microsOf } from '../../tikv/config.ts';
-import { leaderOf, leaseOf } from '../cluster/questions.ts';
-import { labOf } from '../../testing/harness/lab-of.ts';
+import { leaderOf, leaseOf } from '../topics/cluster/questions.ts';
+import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
 async function led() {
   const { world, conductor } = await labOf(1, { clients: 1 });

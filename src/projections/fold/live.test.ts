@@ -7,9 +7,9 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { dataAt } from '../state/region-data.ts';
 import { foldRecord } from './fold.ts';
-import { heartbeatDue, leaderOf } from '../cluster/questions.ts';
-import { listRecord, newEventList } from '../events/event-list.ts';
-import { lineText } from '../wording/line.ts';
+import { heartbeatDue, leaderOf } from '../topics/cluster/questions.ts';
+import { listRecord, newEventList } from '../explanations/events/event-list.ts';
+import { lineText } from '../topics/wording/line.ts';
 import { newWorld, type World } from '../state/world.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
 

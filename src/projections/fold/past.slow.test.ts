@@ -6,7 +6,7 @@ import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
-import { runStorm } from '../../storm/storm-kinds.ts';
+import { runStorm } from '../../storm/profiles/kinds.ts';
 import { foldRecord } from './fold.ts';
 import { Past, recordsUntil } from './past.ts';
 import { keepWorld } from '../state/copy-on-write.ts';

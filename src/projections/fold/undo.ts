@@ -5,7 +5,7 @@
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { inverseOf } from '../commands/inverse.ts';
+import { inverseOf } from '../topics/commands/inverse.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';

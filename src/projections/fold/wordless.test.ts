@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
-import { activityLines } from '../events/activity-words.ts';
+import { activityLines } from '../explanations/events/activity-words.ts';
 
 test('folding writes no sentence', async () => {
   const written: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decides, majoritiesOf, membersOf } from './membership.ts';
-import { leaderOf } from '../cluster/questions.ts';
-import { labOf } from '../../testing/harness/lab-of.ts';
+import { leaderOf } from '../topics/cluster/questions.ts';
+import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
 const region = (
   roles: Record<number, 'Voter' | 'Learner' | 'IncomingVoter' | 'DemotingVoter'>,

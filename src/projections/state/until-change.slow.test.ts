@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { deadStoreFixture } from '../../testing/fixtures/cluster-fixtures.ts';
-import { alarmsOf } from '../status/alarms.ts';
+import { alarmsOf } from '../topics/status/alarms.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { keepWorld } from './copy-on-write.ts';
 import { untilChange } from './until-change.ts';

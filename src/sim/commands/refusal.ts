@@ -1,5 +1,5 @@
 // Why the simulation refuses a command, as facts. A refused command is not recorded, so none of this enters the journal.
-// projections/commands/refusal-words.ts writes the sentences.
+// projections/topics/commands/refusal-words.ts writes the sentences.
 
 import type { Mistake } from '../../base/expression-mistake.ts';
 import type { NodeId, NodeKind } from '../../tikv/ids.ts';

@@ -14,7 +14,7 @@ import type { EventType, RecordOf } from './record-of.ts';
 export interface Judge {
   /** Its id in the manual, such as `inv:R1`. (invariants.md#safety-checks) */
   readonly id: `inv:${string}`;
-  /** Under this name, `projections/rules/invariant-words.ts` says what must hold. */
+  /** Under this name, `projections/topics/rules/invariant-words.ts` says what must hold. */
   readonly name: string;
   /** The only events that it looks at. */
   readonly reads: readonly EventType[];

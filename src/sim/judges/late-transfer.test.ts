@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recorded } from '../../testing/harness/lab-of.ts';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
+import { recorded } from '../../testing/harness/drivers/lab-of.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { leaseExclusivity } from './leases.ts';
 

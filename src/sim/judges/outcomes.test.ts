@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judged } from '../../testing/fixtures/hand-journal.ts';
-import { recorded } from '../../testing/harness/lab-of.ts';
+import { recorded } from '../../testing/harness/drivers/lab-of.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';

@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { englishOf } from '../../base/phrase.ts';
-import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
+import {
+  getAt,
+  OutsideProgram,
+  prewriteOf,
+} from '../../testing/harness/drivers/outside-program.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';

@@ -4,7 +4,7 @@
 import { below, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { Past, recordsUntil } from '../../projections/fold/past.ts';
-import { leaderOf, storesOf } from '../../projections/cluster/questions.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -14,7 +14,7 @@ import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { medians, percentile, timed, type Figure } from './figures.ts';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
 const SECOND: Micros = 1_000_000;
 

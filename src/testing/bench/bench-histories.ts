@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { assert } from '../../base/assert.ts';
 import { below, newRng } from '../../base/rng.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { fakePage, type FakePage } from '../harness/fake-page.ts';
+import { fakePage, type FakePage } from '../harness/fakes/fake-page.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
 import { percentile, timed, type Figure } from './figures.ts';
 

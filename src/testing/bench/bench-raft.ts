@@ -12,7 +12,7 @@ import type { Message } from '../../tikv/raft/message.ts';
 import { newRawNode } from '../../tikv/raft/raw-node.ts';
 import { newMemStorage } from '../../tikv/raft/storage.ts';
 import { medians, timed, type Figure } from './figures.ts';
-import { conf } from '../harness/raft-network.ts';
+import { conf } from '../harness/drivers/raft-network.ts';
 
 const IN_FLIGHT = 64;
 const PEERS = [1, 2, 3];

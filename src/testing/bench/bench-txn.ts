@@ -8,7 +8,7 @@ import type { Lab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { medians, percentile, timed, type Figure } from './figures.ts';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
 interface Way {
   readonly name: string;

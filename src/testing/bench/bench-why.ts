@@ -3,12 +3,12 @@
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { askedOf } from '../../lab/why-asked.ts';
-import { recordsOf } from '../../projections/journal/search.ts';
-import type { WhySubject } from '../../projections/why/subject.ts';
-import { why } from '../../projections/why/why.ts';
+import { recordsOf } from '../../projections/topics/journal/search.ts';
+import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
+import { why } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { labOf, runAll } from '../harness/lab-of.ts';
-import { subjectsOf, whyRun } from '../harness/why-runs.ts';
+import { labOf, runAll } from '../harness/drivers/lab-of.ts';
+import { subjectsOf, whyRun } from '../harness/drivers/why-runs.ts';
 import { percentile, processorMs, type Figure } from './figures.ts';
 
 /** Twenty writes a second, and transfers that meet. In every minute, the leader is down for ten seconds. */

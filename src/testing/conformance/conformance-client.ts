@@ -11,7 +11,7 @@ import { firstRegion } from '../../tikv/raftstore/bootstrap.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
-import { TestCluster } from '../harness/test-cluster.ts';
+import { TestCluster } from '../harness/drivers/test-cluster.ts';
 import { ANSWERS } from './written-answers.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes

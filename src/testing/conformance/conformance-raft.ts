@@ -6,7 +6,7 @@ import { enterJoint, leaveJoint, simpleChange } from '../../tikv/raft/configurat
 import { NO_LIMIT, type Entry } from '../../tikv/raft/entry.ts';
 import type { ConfState, Message, MessageType } from '../../tikv/raft/message.ts';
 import { Tracker } from '../../tikv/raft/tracker.ts';
-import { BenchNode, message, snapshotAt } from '../harness/raft-network.ts';
+import { BenchNode, message, snapshotAt } from '../harness/drivers/raft-network.ts';
 import { WRITTEN } from './written-answers.ts';
 
 export { committedIndex, groupCommittedIndex, voteResult } from '../../tikv/raft/quorum.ts';

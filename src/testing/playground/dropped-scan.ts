@@ -7,7 +7,7 @@ import {
   fateOf,
   keysAsked,
   regionErrorIn,
-} from '../../projections/programs/wire.ts';
+} from '../../projections/topics/programs/wire.ts';
 import type { Exchange } from '../../projections/state/program.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';

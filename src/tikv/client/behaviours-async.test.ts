@@ -10,7 +10,7 @@ import {
   meddling,
   put,
   rollback,
-} from '../../testing/harness/client-harness.ts';
+} from '../../testing/harness/drivers/client-harness.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 
 const OK = { status: 'ok' };

@@ -13,7 +13,7 @@ import {
   put,
   rollback,
   type Call,
-} from '../../testing/harness/client-harness.ts';
+} from '../../testing/harness/drivers/client-harness.ts';
 import type { RegionError } from '../raftstore/message.ts';
 
 const OK = { status: 'ok' };

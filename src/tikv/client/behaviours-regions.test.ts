@@ -7,7 +7,7 @@ import {
   get,
   meddling,
   put,
-} from '../../testing/harness/client-harness.ts';
+} from '../../testing/harness/drivers/client-harness.ts';
 import type { RegionError } from '../raftstore/message.ts';
 
 const OK = { status: 'ok' };

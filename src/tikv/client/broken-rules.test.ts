@@ -7,7 +7,7 @@ import {
   get,
   meddling,
   put,
-} from '../../testing/harness/client-harness.ts';
+} from '../../testing/harness/drivers/client-harness.ts';
 
 /** `a`, the primary, and `x` are in two Regions. */
 function benchWith(rule: string): ClientHarness {

@@ -1,4 +1,4 @@
-// Why a client waits, and why an operation ended without a result: facts, which `projections/clients` puts into sentences.
+// Why a client waits, and why an operation ended without a result: facts, which `projections/topics/clients` puts into sentences.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId } from '../ids.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 test.each([
   { broken: [], status: 'ok' },

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
-import { drive } from '../../testing/harness/drive-operation.ts';
+import { drive } from '../../testing/harness/drivers/drive-operation.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';

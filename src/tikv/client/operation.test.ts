@@ -1,6 +1,6 @@
 // The reactions of a client to everything that a store or PD may answer, fed to one operation by hand.
 import { describe, expect, test } from 'vitest';
-import { drive } from '../../testing/harness/drive-operation.ts';
+import { drive } from '../../testing/harness/drivers/drive-operation.ts';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';

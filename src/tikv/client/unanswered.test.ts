@@ -11,7 +11,7 @@ import {
   meddling,
   put,
   rollback,
-} from '../../testing/harness/client-harness.ts';
+} from '../../testing/harness/drivers/client-harness.ts';
 import type { TxnMode } from './request.ts';
 
 const CERTAIN = 'client/certain-outcome';

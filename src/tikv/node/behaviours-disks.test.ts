@@ -1,9 +1,9 @@
 // Slow, stuck and full disks. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
-import type { TestCluster } from '../../testing/harness/test-cluster.ts';
+import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 const splitAt = (key: string) =>
   ({ type: 'split', policy: 'usekey', keys: [boundOf('raw', key)] }) as const;

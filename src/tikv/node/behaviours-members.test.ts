@@ -1,10 +1,10 @@
 // Members that come and go. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
-import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage, type Message, type MessageType } from '../raft/message.ts';
 import type { WantedChange } from '../raftstore/admin-command.ts';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** S1 leads a Region on S1 to S3, and PD moves nothing. */
 const led = ({ settings, ...options }: ClusterOptions = {}) =>

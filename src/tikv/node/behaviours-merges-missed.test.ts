@@ -1,13 +1,13 @@
 // Stores that miss a part of a merge, or lose their power in the middle of it. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
-import { put } from '../../testing/harness/led-cluster.ts';
+import { put } from '../../testing/harness/drivers/led-cluster.ts';
 import {
   isOf,
   MergeCluster,
   SOURCE,
   splitAt,
   TARGET,
-} from '../../testing/harness/merge-cluster.ts';
+} from '../../testing/harness/drivers/merge-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { regionStatesOn } from '../raftstore/engines.ts';
 

@@ -1,15 +1,15 @@
 // Regions that are merged: when a merge may begin, how it ends, and what it means for reads and writes.
 // (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
-import { put } from '../../testing/harness/led-cluster.ts';
+import { put } from '../../testing/harness/drivers/led-cluster.ts';
 import {
   isOf,
   MergeCluster,
   SOURCE,
   splitAt,
   TARGET,
-} from '../../testing/harness/merge-cluster.ts';
-import type { TestCluster } from '../../testing/harness/test-cluster.ts';
+} from '../../testing/harness/drivers/merge-cluster.ts';
+import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import { bytesOn } from '../disk.ts';
 import type { NodeId } from '../ids.ts';
 

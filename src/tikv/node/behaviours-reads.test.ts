@@ -1,12 +1,12 @@
 // Leases, read indexes, and reads at replicas. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
-import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest, ReadPath } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Message } from './message.ts';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 const get = (read?: ReadPath): ClientRequest => ({
   type: 'get',

@@ -1,13 +1,13 @@
 // Snapshots, and logs that are given up. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
-import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage } from '../raft/message.ts';
 import type { WantedChange } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Peer } from '../raftstore/region.ts';
 import type { Message } from './message.ts';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** S1 leads, and PD moves nothing. */
 const led = ({ settings, ...options }: ClusterOptions = {}) =>

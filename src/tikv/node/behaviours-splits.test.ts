@@ -1,10 +1,10 @@
 // Regions that are split. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
-import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import type { WantedSplit } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 const at = (...keys: string[]): { type: 'split' } & WantedSplit => ({
   type: 'split',

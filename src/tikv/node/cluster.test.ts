@@ -1,6 +1,6 @@
 // One Region on a few stores, end to end through createNode: what a person may do, and what must hold afterwards.
 import { describe, expect, test } from 'vitest';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });

@@ -1,7 +1,7 @@
 // What must hold when power, links and disks fail: nothing acknowledged is lost, nothing is promised before it is
 // durable, nothing is said to be done that may not be.
 import { describe, expect, test } from 'vitest';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 

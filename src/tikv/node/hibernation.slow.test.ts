@@ -1,7 +1,7 @@
 // Idle Regions sleep, and wake for whatever happens to them.
 import { expect, test } from 'vitest';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';

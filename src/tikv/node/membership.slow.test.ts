@@ -1,7 +1,7 @@
 // Members come and go: through the log, one at a time or through a joint configuration, with the checks of TiKV.
 import { expect, test } from 'vitest';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { Message } from './message.ts';

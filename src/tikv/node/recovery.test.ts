@@ -1,7 +1,7 @@
 // A store's part in unsafe recovery, under plans that PD would not make. Ids name upstream behaviors.
 import { expect, test } from 'vitest';
-import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
-import type { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
+import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { RecoveryPlan } from '../raftstore/recovery.ts';
 
 let step = 0;

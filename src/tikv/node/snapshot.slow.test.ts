@@ -1,7 +1,7 @@
 // A store that was away too long gets a snapshot, whatever loses its power on the way.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { SettingChanges } from '../config.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,7 +1,7 @@
 // A Region is split on command, by size and by keys: every store makes the same parts of it, and clients find them.
 import { expect, test } from 'vitest';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
+import { TestCluster, type ClusterOptions } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { PdOrder } from '../pd/message.ts';

@@ -1,8 +1,8 @@
 // A peer that hears of no leader asks the other peers whether it is still one of them, and in the end PD.
 // (TiKV: fsm/peer.rs on_check_peer_stale_state_tick, peer.rs check_stale_state)
 import { expect, test } from 'vitest';
-import { QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { SettingChanges } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import type { WantedChange } from '../raftstore/admin-command.ts';

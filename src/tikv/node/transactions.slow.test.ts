@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
 import { TxnCluster } from '../../testing/conformance/conformance-client.ts';
-import { TestCluster } from '../../testing/harness/test-cluster.ts';
+import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { TxnKvResponse } from '../txn/message.ts';

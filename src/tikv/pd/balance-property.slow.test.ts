@@ -2,8 +2,8 @@
 // rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
-import { evennessProblems } from '../../storm/balance-invariants.ts';
-import { PdHarness } from '../../testing/harness/pd-harness.ts';
+import { evennessProblems } from '../../storm/profiles/balance-invariants.ts';
+import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 /** `LOOM_SEEDS=400` tries many. */

@@ -1,6 +1,6 @@
 // Where PD puts replicas and leaders, and what it makes of stores: one test for each row of the behaviours of TiKV and PD.
 import { describe, expect, test } from 'vitest';
-import type { PdHarness } from '../../testing/harness/pd-harness.ts';
+import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
   become,
   bench,
@@ -10,7 +10,7 @@ import {
   IDLE,
   labelled,
   ledBy,
-} from '../../testing/harness/pd-hands.ts';
+} from '../../testing/harness/drivers/pd-hands.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 

@@ -1,6 +1,6 @@
 // What PD does that other tests do not name: one test for each row of the behaviours of TiKV and PD.
 import { describe, expect, test } from 'vitest';
-import type { PdHarness } from '../../testing/harness/pd-harness.ts';
+import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
   become,
   bench,
@@ -11,7 +11,7 @@ import {
   labelled,
   ledBy,
   rule,
-} from '../../testing/harness/pd-hands.ts';
+} from '../../testing/harness/drivers/pd-hands.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { PlacementRule } from './placement-rules.ts';

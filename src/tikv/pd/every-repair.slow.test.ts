@@ -1,6 +1,6 @@
 // A repair that is impossible must not hide one that is possible. Each case also runs with its rule off.
 import { expect, test } from 'vitest';
-import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/lab-after.ts';
+import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
 
 const EVERY = 'pd/try-every-repair';
 const TOMBSTONES = 'pd/drop-tombstone-replicas';

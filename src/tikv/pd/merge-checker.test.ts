@@ -1,8 +1,8 @@
 // Which Regions PD merges, and how the two operators of a merge belong together. (tikv-sources.md#ids-in-test-names)
 import { must } from '../../base/assert.ts';
 import { expect, test } from 'vitest';
-import { become, bench, created, cut, IDLE, rule } from '../../testing/harness/pd-hands.ts';
-import type { PdHarness } from '../../testing/harness/pd-harness.ts';
+import { become, bench, created, cut, IDLE, rule } from '../../testing/harness/drivers/pd-hands.ts';
+import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';
 import { mergeStepOf } from './operator.ts';
 

@@ -2,8 +2,8 @@
 // forever.
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
-import { PdHarness } from '../../testing/harness/pd-harness.ts';
-import { cut, rule } from '../../testing/harness/pd-hands.ts';
+import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
+import { cut, rule } from '../../testing/harness/drivers/pd-hands.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
 

@@ -1,8 +1,8 @@
 // PD repairs what it can, whatever is dead or deleted, and gives up within seconds what cannot succeed.
 import { describe, expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import type { PdHarness } from '../../testing/harness/pd-harness.ts';
-import { become, bench, created, cut, IDLE } from '../../testing/harness/pd-hands.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
+import { become, bench, created, cut, IDLE } from '../../testing/harness/drivers/pd-hands.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 const LIVENESS = 'pd/liveness-by-heartbeat';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { newFlow } from './flow.ts';
 import { fitRegion, isSatisfied } from './region-fit.ts';
 import { storeFromRow } from './stores.ts';

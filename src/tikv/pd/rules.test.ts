@@ -1,6 +1,6 @@
 // Which heartbeat PD takes, and what it says of one that it does not.
 import { describe, expect, test } from 'vitest';
-import { PdHarness } from '../../testing/harness/pd-harness.ts';
+import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { Region } from '../raftstore/region.ts';
 import { heartbeatFresh, unlessBroken, type Told } from './rules.ts';
 

@@ -1,6 +1,6 @@
 // What PD wants of Regions, with stores made by hand: each checker and scheduler, each way in which an operator ends.
 import { beforeEach, describe, expect, test } from 'vitest';
-import { PdHarness } from '../../testing/harness/pd-harness.ts';
+import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import { peerOn } from '../raftstore/region.ts';

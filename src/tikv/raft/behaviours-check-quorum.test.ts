@@ -7,7 +7,7 @@ import {
   cluster,
   led,
   message,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 
 describe('a leader checks its quorum', () => {
   test('etcd:C1 while one of two answers, it stays', () => {

@@ -2,7 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
-import { BenchNode, cluster, entries, led, message } from '../../testing/harness/raft-network.ts';
+import {
+  BenchNode,
+  cluster,
+  entries,
+  led,
+  message,
+} from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import type { Message, MessageType } from './message.ts';
 import type { RawNode } from './raw-node.ts';

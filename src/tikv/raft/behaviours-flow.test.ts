@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
-import { BenchNode, message } from '../../testing/harness/raft-network.ts';
+import { BenchNode, message } from '../../testing/harness/drivers/raft-network.ts';
 import type { Message } from './message.ts';
 import { Progress } from './progress.ts';
 

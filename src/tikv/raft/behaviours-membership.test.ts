@@ -9,7 +9,7 @@ import {
   led,
   message,
   outcome,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import type { ConfChangeSingle, ConfChangeTransition, ConfChangeV2 } from './conf-change.ts';
 
 const add = (nodeId: number): ConfChangeSingle => ({ type: 'AddNode', nodeId });

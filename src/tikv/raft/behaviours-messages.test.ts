@@ -9,7 +9,7 @@ import {
   led,
   message,
   outcome,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import type { Message, MessageType } from './message.ts';
 import { step } from './step.ts';
 

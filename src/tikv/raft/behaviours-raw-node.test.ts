@@ -12,7 +12,7 @@ import {
   message,
   outcome,
   snapshotAt,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import type { Config } from './config.ts';
 import type { RawNode } from './raw-node.ts';

@@ -8,7 +8,7 @@ import {
   entry,
   led,
   message,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import { maybeCommit } from './commit-rule.ts';
 
 const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);

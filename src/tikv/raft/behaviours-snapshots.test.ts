@@ -10,7 +10,7 @@ import {
   message,
   outcome,
   snapshotAt,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import type { Message, Snapshot } from './message.ts';
 
 const give = (snapshot: Snapshot, fields: Partial<Message> = {}) =>

@@ -9,7 +9,7 @@ import {
   led,
   message,
   outcome,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import type { ConfChange } from './conf-change.ts';
 import type { Message } from './message.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hexOf } from '../../base/bytes.ts';
-import { conf } from '../../testing/harness/raft-network.ts';
+import { conf } from '../../testing/harness/drivers/raft-network.ts';
 import {
   confStateOf,
   enterJoint,

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { hashPlain, newHash } from '../../base/hash.ts';
-import { type Bench, cluster, led } from '../../testing/harness/raft-network.ts';
+import { type Bench, cluster, led } from '../../testing/harness/drivers/raft-network.ts';
 import type { RaftEvent } from './event.ts';
 import { isRuleName } from './rules.ts';
 

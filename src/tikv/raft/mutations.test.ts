@@ -11,7 +11,7 @@ import {
   outcome,
   snapshotAt,
   type BenchOptions,
-} from '../../testing/harness/raft-network.ts';
+} from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import { MUTATIONS, rulesWith } from './mutations.ts';
 import { RULE_IDS, RULES, type RuleId } from './rules.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';
-import { entries, snapshotAt } from '../../testing/harness/raft-network.ts';
+import { entries, snapshotAt } from '../../testing/harness/drivers/raft-network.ts';
 import { countWithin, entrySize } from './entry.ts';
 import { Inflights } from './inflights.ts';
 import { RaftLog } from './raft-log.ts';

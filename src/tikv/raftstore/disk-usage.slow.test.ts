@@ -1,7 +1,7 @@
 // A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import { runAll } from '../../testing/harness/lab-of.ts';
-import { type Lab, labAfter } from '../../testing/harness/lab-after.ts';
+import { runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { type Lab, labAfter } from '../../testing/harness/drivers/lab-after.ts';
 
 const ANSWERING = 'raftstore/room-among-answering';
 const FORCE = 'raftstore/force-feeds-survivors';

@@ -1,6 +1,11 @@
 // Replicas of Regions that no longer exist. pd/leftovers.test.ts has the cases in which PD says that one must stay.
 import { expect, test } from 'vitest';
-import { type Lab, labAfter, membersOf, problemsOf } from '../../testing/harness/lab-after.ts';
+import {
+  type Lab,
+  labAfter,
+  membersOf,
+  problemsOf,
+} from '../../testing/harness/drivers/lab-after.ts';
 
 const SETTINGS = {
   'replication.max-replicas': 3,

@@ -2,7 +2,7 @@
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
-import { addressOfView, viewAt } from '../../projections/views/names.ts';
+import { addressOfView, viewAt } from '../../projections/pictures/views/names.ts';
 import {
   navigate,
   onVisit,

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { lineRefused } from '../../lab/verbs/refusals.ts';
-import type { Consequences } from '../../projections/triggers/consequences.ts';
+import type { Consequences } from '../../projections/explanations/triggers/consequences.ts';
 
 export interface LogEntry {
   readonly id: number;

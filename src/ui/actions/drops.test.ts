@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { offerOf } from '../../projections/actions/offers.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
-import { recorded } from '../../testing/harness/lab-of.ts';
+import { recorded } from '../../testing/harness/drivers/lab-of.ts';
 import { keyThing } from '../state/selection/things.ts';
 import { dropOf, replicaMove } from './drops.ts';
 import { keyActions } from './table/key-actions.ts';

@@ -1,7 +1,7 @@
 // What it means to drop one thing of the picture on another: money moves between keys, and replicas move between stores.
 
 import { t } from '../../language/translate.ts';
-import { isAlive, leaderOf } from '../../projections/cluster/questions.ts';
+import { isAlive, leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { nodeName, shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../tikv/ids.ts';

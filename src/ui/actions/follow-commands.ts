@@ -4,12 +4,12 @@
 import { equalPlain } from '../../base/plain.ts';
 import type { GivenAt } from '../../lab/histories/histories.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { firstFew, requestWords } from '../../projections/clients/request-words.ts';
-import { commandMark } from '../../projections/commands/all.ts';
-import { givenAlone } from '../../projections/commands/given.ts';
-import { commandSentence } from '../../projections/events/activity-words.ts';
+import { firstFew, requestWords } from '../../projections/topics/clients/request-words.ts';
+import { commandMark } from '../../projections/topics/commands/all.ts';
+import { givenAlone } from '../../projections/topics/commands/given.ts';
+import { commandSentence } from '../../projections/explanations/events/activity-words.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Line } from '../../projections/wording/line.ts';
+import type { Line } from '../../projections/topics/wording/line.ts';
 import type { Command } from '../../sim/command.ts';
 import { isSetup } from '../../sim/mark.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -26,7 +26,7 @@ import { openWhatIf } from './open-what-if.ts';
 import { canUndo, undoAction } from './undo.ts';
 import { hasJustActed } from './act-in-past.ts';
 import { isFollowing } from './playground.ts';
-import { switchStaleReads } from '../../projections/actions/offer.ts';
+import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
 
 /** Loom or a program gives these, and not the visitor. */
 const NOT_THE_VISITORS: readonly Command['type'][] = ['upgrade', 'power-cut', 'crash', 'outside'];

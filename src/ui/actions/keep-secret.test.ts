@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ruleWords } from '../../projections/rules/rule-words.ts';
-import { secretRuleWords } from '../../projections/wording/voice.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
+import { secretRuleWords } from '../../projections/topics/wording/voice.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { keepSecret } from './keep-secret.ts';
 
 const RULE = 'raftstore/vote-after-start';

@@ -3,10 +3,10 @@
 import { readLine } from '../../lab/console/console.ts';
 import { verbIn } from '../../lab/console/line-verb.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
-import { brokenName } from '../../projections/rules/mutation-words.ts';
+import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import type { World } from '../../projections/state/world.ts';
-import { recordsOf } from '../../projections/journal/search.ts';
-import { secretRuleWords } from '../../projections/wording/voice.ts';
+import { recordsOf } from '../../projections/topics/journal/search.ts';
+import { secretRuleWords } from '../../projections/topics/wording/voice.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 
 /** All names are hidden alike, because the one that is missing from a list would stand out. */

@@ -2,9 +2,9 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { keysAfterConversion } from '../../projections/actions/key-kinds.ts';
-import { isInTransaction } from '../../projections/actions/obstacles.ts';
-import { isAlive } from '../../projections/cluster/questions.ts';
+import { keysAfterConversion } from '../../projections/explanations/actions/key-kinds.ts';
+import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
+import { isAlive } from '../../projections/topics/cluster/questions.ts';
 import { shown } from '../../projections/state/format.ts';
 import { isBalance } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';

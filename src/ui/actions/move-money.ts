@@ -3,10 +3,10 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { by } from '../../lab/commands/clients.ts';
-import { AMOUNT } from '../../projections/actions/money-offers.ts';
-import { bankOf, type Bank } from '../../projections/bank/bank.ts';
+import { AMOUNT } from '../../projections/explanations/actions/money-offers.ts';
+import { bankOf, type Bank } from '../../projections/topics/bank/bank.ts';
 import type { World } from '../../projections/state/world.ts';
-import { wordOf } from '../../projections/wording/line-word.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { bankOf } from '../../projections/bank/bank.ts';
+import { bankOf } from '../../projections/topics/bank/bank.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
-import { bankOf } from '../../projections/bank/bank.ts';
-import { leaderOfKey } from '../../projections/transactions/key-home.ts';
+import { bankOf } from '../../projections/topics/bank/bank.ts';
+import { leaderOfKey } from '../../projections/topics/transactions/key-home.ts';
 import { bytesOf } from '../../base/bytes.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { useNotices } from '../platform/notices.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';

@@ -5,9 +5,13 @@
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
-import { hasCuts } from '../../projections/cluster/reach.ts';
-import { heldKeys, leaderOfKey, regionOfKey } from '../../projections/transactions/key-home.ts';
-import { storesOf } from '../../projections/cluster/questions.ts';
+import { hasCuts } from '../../projections/topics/cluster/reach.ts';
+import {
+  heldKeys,
+  leaderOfKey,
+  regionOfKey,
+} from '../../projections/topics/transactions/key-home.ts';
+import { storesOf } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { chooseScreen, rememberTools } from './cluster-screen.ts';

@@ -1,7 +1,7 @@
 // Opens “When was it decided?” for the run on the screen. The address carries the run if it fits into a link.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { Actor } from '../../projections/wording/voice.ts';
+import type { Actor } from '../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isCurrent, navigate, useNavigation, type Navigation } from '../navigation/navigate.ts';
 import { reportFailure, showStatus } from '../state/selection/viewer-store.ts';

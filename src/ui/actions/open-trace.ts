@@ -1,7 +1,7 @@
 // Opens and closes a trace on the workbench. Each move adds an entry to the browser's history, so Back undoes it.
 
-import type { TraceSubject } from '../../projections/why/traced.ts';
-import { addressOfView, type ViewName } from '../../projections/views/names.ts';
+import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
+import { addressOfView, type ViewName } from '../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
 import { isOnBench, kindOf } from '../navigation/route.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';

@@ -1,7 +1,7 @@
 // Opens and closes Why. While it is open, time is paused and the picture shows one of its steps.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
-import type { Brief } from '../../projections/why/brief.ts';
+import type { Brief } from '../../projections/explanations/why/answer/brief.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import {

@@ -7,9 +7,9 @@ import {
   interestOf,
   INTERESTS,
   type Interest,
-} from '../../projections/cluster/interest.ts';
+} from '../../projections/topics/cluster/interest.ts';
 import { listed, duration } from '../../projections/state/format.ts';
-import { interestName } from '../../projections/cluster/interest-words.ts';
+import { interestName } from '../../projections/topics/cluster/interest-words.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { showStatus } from '../state/selection/viewer-store.ts';
 import { t } from '../../language/translate.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf } from '../../testing/harness/lab-of.ts';
+import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { noticesNow } from '../platform/notices.ts';
 import { staticSession } from '../app/static-page.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { stopOrStart } from './stop-start.ts';
 
 test('R kills the leader and brings it back; of several the last one first; the chosen one before all', async () => {

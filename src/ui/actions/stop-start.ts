@@ -1,6 +1,6 @@
 // One key for the whole sequence: the leader dies, and comes back. It is RaftScope's R, which stops its leader and starts it.
 
-import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';

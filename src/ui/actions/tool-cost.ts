@@ -1,7 +1,7 @@
 // What using a tool would cost. The first screen needs the tools, but not these sentences.
 
 import type { StableWorld } from '../../projections/state/world.ts';
-import { costWords, type Cost } from '../../projections/status/cost-words.ts';
+import { costWords, type Cost } from '../../projections/topics/status/cost-words.ts';
 import type { Target, Tool } from '../state/selection/viewer-store.ts';
 import { lossOf } from './tool-work.ts';
 

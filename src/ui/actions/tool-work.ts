@@ -3,12 +3,12 @@
 import { t } from '../../language/translate.ts';
 import { duration, percent } from '../../projections/state/format.ts';
 import { flightById } from '../../projections/state/flights.ts';
-import { isAlive } from '../../projections/cluster/questions.ts';
-import { txnOf } from '../../projections/transactions/transaction.ts';
+import { isAlive } from '../../projections/topics/cluster/questions.ts';
+import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import { newLink } from '../../projections/state/world.ts';
 import { linkKey, type StableWorld, type World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Loss } from '../../projections/status/cost-words.ts';
+import type { Loss } from '../../projections/topics/status/cost-words.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { IconName } from '../components/icon.tsx';
 import { isCut, isIsolated, statusOf } from '../state/cluster/readings.ts';

@@ -2,7 +2,7 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import { stepOf } from '../../lab/what-if/change.ts';
-import { commandMark } from '../../projections/commands/all.ts';
+import { commandMark } from '../../projections/topics/commands/all.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';

@@ -1,11 +1,11 @@
 // Turns a thing on the screen into a question for `why`, and answers it.
 
-import { isPdGroup } from '../../projections/cluster/pd-group.ts';
+import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
-import { txnLabel } from '../../projections/transactions/txn-words.ts';
-import { recordsOf, type Asked } from '../../projections/journal/search.ts';
-import type { WhySubject } from '../../projections/why/subject.ts';
-import { why, type WhyAnswer } from '../../projections/why/why.ts';
+import { txnLabel } from '../../projections/topics/transactions/txn-words.ts';
+import { recordsOf, type Asked } from '../../projections/topics/journal/search.ts';
+import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
+import { why, type WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { Selection } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';

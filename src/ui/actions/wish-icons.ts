@@ -1,6 +1,6 @@
 // The icon of each action that the workbench and the tour share.
 
-import type { Wish } from '../../projections/actions/offer.ts';
+import type { Wish } from '../../projections/explanations/actions/offer.ts';
 import type { IconName } from '../components/icon.tsx';
 
 export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Glyph, Line } from '../../projections/wording/line.ts';
+import type { Glyph, Line } from '../../projections/topics/wording/line.ts';
 import { announcement } from './announce.ts';
 
 let n = 0;

@@ -3,7 +3,7 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { clock, nodeName } from '../../projections/state/format.ts';
-import { lineText, type Glyph, type Line } from '../../projections/wording/line.ts';
+import { lineText, type Glyph, type Line } from '../../projections/topics/wording/line.ts';
 
 /** Sentences in one announcement. */
 const MOST = 6;

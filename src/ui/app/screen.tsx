@@ -36,7 +36,7 @@ const LessonEditor = later(() => import('../screens/authoring/lesson-editor.tsx'
 const RunSheet = later(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
 const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
 const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
-const Gradebook = later(() => import('../screens/gradebook/gradebook.tsx'), 'Gradebook');
+const Gradebook = later(() => import('../screens/gradebook/gradebook-screen.tsx'), 'Gradebook');
 const Homework = later(() => import('../screens/homework/homework-screen.tsx'), 'HomeworkScreen');
 const HelpDialog = later(() => import('./help/help-dialog.tsx'), 'HelpDialog');
 const Palette = later(() => import('./palette/palette.tsx'), 'Palette');

@@ -2,16 +2,20 @@
 
 import { regionNow } from '../state/view/use-view.ts';
 import { memo, useEffect, useRef, useState } from 'react';
-import { transactionsInSight } from '../../projections/transactions/transaction.ts';
+import { transactionsInSight } from '../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isForResolvedTs, isHeartbeat } from '../../projections/network/message-kind.ts';
-import { doomWords } from '../../projections/network/loss-words.ts';
+import { isForResolvedTs, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
+import { doomWords } from '../../projections/topics/network/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
-import { messageLabel } from '../../projections/network/message-label.ts';
-import { momentOf } from '../../projections/status/moment.ts';
+import { messageLabel } from '../../projections/topics/network/message-label.ts';
+import { momentOf } from '../../projections/topics/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { overviewOf } from '../../projections/picture/overview.ts';
-import { actorLines, linkLines, storeLines } from '../../projections/picture/picture-text.ts';
+import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
+import {
+  actorLines,
+  linkLines,
+  storeLines,
+} from '../../projections/pictures/cluster/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import type { Looking } from '../state/cluster/look-back.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
@@ -19,7 +23,7 @@ import { linesInSceneVoice } from '../state/lesson/scene-lines.ts';
 import { announcement } from './announce.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { isInStatusLine } from '../actions/follow-commands.ts';
-import { txnStateWords } from '../../projections/transactions/progress-words.ts';
+import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Line } from '../../projections/wording/line.ts';
+import type { Line } from '../../projections/topics/wording/line.ts';
 import { columnsOf, EVERYTHING, filtered, marksOf, regionBefore, rowsInView } from './log-rows.ts';
 
 const line = (n: number, rest: Partial<Line> = {}): Line => ({

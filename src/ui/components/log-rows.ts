@@ -1,6 +1,6 @@
 // The event log as data: which lines pass the filter, which nodes have a column, and where in a row its marks stand. Pure.
 
-import { lineText, type Family, type Line } from '../../projections/wording/line.ts';
+import { lineText, type Family, type Line } from '../../projections/topics/wording/line.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../tikv/ids.ts';
 
 export interface LogFilter {

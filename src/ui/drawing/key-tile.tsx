@@ -1,7 +1,7 @@
 // A key, in every picture: a rounded tile with its name and value. A lock turns it amber and adds a padlock.
 
 import type { HTMLAttributes, ReactNode } from 'react';
-import type { KeyState } from '../../projections/picture/parts.ts';
+import type { KeyState } from '../../projections/pictures/cluster/parts.ts';
 import { Icon } from '../components/icon.tsx';
 
 interface PadlockProps {

@@ -1,7 +1,7 @@
 // A Raft log, in every picture: a joined strip of square cells, one for each entry.
 
 import type { HTMLAttributes, ReactNode } from 'react';
-import type { EntryState } from '../../projections/raft/entry.ts';
+import type { EntryState } from '../../projections/topics/raft/entry.ts';
 
 interface StripProps extends HTMLAttributes<HTMLElement> {
   /** Marks have no words. Named cells are one or two lines high, and large cells fill their place. */

@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { doomWords } from '../../projections/network/loss-words.ts';
+import { doomWords } from '../../projections/topics/network/loss-words.ts';
 import { stopwatch } from './words.ts';
 import { remainsOf } from './message-path.ts';
 

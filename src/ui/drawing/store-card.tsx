@@ -1,7 +1,7 @@
 // The card of a store or of its replica, in every picture. A figure also uses it for a client or a member of PD.
 
 import type { ComponentProps, ReactNode } from 'react';
-import type { ReplicaStatus } from '../../projections/raft/replica-status.ts';
+import type { ReplicaStatus } from '../../projections/topics/raft/replica-status.ts';
 import type { NodeStatus } from '../../projections/state/cluster.ts';
 
 /** A `handover` is the leader's dark on its way to another store. */

@@ -1,6 +1,6 @@
 // The verdict below a picture: one computed sentence about what is true now.
 
-import type { Verdict } from '../../projections/figures/kit/figure.ts';
+import type { Verdict } from '../../projections/pictures/figures/kit/figure.ts';
 
 /** Without a verdict the line keeps its room, so that the picture does not jump when a question is answered. */
 export function VerdictLine({ verdict }: { readonly verdict: Verdict | null }) {

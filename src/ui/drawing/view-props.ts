@@ -1,6 +1,6 @@
 // What the stage and a handout give to every view.
 
-import type { ViewName } from '../../projections/views/names.ts';
+import type { ViewName } from '../../projections/pictures/views/names.ts';
 import type { HandoutQuestion } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 

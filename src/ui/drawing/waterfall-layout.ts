@@ -3,7 +3,7 @@
 import { scaleLinear, tickStep } from 'd3';
 import { textWidth } from '../../language/text-width.ts';
 import { t } from '../../language/translate.ts';
-import type { Cost, TraceSpan } from '../../projections/trace/trace.ts';
+import type { Cost, TraceSpan } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** A span as it is drawn. `S` is the caller's own type, which may carry more. */

@@ -10,8 +10,8 @@ import type {
 } from 'react';
 import { t } from '../../language/translate.ts';
 import { duration } from '../../projections/state/format.ts';
-import { partsText, timedParts } from '../../projections/trace/trace-text.ts';
-import type { Cost, SpanKind, Trace } from '../../projections/trace/trace.ts';
+import { partsText, timedParts } from '../../projections/topics/trace/trace-text.ts';
+import type { Cost, SpanKind, Trace } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { Icon } from '../components/icon.tsx';
 import { typeScale, useSize } from '../components/use-size.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FIGURE_NAMES } from '../../projections/views/names.ts';
+import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
 import { parse, print } from './address.ts';
 import { TEACHERS_PAGES, type Route } from './route.ts';
 

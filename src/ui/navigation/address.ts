@@ -1,6 +1,6 @@
 // Reads a route from an address and writes it back. The manual lists the addresses in hosting.md.
 
-import { addressOfView, viewAt } from '../../projections/views/names.ts';
+import { addressOfView, viewAt } from '../../projections/pictures/views/names.ts';
 import {
   kindOf,
   SAY_MAX,

@@ -1,7 +1,7 @@
 // The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
 
-import type { TraceSubject } from '../../projections/why/traced.ts';
-import type { ViewAddress } from '../../projections/views/names.ts';
+import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
+import type { ViewAddress } from '../../projections/pictures/views/names.ts';
 
 /** `hand-ins` is the gradebook with single challenges chosen. */
 export const TEACHERS_PAGES = [

@@ -7,7 +7,7 @@ import { useToolTargets } from './controls/use-touch.ts';
 import { useView } from '../state/view/use-view.ts';
 import { PictureHeadSlot } from '../drawing/picture-head.tsx';
 import { ClusterView } from './cluster/cluster-view.tsx';
-import { View } from './registry.tsx';
+import { View } from './view-components.tsx';
 
 interface StageProps {
   readonly phone: boolean;

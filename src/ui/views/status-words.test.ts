@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { leaderOf } from '../../projections/cluster/questions.ts';
-import { mergePhases } from '../../projections/pd/merge-words.ts';
-import { overviewOf } from '../../projections/picture/overview.ts';
-import { leadWords } from '../../projections/status/lead-words.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { mergePhases } from '../../projections/topics/pd/merge-words.ts';
+import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
+import { leadWords } from '../../projections/topics/status/lead-words.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 test.each([
   ['pause', 'is paused', 'leader paused', 'paused'],

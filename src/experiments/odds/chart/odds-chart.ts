@@ -4,7 +4,7 @@ import { area, groups, line, pairs } from 'd3';
 import { must } from '../../../base/assert.ts';
 import { clippedTo, textWidth, wrapped } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { commandMark } from '../../../projections/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/all.ts';
 import { lineMark, type Drawing, type Mark, type Size, type Spot } from '../../chart/marks.ts';
 import { svgText } from '../../chart/svg-text.ts';
 import { shareOf } from '../../statistics.ts';

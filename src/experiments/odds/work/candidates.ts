@@ -1,6 +1,6 @@
 // Lists the named outcomes that a run had or could have had: its operations, its elections and its broken invariants.
 
-import { commandMark } from '../../../projections/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/all.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';

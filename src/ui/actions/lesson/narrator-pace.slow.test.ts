@@ -2,8 +2,8 @@
 // `LOOM_SEEDS` sets the number of visits.
 
 import { expect, test } from 'vitest';
-import { narrate } from '../../../projections/narrator/narrate.ts';
-import { firstVisit, pressNext, tourNow } from '../../../testing/harness/visitor.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/visitor.ts';
 import { LEARN_SPEED } from './learn-time.ts';
 import { speedFor } from './narrator-pace.ts';
 

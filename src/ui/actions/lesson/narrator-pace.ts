@@ -3,9 +3,9 @@
 
 import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
-import { isAlive } from '../../../projections/cluster/questions.ts';
-import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
-import { isRoutine } from '../../../projections/picture/message-look.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { narrate, type Narration } from '../../../projections/explanations/narrator/narrate.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Live } from '../../state/cluster/live.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { SCENES } from '../../../lessons/catalogue.ts';
 import { inLanguage, type Text } from '../../../language/authored.ts';
-import { isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
+import { isFigure, named, replacesCluster } from '../../../projections/pictures/views/names.ts';
 import {
   arrangeFigure,
   arrangeKeys,

@@ -3,7 +3,7 @@
 
 import { endingOf } from '../../../experiments/run-ending.ts';
 import { paragraph } from '../../../language/translate.ts';
-import type { Actor } from '../../../projections/wording/voice.ts';
+import type { Actor } from '../../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { actingInPast } from '../act-in-past.ts';

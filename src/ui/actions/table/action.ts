@@ -1,6 +1,6 @@
 // An action: something that a person can do, described once for the bars, the menus, the palette and the keyboard.
 
-import type { Cost } from '../../../projections/status/cost-words.ts';
+import type { Cost } from '../../../projections/topics/status/cost-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { showStatus, type Target, type Tool } from '../../state/selection/viewer-store.ts';

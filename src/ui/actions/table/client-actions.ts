@@ -1,11 +1,11 @@
 // What only a client can do, and the actions on the transactions that clients make.
 
 import { t } from '../../../language/translate.ts';
-import { AMOUNT } from '../../../projections/actions/money-offers.ts';
-import { isAlive, nextTransaction } from '../../../projections/cluster/questions.ts';
+import { AMOUNT } from '../../../projections/explanations/actions/money-offers.ts';
+import { isAlive, nextTransaction } from '../../../projections/topics/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showSnapshot } from '../../state/selection/versions-store.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';

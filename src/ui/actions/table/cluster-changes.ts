@@ -1,9 +1,9 @@
 // The actions that change the cluster as a whole. Each is an ordinary command, or says why it would not work now.
 
 import { t } from '../../../language/translate.ts';
-import { pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { mendAll } from '../../../projections/network/broken.ts';
-import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
+import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { mendAll } from '../../../projections/topics/network/broken.ts';
+import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
@@ -17,7 +17,7 @@ import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
 import { select } from '../../state/selection/viewer-store.ts';
-import { switchStaleReads } from '../../../projections/actions/offer.ts';
+import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 

@@ -1,8 +1,8 @@
 // The actions that find their thing later: a tool that asks for its target, and the keys that select something.
 
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';

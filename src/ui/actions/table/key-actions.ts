@@ -1,14 +1,14 @@
 // The actions on a key. Each treats it as the kind that it is, so none makes a raw twin of a transactional key, or the reverse.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { kindOfKey } from '../../../projections/actions/key-kinds.ts';
-import { isInTransaction } from '../../../projections/actions/obstacles.ts';
-import { valueIn } from '../../../projections/clients/unseen.ts';
-import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
-import { isListComplete, keysIn } from '../../../projections/picture/replica-keys.ts';
+import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
+import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
+import { valueIn } from '../../../projections/topics/clients/unseen.ts';
+import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
+import { isListComplete, keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { setVersions } from '../../state/selection/versions-store.ts';
 import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { linkActions } from './network-actions.ts';
 
 test('a link between distant zones counts as slow only above their latency', async () => {

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { duration, nameIn } from '../../../projections/state/format.ts';
 import { linkKey, newLink, type World } from '../../../projections/state/world.ts';

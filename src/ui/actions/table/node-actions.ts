@@ -1,13 +1,13 @@
 // The actions on a store, a client, PD or one of its members.
 
 import { t } from '../../../language/translate.ts';
-import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { leaderOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { duration, nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { costWords, retireProblem } from '../../../projections/status/cost-words.ts';
+import { costWords, retireProblem } from '../../../projections/topics/status/cost-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { isIsolated } from '../../state/cluster/readings.ts';

@@ -1,7 +1,7 @@
 // The ways into a Region and back to the whole cluster.
 
 import type { RegionId } from '../../../tikv/ids.ts';
-import { addressOfView, type ViewName } from '../../../projections/views/names.ts';
+import { addressOfView, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../../navigation/navigate.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 

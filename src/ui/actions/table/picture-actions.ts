@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';
-import { wordOf } from '../../../projections/wording/line-word.ts';
+import { wordOf } from '../../../projections/topics/wording/line-word.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { setVersions, useVersions, type Zoom } from '../../state/selection/versions-store.ts';
@@ -17,11 +17,11 @@ import { raceSwitch } from './view-actions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
-import { settledRead } from '../../../projections/transactions/read-at.ts';
-import { txnName } from '../../../projections/transactions/txn-words.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { settledRead } from '../../../projections/topics/transactions/read-at.ts';
+import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import type { ViewName } from '../../../projections/views/names.ts';
+import type { ViewName } from '../../../projections/pictures/views/names.ts';
 
 const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
   ...action,

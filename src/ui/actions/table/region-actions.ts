@@ -1,9 +1,9 @@
 // The actions on a Region.
 
 import { t } from '../../../language/translate.ts';
-import { pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
+import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';

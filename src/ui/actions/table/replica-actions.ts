@@ -1,7 +1,7 @@
 // What a store can do in one Region's group: leadership, membership and the log. Unsafe recovery is here too.
 
 import { t } from '../../../language/translate.ts';
-import { leaderOf, membersIn, storesOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf, membersIn, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { isJoint, votersIn } from '../../../projections/state/membership.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';

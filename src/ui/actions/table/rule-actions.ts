@@ -1,7 +1,7 @@
 // The actions that break a rule, restore one, and search for the harm that breaking one does.
 
 import { t } from '../../../language/translate.ts';
-import { brokenWords } from '../../../projections/rules/mutation-words.ts';
+import { brokenWords } from '../../../projections/topics/rules/mutation-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { useRuleTools } from '../../state/selection/rule-tools.ts';

@@ -1,7 +1,7 @@
 // The table of actions, as they stand at the moment on the screen.
 
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
@@ -33,7 +33,7 @@ import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
 import { timeActions } from './time-actions.ts';
 import { figureActions, viewActions } from './view-actions.ts';
-import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
 import { zoneActions } from './zone-actions.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */

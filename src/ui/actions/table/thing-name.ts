@@ -1,11 +1,11 @@
 // What a thing is called in the titles of its actions, and on its bar.
 
 import { t } from '../../../language/translate.ts';
-import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { nameIn, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { txnLabel } from '../../../projections/transactions/txn-words.ts';
+import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import type { Target } from '../../state/selection/viewer-store.ts';
 
 /** A name or a noun phrase, such as “S3” or “the link between S1 and S2”. */

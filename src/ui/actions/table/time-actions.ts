@@ -1,8 +1,11 @@
 // The actions of the timeline and the status line: running, stepping, the speed, looking back, and Undo.
 
 import { t } from '../../../language/translate.ts';
-import { INTERESTS } from '../../../projections/cluster/interest.ts';
-import { interestMeaning, interestName } from '../../../projections/cluster/interest-words.ts';
+import { INTERESTS } from '../../../projections/topics/cluster/interest.ts';
+import {
+  interestMeaning,
+  interestName,
+} from '../../../projections/topics/cluster/interest-words.ts';
 import { capital } from '../../../projections/state/format.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { stepped } from '../../state/selection/speed.ts';

@@ -2,9 +2,9 @@
 
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
-import { offerOf } from '../../../projections/actions/offers.ts';
+import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Wish } from '../../../projections/actions/offer.ts';
+import type { Wish } from '../../../projections/explanations/actions/offer.ts';
 import { runLine } from '../tools.ts';
 import { WISH_ICONS } from '../wish-icons.ts';
 import type { Action } from './action.ts';

@@ -7,8 +7,8 @@ import {
   VIEW_NAMES,
   type FigureName,
   type ViewName,
-} from '../../../projections/views/names.ts';
-import { VIEWS } from '../../../projections/views/registry.ts';
+} from '../../../projections/pictures/views/names.ts';
+import { VIEWS } from '../../../projections/pictures/views/view-table.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { isApart, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';

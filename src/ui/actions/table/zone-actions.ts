@@ -1,15 +1,15 @@
 // The actions on the way between two zones, and those that put a node in a zone.
 
 import { t } from '../../../language/translate.ts';
-import { zonePair, eachWay } from '../../../projections/cluster/zone-words.ts';
+import { zonePair, eachWay } from '../../../projections/topics/cluster/zone-words.ts';
 import {
   areCutApart,
   linksBetween,
   nodesIn,
   zoneNames,
   zoneOf,
-} from '../../../projections/cluster/zone.ts';
-import { labeling } from '../../../projections/commands/labels.ts';
+} from '../../../projections/topics/cluster/zone.ts';
+import { labeling } from '../../../projections/topics/commands/labels.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';

@@ -3,12 +3,12 @@
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Remote, ScenePlace } from '../../../browser/protocol/remote.ts';
-import { heldLocks } from '../../../projections/transactions/transaction.ts';
+import { heldLocks } from '../../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { failureWords } from '../../../scenes/scene-run.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { isLarge, named, rowOf, type DemoView } from '../../../projections/views/names.ts';
+import { isLarge, named, rowOf, type DemoView } from '../../../projections/pictures/views/names.ts';
 import { replaceRoute, routeNow, setMode } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { onward } from '../../actions/lesson/talk-steps.ts';

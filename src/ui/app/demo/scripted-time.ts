@@ -5,8 +5,8 @@
 import { must } from '../../../base/assert.ts';
 import { FRAMES_PER_SECOND } from '../../../browser/protocol/remote.ts';
 import type { UntilAnswer } from '../../../lab/verbs/answers.ts';
-import { isAlive } from '../../../projections/cluster/questions.ts';
-import { isRoutine } from '../../../projections/picture/message-look.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isDefaultSpeed } from '../../actions/lesson/learn-time.ts';

@@ -1,7 +1,7 @@
 // The glossary in the reader's language. The English page is generated from the same terms, and lends its order and anchors.
 
 import { inEnglish, paragraph, t } from '../../../language/translate.ts';
-import { TERMS } from '../../../projections/wording/terms.ts';
+import { TERMS } from '../../../projections/topics/wording/terms.ts';
 import type { Page } from './markdown.ts';
 import { translatedTitle } from './titles.ts';
 

@@ -1,6 +1,6 @@
 // The place in the manual that is about what is on the screen.
 
-import { rowOf, type ViewName } from '../../../projections/views/names.ts';
+import { rowOf, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
 
 export interface Shown {

@@ -4,11 +4,16 @@ import { useEffect, type ReactNode } from 'react';
 import { verbOf } from '../../../lab/console/all.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { t } from '../../../language/translate.ts';
-import { commandText } from '../../../projections/commands/all.ts';
-import { givenAlone } from '../../../projections/commands/given.ts';
+import { commandText } from '../../../projections/topics/commands/all.ts';
+import { givenAlone } from '../../../projections/topics/commands/given.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { Consequences } from '../../../projections/triggers/consequences.ts';
-import { asSentence, lineKey, lineText, type Line } from '../../../projections/wording/line.ts';
+import { Consequences } from '../../../projections/explanations/triggers/consequences.ts';
+import {
+  asSentence,
+  lineKey,
+  lineText,
+  type Line,
+} from '../../../projections/topics/wording/line.ts';
 import { historyOf, updateEntry, type LogEntry } from '../../actions/command-log.ts';
 import { outcomeOf } from './operation-words.ts';
 import { WhyAnswerView } from '../../panels/why/why-answer.tsx';

@@ -2,10 +2,10 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
-import { operationStatus } from '../../../projections/clients/operation-status.ts';
-import { operation } from '../../../projections/cluster/questions.ts';
-import { callErrorWords } from '../../../projections/clients/failure-words.ts';
-import { endedSentence } from '../../../projections/clients/outcome-words.ts';
+import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
+import { operation } from '../../../projections/topics/cluster/questions.ts';
+import { callErrorWords } from '../../../projections/topics/clients/failure-words.ts';
+import { endedSentence } from '../../../projections/topics/clients/outcome-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 

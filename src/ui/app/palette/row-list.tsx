@@ -3,7 +3,7 @@
 import type { UseComboboxReturnValue } from 'downshift';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Cost } from '../../../projections/status/cost-words.ts';
+import type { Cost } from '../../../projections/topics/status/cost-words.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { linesOfAction, type Row, type Section } from './row.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { TextIndex } from '../search/text-search.ts';
 import { homeOf } from './home.ts';

@@ -9,7 +9,7 @@ import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
 import { meantBy } from '../../../lab/console/meant-line.ts';
 import { t } from '../../../language/translate.ts';
 import type { ItemKind } from '../../../lessons/road.ts';
-import { leaderOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Action } from '../../actions/table/action.ts';
 import type { IconName } from '../../components/icon.tsx';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test } from 'vitest';
 import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
 import { inEnglish, setLanguage } from '../../../language/translate.ts';
-import { labOf } from '../../../testing/harness/lab-of.ts';
+import { labOf } from '../../../testing/harness/drivers/lab-of.ts';
 import { allPages, groups, isOnlyInEnglish } from '../help/pages.ts';
 import { searchManual } from '../help/search.ts';
 import { builtInLessons } from '../palette/lesson-search.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../language/translate.ts';
-import { termsIn } from '../../../projections/wording/terms.ts';
+import { termsIn } from '../../../projections/topics/wording/terms.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { excerptOf, searchManual } from '../help/search.ts';
 import { searchActions } from '../palette/action-search.ts';

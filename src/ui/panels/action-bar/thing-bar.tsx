@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
-import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
 import { elementOf, touched } from '../../actions/thing-element.ts';
 import { clientToAsk } from '../../actions/key-requests.ts';
 import { openForm } from '../../actions/touch.ts';

@@ -4,7 +4,7 @@ import { useCallback, useRef, useSyncExternalStore } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { watchActions } from '../../actions/table/table.ts';
-import type { Cost } from '../../../projections/status/cost-words.ts';
+import type { Cost } from '../../../projections/topics/status/cost-words.ts';
 import { costOf } from '../../actions/tool-cost.ts';
 import type { Aim } from '../../state/selection/aim-store.ts';
 import { useLive, useModel, type Live } from '../../state/cluster/live.ts';

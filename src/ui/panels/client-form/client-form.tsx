@@ -4,7 +4,7 @@ import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
 import { by } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
-import { valueIn } from '../../../projections/clients/unseen.ts';
+import { valueIn } from '../../../projections/topics/clients/unseen.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';

@@ -1,7 +1,7 @@
 // How a read is answered: as the cluster is set, from the lease, by a read index, or at a replica of one's choice.
 
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../components/choice.tsx';
 import { useModel } from '../../state/cluster/live.ts';

@@ -3,7 +3,7 @@
 
 import { bytesOf, hexOf, type Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
-import { wordOf } from '../../../projections/wording/line-word.ts';
+import { wordOf } from '../../../projections/topics/wording/line-word.ts';
 
 /** What the form offers: commands on keys, a transfer between two accounts, and the steps of a transaction. */
 export type Verb =

@@ -2,14 +2,14 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
-import { mapped } from '../../../projections/cluster/region-map.ts';
-import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
-import { journalWords } from '../../../projections/journal/journal-sentences.ts';
-import { memberSentence, memberWords } from '../../../projections/pd/pd-group-words.ts';
+import { mapped } from '../../../projections/topics/cluster/region-map.ts';
+import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { journalWords } from '../../../projections/topics/journal/journal-sentences.ts';
+import { memberSentence, memberWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import { printRequest } from '../../../lab/commands/clients.ts';
-import { callErrorWords } from '../../../projections/clients/failure-words.ts';
-import { answerWords, endedSentence } from '../../../projections/clients/outcome-words.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
+import { callErrorWords } from '../../../projections/topics/clients/failure-words.ts';
+import { answerWords, endedSentence } from '../../../projections/topics/clients/outcome-words.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import {
   capital,
   clock,
@@ -27,16 +27,19 @@ import {
   reasonWords,
   rejectionWords,
   stateWords,
-} from '../../../projections/pd/operator-words.ts';
+} from '../../../projections/topics/pd/operator-words.ts';
 import type { Operation } from '../../../projections/state/clients.ts';
 import type { LinkState, NodeState } from '../../../projections/state/cluster.ts';
 import { storeCounts } from '../../../projections/state/pd.ts';
-import { commitOf, operation as operationOf } from '../../../projections/cluster/questions.ts';
+import {
+  commitOf,
+  operation as operationOf,
+} from '../../../projections/topics/cluster/questions.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
-import { momentOf } from '../../../projections/status/moment.ts';
-import { operationStatus } from '../../../projections/clients/operation-status.ts';
+import { momentOf } from '../../../projections/topics/status/moment.ts';
+import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
-import { messageLabel } from '../../../projections/network/message-label.ts';
+import { messageLabel } from '../../../projections/topics/network/message-label.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { elsewhereWord, servedWord } from '../../drawing/words.ts';
@@ -50,7 +53,7 @@ import {
   type InspectedTable,
   type Way,
 } from './inspected.ts';
-import { ageWords } from '../../../projections/transactions/staleness.ts';
+import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
 
 export function inspectClient(world: World, node: NodeState): Inspected {
   const client = world.clients[node.id];

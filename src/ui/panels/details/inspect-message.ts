@@ -2,7 +2,7 @@
 
 import { printable } from '../../../base/printable.ts';
 import { perLanguage, t } from '../../../language/translate.ts';
-import { doomWords } from '../../../projections/network/loss-words.ts';
+import { doomWords } from '../../../projections/topics/network/loss-words.ts';
 import {
   capital,
   clock,
@@ -13,10 +13,10 @@ import {
   shown,
 } from '../../../projections/state/format.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
-import { operationOfCall } from '../../../projections/cluster/questions.ts';
-import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { operationOfCall } from '../../../projections/topics/cluster/questions.ts';
+import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { messageLabel } from '../../../projections/network/message-label.ts';
+import { messageLabel } from '../../../projections/topics/network/message-label.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { field, NOTHING, type Field, type Inspected, type Way } from './inspected.ts';

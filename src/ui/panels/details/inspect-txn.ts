@@ -2,14 +2,14 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { longName, shown } from '../../../projections/state/format.ts';
-import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
-import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import { txnNextWords } from '../../../projections/topics/transactions/txn-next-words.ts';
+import { tsWord } from '../../../projections/topics/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { fieldsOf, NOTHING, type Inspected, type InspectedTable } from './inspected.ts';
-import { txnStateWords } from '../../../projections/transactions/progress-words.ts';
+import { txnStateWords } from '../../../projections/topics/transactions/progress-words.ts';
 
 const ofTxn = () => ({
   start_ts: t('It reads every key as it was at this timestamp.'),

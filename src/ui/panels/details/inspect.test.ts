@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
-import { leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { inspect } from './inspect.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 

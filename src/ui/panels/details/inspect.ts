@@ -4,7 +4,7 @@
 import { t } from '../../../language/translate.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { assertNever } from '../../../base/assert.ts';
-import { contentWords, entryStateWords } from '../../../projections/raft/entry-words.ts';
+import { contentWords, entryStateWords } from '../../../projections/topics/raft/entry-words.ts';
 import {
   capital,
   clock,
@@ -14,10 +14,10 @@ import {
   nodeNames,
   shown,
 } from '../../../projections/state/format.ts';
-import { replicaStatus } from '../../../projections/raft/replica-status.ts';
-import { standingWord } from '../../../projections/raft/replica-words.ts';
-import { newestEntry } from '../../../projections/raft/entry.ts';
-import { votersFor } from '../../../projections/raft/vote.ts';
+import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { newestEntry } from '../../../projections/topics/raft/entry.ts';
+import { votersFor } from '../../../projections/topics/raft/vote.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import {
@@ -26,16 +26,16 @@ import {
   replicasOf,
   termSpans,
   type Lease,
-} from '../../../projections/cluster/questions.ts';
-import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
-import { storeStatus } from '../../../projections/cluster/store-status.ts';
+} from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
+import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { progressCells } from '../../drawing/progress-words.ts';
-import { entryLabel } from '../../../projections/picture/entry-label.ts';
+import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';
 import { isCut } from '../../state/cluster/readings.ts';
 import type { KeyThing, Selection } from '../../state/selection/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
@@ -56,8 +56,8 @@ import {
   type InspectedTable,
   type Way,
 } from './inspected.ts';
-import { culpritOf } from '../../../projections/rules/written-words.ts';
-import { ageWords } from '../../../projections/transactions/staleness.ts';
+import { culpritOf } from '../../../projections/topics/rules/written-words.ts';
+import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
 
 /** Null where the selected thing no longer exists. */
 export function inspect(

@@ -6,7 +6,7 @@ import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react'
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { clock, nameAmong, series } from '../../../projections/state/format.ts';
-import { lineKey, lineText, type Line } from '../../../projections/wording/line.ts';
+import { lineKey, lineText, type Line } from '../../../projections/topics/wording/line.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { useAllLines, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';

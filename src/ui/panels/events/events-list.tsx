@@ -4,7 +4,12 @@ import { memo, useMemo, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { lineKey, lineText, type Family, type Line } from '../../../projections/wording/line.ts';
+import {
+  lineKey,
+  lineText,
+  type Family,
+  type Line,
+} from '../../../projections/topics/wording/line.ts';
 import { leadTo } from '../../actions/lead-to.ts';
 import { WhyButton } from '../why/why-button.tsx';
 import { Button } from '../../components/button.tsx';

@@ -2,7 +2,7 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
-import type { Family } from '../../../projections/wording/line.ts';
+import type { Family } from '../../../projections/topics/wording/line.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';

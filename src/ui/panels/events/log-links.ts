@@ -2,8 +2,8 @@
 
 import { useCallback, useState } from 'react';
 import { t } from '../../../language/translate.ts';
-import { triggerOf, triggeredBy } from '../../../projections/triggers/triggers.ts';
-import { lineKey, type Line } from '../../../projections/wording/line.ts';
+import { triggerOf, triggeredBy } from '../../../projections/explanations/triggers/triggers.ts';
+import { lineKey, type Line } from '../../../projections/topics/wording/line.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
 

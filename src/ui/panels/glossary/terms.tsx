@@ -3,7 +3,7 @@
 
 import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
-import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
+import { TERMS, termsIn, termsOf } from '../../../projections/topics/wording/terms.ts';
 import { ENGLISH, languageNow } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { unbroken } from '../../drawing/words.ts';

@@ -1,7 +1,7 @@
 // The small marks before the lines of Events. Their colors mean what they mean in the picture.
 
 import { memo } from 'react';
-import type { Glyph } from '../../../projections/wording/line.ts';
+import type { Glyph } from '../../../projections/topics/wording/line.ts';
 
 const EL = 'var(--election)';
 const RE = 'var(--replication)';

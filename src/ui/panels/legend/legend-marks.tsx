@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { EntryState } from '../../../projections/raft/entry.ts';
+import type { EntryState } from '../../../projections/topics/raft/entry.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
 
 export interface Mark {

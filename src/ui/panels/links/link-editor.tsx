@@ -7,11 +7,11 @@ import { Slider } from '../../components/slider.tsx';
 import { useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { behaveAlike } from '../../../projections/network/link.ts';
+import { behaveAlike } from '../../../projections/topics/network/link.ts';
 import { newLink } from '../../../projections/state/world.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { linkKey } from '../../../projections/state/world.ts';
-import { linkWords } from '../../../projections/network/link-words.ts';
+import { linkWords } from '../../../projections/topics/network/link-words.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import {

@@ -3,12 +3,12 @@
 
 import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { linkSquares, type LinkSquare } from '../../../projections/network/link.ts';
-import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
+import { linkSquares, type LinkSquare } from '../../../projections/topics/network/link.ts';
+import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { squareName, squareWords } from '../../../projections/network/link-words.ts';
+import { squareName, squareWords } from '../../../projections/topics/network/link-words.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';

@@ -2,13 +2,13 @@
 // made from a world.
 
 import { t } from '../../../language/translate.ts';
-import { isForResolvedTs, isHeartbeat } from '../../../projections/network/message-kind.ts';
+import { isForResolvedTs, isHeartbeat } from '../../../projections/topics/network/message-kind.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
-import { rpcName } from '../../../projections/network/rpc-name.ts';
-import { lossWords } from '../../../projections/network/loss-words.ts';
+import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
+import { lossWords } from '../../../projections/topics/network/loss-words.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { messageLabel } from '../../../projections/network/message-label.ts';
+import { messageLabel } from '../../../projections/topics/network/message-label.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { fateLine } from '../../drawing/message-words.ts';
 

@@ -3,7 +3,7 @@
 
 import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isHolding } from '../../../projections/network/broken.ts';
+import { isHolding } from '../../../projections/topics/network/broken.ts';
 import type { Command } from '../../../sim/command.ts';
 import { ThingButtons } from '../action-bar/thing-buttons.tsx';
 import { messageList, type MessageRow } from './message-model.ts';

@@ -3,21 +3,24 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
-import { LONGEST_HEADLINE } from '../../../projections/narrator/news.ts';
-import { narrate } from '../../../projections/narrator/narrate.ts';
-import { alarmsOf } from '../../../projections/status/alarms.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
-import { storeStatus } from '../../../projections/cluster/store-status.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { alarmsOf } from '../../../projections/topics/status/alarms.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import {
+  regionStatus,
+  type RegionStatus,
+} from '../../../projections/topics/status/region-status.ts';
+import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { alarmWords } from '../../../projections/status/alarm-words.ts';
-import { momentOf } from '../../../projections/status/moment.ts';
-import { plainMoment } from '../../../projections/status/plain-moment.ts';
-import { runLostMajority } from '../../../storm/lost-majority.ts';
-import { runToBreach } from '../../../storm/storm-kinds.ts';
-import { Storm } from '../../../storm/storm-run.ts';
-import { runSwarmOnce } from '../../../storm/swarm-storm.ts';
-import { StatusOracle } from '../../../testing/harness/status-oracle.ts';
+import { alarmWords } from '../../../projections/topics/status/alarm-words.ts';
+import { momentOf } from '../../../projections/topics/status/moment.ts';
+import { plainMoment } from '../../../projections/topics/status/plain-moment.ts';
+import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
+import { runToBreach } from '../../../storm/profiles/kinds.ts';
+import { Storm } from '../../../storm/run/storm-run.ts';
+import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
+import { StatusOracle } from '../../../testing/harness/oracles/status-oracle.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { stateOf } from '../../screens/what-if/what-if-model.ts';
 

@@ -3,9 +3,9 @@
 import { useState, type ReactNode } from 'react';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
-import { offerOf } from '../../../projections/actions/offers.ts';
-import { pdMembers } from '../../../projections/cluster/pd-group.ts';
-import { replicasOf } from '../../../projections/cluster/questions.ts';
+import { offerOf } from '../../../projections/explanations/actions/offers.ts';
+import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { type Action, perform } from '../../actions/table/action.ts';

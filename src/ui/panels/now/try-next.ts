@@ -1,6 +1,6 @@
 // The one suggestion that fits the moment: what repairs the cluster, or ends a load.
 
-import { firstRepair } from '../../../projections/actions/repair.ts';
+import { firstRepair } from '../../../projections/explanations/actions/repair.ts';
 import type { Action } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';

@@ -7,7 +7,7 @@ import { DyingPanel, TransferPanel } from '../transfer/transfer-panel.tsx';
 import { TxnList } from '../../views/transactions/txn-list.tsx';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
-import { VIEW_PARTS } from '../../views/registry.tsx';
+import { VIEW_PARTS } from '../../views/view-components.tsx';
 import { Loading } from '../../components/loading.tsx';
 
 export interface ViewBody {

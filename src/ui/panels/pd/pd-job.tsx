@@ -1,7 +1,7 @@
 // PD's stores and moves: what PD is doing, how it sees each store, and which schedulers it runs.
 
 import { t } from '../../../language/translate.ts';
-import { asSentence } from '../../../projections/wording/line.ts';
+import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { evictionAction } from '../../actions/table/scheduler-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';

@@ -1,13 +1,13 @@
 // What the panel says of a merge.
 
 import { t } from '../../../language/translate.ts';
-import { mergesInSight } from '../../../projections/pd/merge.ts';
+import { mergesInSight } from '../../../projections/topics/pd/merge.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
   mergePhases,
   mergeSentence,
   type MergePhase,
-} from '../../../projections/pd/merge-words.ts';
+} from '../../../projections/topics/pd/merge-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { leadTo } from '../../actions/lead-to.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';

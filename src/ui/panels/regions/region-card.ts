@@ -2,13 +2,13 @@
 // is doing.
 
 import { t } from '../../../language/translate.ts';
-import { pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { endsOf } from '../../../projections/picture/rows.ts';
-import { shortfallsOf } from '../../../projections/status/availability.ts';
-import { alarmsOf } from '../../../projections/status/alarms.ts';
-import { endsWords } from '../../../projections/cluster/region.ts';
-import { votersWho, votesOf } from '../../../projections/raft/vote.ts';
-import { journalWords } from '../../../projections/journal/journal-sentences.ts';
+import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
+import { shortfallsOf } from '../../../projections/topics/status/availability.ts';
+import { alarmsOf } from '../../../projections/topics/status/alarms.ts';
+import { endsWords } from '../../../projections/topics/cluster/region.ts';
+import { votersWho, votesOf } from '../../../projections/topics/raft/vote.ts';
+import { journalWords } from '../../../projections/topics/journal/journal-sentences.ts';
 import { operatorOn } from '../../../projections/state/pd.ts';
 import {
   candidatesOf,
@@ -16,16 +16,20 @@ import {
   leadersOf,
   newestTerm,
   replicasOf,
-} from '../../../projections/cluster/questions.ts';
+} from '../../../projections/topics/cluster/questions.ts';
 import type { Campaign, Replica } from '../../../projections/state/raft.ts';
-import { mapped, reaches, type MappedRegion } from '../../../projections/cluster/region-map.ts';
-import { impairmentOf, regionStatus } from '../../../projections/status/region-status.ts';
-import { wordedAlarm, type WordedAlarm } from '../../../projections/status/alarm-words.ts';
+import {
+  mapped,
+  reaches,
+  type MappedRegion,
+} from '../../../projections/topics/cluster/region-map.ts';
+import { impairmentOf, regionStatus } from '../../../projections/topics/status/region-status.ts';
+import { wordedAlarm, type WordedAlarm } from '../../../projections/topics/status/alarm-words.ts';
 import {
   progressWords,
   reasonWords,
   rejectionWords,
-} from '../../../projections/pd/operator-words.ts';
+} from '../../../projections/topics/pd/operator-words.ts';
 import {
   capital,
   duration,
@@ -33,11 +37,11 @@ import {
   nodeNames,
   series,
 } from '../../../projections/state/format.ts';
-import { neededCount } from '../../../projections/raft/quorum-words.ts';
+import { neededCount } from '../../../projections/topics/raft/quorum-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { RegionFlow } from '../../../tikv/pd/event.ts';
-import { repairWords } from '../../../projections/status/repair-words.ts';
+import { repairWords } from '../../../projections/topics/status/repair-words.ts';
 
 /** A refusal of PD is news for so long, in virtual time. */
 const REFUSAL_SHOWN: Micros = 10_000_000;

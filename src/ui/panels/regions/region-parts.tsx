@@ -1,8 +1,8 @@
 // What the side panel says about Regions: which need attention, how a split is going, and the facts about one.
 
 import { t } from '../../../language/translate.ts';
-import type { AlarmKind } from '../../../projections/status/alarms.ts';
-import type { Glyph } from '../../../projections/wording/line.ts';
+import type { AlarmKind } from '../../../projections/topics/status/alarms.ts';
+import type { Glyph } from '../../../projections/topics/wording/line.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Icon } from '../../components/icon.tsx';
 import { showSide } from '../../state/selection/panels.ts';

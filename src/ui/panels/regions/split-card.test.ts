@@ -5,8 +5,8 @@ import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { splitCard } from './split-card.ts';
-import { keysIn } from '../../../projections/picture/replica-keys.ts';
-import { tableOf } from '../../../projections/picture/rows.ts';
+import { keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
+import { tableOf } from '../../../projections/pictures/cluster/rows.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const fixture = await splitFixture();

@@ -2,16 +2,16 @@
 // a world.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { asksForVotes, replicaStatus } from '../../../projections/raft/replica-status.ts';
+import { asksForVotes, replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import { t } from '../../../language/translate.ts';
-import { endsOf } from '../../../projections/picture/rows.ts';
+import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
-import { newestEntry } from '../../../projections/raft/entry.ts';
-import { endsWords } from '../../../projections/cluster/region.ts';
-import { heldKeys } from '../../../projections/transactions/key-home.ts';
+import { newestEntry } from '../../../projections/topics/raft/entry.ts';
+import { endsWords } from '../../../projections/topics/cluster/region.ts';
+import { heldKeys } from '../../../projections/topics/transactions/key-home.ts';
 import { KEYS_KEPT } from '../../../projections/state/mvcc.ts';
-import { isAlive, leaderOf } from '../../../projections/cluster/questions.ts';
+import { isAlive, leaderOf } from '../../../projections/topics/cluster/questions.ts';
 import type { SplitMark } from '../../../projections/state/timeline.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';

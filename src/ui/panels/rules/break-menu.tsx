@@ -3,7 +3,7 @@
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { brokenName, mutations } from '../../../projections/rules/mutation-words.ts';
+import { brokenName, mutations } from '../../../projections/topics/rules/mutation-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu } from '../../components/menu.tsx';

@@ -8,8 +8,8 @@ import {
 } from '../../../browser/page/replays.ts';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
-import { ruleGroups } from '../../../projections/rules/rule-groups.ts';
+import { brokenWords, mutations } from '../../../projections/topics/rules/mutation-words.ts';
+import { ruleGroups } from '../../../projections/topics/rules/rule-groups.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Window } from '../../components/window.tsx';

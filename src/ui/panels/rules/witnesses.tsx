@@ -3,7 +3,7 @@
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { witnessOf } from '../../../projections/rules/witness-words.ts';
+import { witnessOf } from '../../../projections/topics/rules/witness-words.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 

@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
-import { settingDescription } from '../../../projections/cluster/setting-words.ts';
+import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../components/window.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
-import { editionWords } from '../../../projections/cluster/edition-words.ts';
+import { editionWords } from '../../../projections/topics/cluster/edition-words.ts';
 import { longName, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';

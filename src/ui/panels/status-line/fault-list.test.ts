@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { mutations } from '../../../projections/rules/mutation-words.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { mutations } from '../../../projections/topics/rules/mutation-words.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { faultsToCount, type Seen } from './fault-list.ts';
 
 test('faults are counted from two on, or if the view does not show the only one', async () => {

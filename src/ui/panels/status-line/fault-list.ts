@@ -1,13 +1,13 @@
 // What is broken right now, for the count in the status line. Pure.
 
 import { t } from '../../../language/translate.ts';
-import { brokenThings, type Fault } from '../../../projections/network/broken.ts';
-import { faultWords, type FaultWords } from '../../../projections/network/fault-words.ts';
-import { brokenName } from '../../../projections/rules/mutation-words.ts';
+import { brokenThings, type Fault } from '../../../projections/topics/network/broken.ts';
+import { faultWords, type FaultWords } from '../../../projections/topics/network/fault-words.ts';
+import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { ViewName } from '../../../projections/views/names.ts';
+import type { ViewName } from '../../../projections/pictures/views/names.ts';
 
 export interface ListedFault extends FaultWords {
   readonly key: string;

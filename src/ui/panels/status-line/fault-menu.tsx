@@ -2,7 +2,7 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
-import { mendAll } from '../../../projections/network/broken.ts';
+import { mendAll } from '../../../projections/topics/network/broken.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { actionById } from '../../actions/table/table.ts';
 import { actAll } from '../../actions/tools.ts';

@@ -1,10 +1,10 @@
 // The workbench's status line: what just happened, what can be done about it, and what is broken.
 
 import { t } from '../../../language/translate.ts';
-import { operationStatus } from '../../../projections/clients/operation-status.ts';
-import { endedSentence } from '../../../projections/clients/outcome-words.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
-import { operation } from '../../../projections/cluster/questions.ts';
+import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
+import { endedSentence } from '../../../projections/topics/clients/outcome-words.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
+import { operation } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { actionById } from '../../actions/table/table.ts';
 import { useNotices, type Notice } from '../../platform/notices.ts';

@@ -3,10 +3,10 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { letterOf } from '../../../projections/bank/account-words.ts';
+import { letterOf } from '../../../projections/topics/bank/account-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { locksIn } from '../../../projections/transactions/transaction.ts';
+import { locksIn } from '../../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineWord } from './timeline-commands.tsx';
 import type { TimelineWindow } from '../../state/selection/timeline-window.ts';

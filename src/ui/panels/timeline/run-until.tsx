@@ -6,7 +6,7 @@ import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../../../lab/conditions/vocabulary.ts';
 import { t } from '../../../language/translate.ts';
 import { newWorld } from '../../../projections/state/world.ts';
-import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../../projections/topics/wording/expression-mistake-words.ts';
 import { runUntil, useRunOn } from '../../actions/run-on.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
 

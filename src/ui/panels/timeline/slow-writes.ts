@@ -2,7 +2,7 @@
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { commandMark } from '../../../projections/commands/all.ts';
+import { commandMark } from '../../../projections/topics/commands/all.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
 

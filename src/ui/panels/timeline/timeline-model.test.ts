@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { commandMark } from '../../../projections/commands/all.ts';
-import { OWN_VOICE } from '../../../projections/wording/voice.ts';
+import { commandMark } from '../../../projections/topics/commands/all.ts';
+import { OWN_VOICE } from '../../../projections/topics/wording/voice.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';

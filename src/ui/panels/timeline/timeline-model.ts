@@ -2,13 +2,13 @@
 // splits and the commands. Pure.
 
 import { t } from '../../../language/translate.ts';
-import { commandLine, commandMark } from '../../../projections/commands/all.ts';
-import { givenAlone } from '../../../projections/commands/given.ts';
-import { commandSentence } from '../../../projections/events/activity-words.ts';
+import { commandLine, commandMark } from '../../../projections/topics/commands/all.ts';
+import { givenAlone } from '../../../projections/topics/commands/given.ts';
+import { commandSentence } from '../../../projections/explanations/events/activity-words.ts';
 import { duration, nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { textOfParts, withoutStop } from '../../../projections/wording/line.ts';
-import type { Voice } from '../../../projections/wording/voice.ts';
+import { textOfParts, withoutStop } from '../../../projections/topics/wording/line.ts';
+import type { Voice } from '../../../projections/topics/wording/voice.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { bucketOf, histogram } from './histogram.ts';

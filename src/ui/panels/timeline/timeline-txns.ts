@@ -4,10 +4,10 @@
 import { t } from '../../../language/translate.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { besideBlockers, txnOf } from '../../../projections/transactions/transaction.ts';
-import { txnName } from '../../../projections/transactions/txn-words.ts';
+import { besideBlockers, txnOf } from '../../../projections/topics/transactions/transaction.ts';
+import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { txnStateWords } from '../../../projections/transactions/progress-words.ts';
+import { txnStateWords } from '../../../projections/topics/transactions/progress-words.ts';
 
 export interface TxnBar {
   readonly from: Micros;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import { newWorld } from '../../../projections/state/world.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { bucketOf } from './histogram.ts';
 import { layoutTimeline } from './timeline-layout.ts';
 import { writesModel } from './writes-model.ts';

@@ -1,9 +1,9 @@
 // The Writes row: a bar for each write, from sent to done. Under load, quick writes become a histogram. Pure.
 
 import { t } from '../../../language/translate.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import { SLOW_FROM, slowWrites, writeInQuestion } from './slow-writes.ts';
-import { operation } from '../../../projections/cluster/questions.ts';
+import { operation } from '../../../projections/topics/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';

@@ -1,9 +1,9 @@
 // The places at which a client can die in a transfer: where each stands among the steps, and what becomes of the money.
 
 import { t } from '../../../language/translate.ts';
-import type { TransferStep } from '../../../projections/bank/transfer.ts';
+import type { TransferStep } from '../../../projections/topics/bank/transfer.ts';
 import { shown } from '../../../projections/state/format.ts';
-import type { StepOf } from '../../../projections/bank/transfer-words.ts';
+import type { StepOf } from '../../../projections/topics/bank/transfer-words.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 
 type Steps = readonly Pick<TransferStep, 'kind'>[];

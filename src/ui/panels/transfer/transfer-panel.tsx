@@ -4,12 +4,20 @@
 import { Fragment, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
-import { moveOf, onlyReads, transferSteps } from '../../../projections/bank/transfer.ts';
-import { letterOf, movesMoney, transferInFocus } from '../../../projections/bank/account-words.ts';
-import { keysWord } from '../../../projections/transactions/txn-words.ts';
-import { stepUnder, stepWords, transferWords } from '../../../projections/bank/transfer-words.ts';
+import { bankOf } from '../../../projections/topics/bank/bank.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
+import { moveOf, onlyReads, transferSteps } from '../../../projections/topics/bank/transfer.ts';
+import {
+  letterOf,
+  movesMoney,
+  transferInFocus,
+} from '../../../projections/topics/bank/account-words.ts';
+import { keysWord } from '../../../projections/topics/transactions/txn-words.ts';
+import {
+  stepUnder,
+  stepWords,
+  transferWords,
+} from '../../../projections/topics/bank/transfer-words.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -24,7 +32,7 @@ import { AT_START, PLACES } from './dying.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { accountsFor, killAt } from './kill-at.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
-import { meetingWords } from '../../../projections/bank/meeting-words.ts';
+import { meetingWords } from '../../../projections/topics/bank/meeting-words.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { usePinned } from '../../state/view/pins.ts';
 

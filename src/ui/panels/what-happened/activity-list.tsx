@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
-import { activityLines } from '../../../projections/events/activity-words.ts';
+import { activityLines } from '../../../projections/explanations/events/activity-words.ts';
 import { unbroken } from '../../drawing/words.ts';
 import { useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
 import { leadTo } from '../../actions/lead-to.ts';

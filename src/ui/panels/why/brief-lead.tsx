@@ -3,10 +3,10 @@
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
-import type { Trace } from '../../../projections/trace/trace.ts';
-import { reasonSentence, type Brief } from '../../../projections/why/brief.ts';
-import { bystanderWords } from '../../../projections/why/traced.ts';
-import type { VoiceAt } from '../../../projections/wording/voice.ts';
+import type { Trace } from '../../../projections/topics/trace/trace.ts';
+import { reasonSentence, type Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import { bystanderWords } from '../../../projections/explanations/why/traced.ts';
+import type { VoiceAt } from '../../../projections/topics/wording/voice.ts';
 import { TraceBar } from '../../drawing/waterfall.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';

@@ -1,8 +1,8 @@
 // The button that opens the trace of an operation or a transaction.
 
 import { t } from '../../../language/translate.ts';
-import type { TraceSubject } from '../../../projections/why/traced.ts';
-import { txnLabel } from '../../../projections/transactions/txn-words.ts';
+import type { TraceSubject } from '../../../projections/explanations/why/traced.ts';
+import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import { openTrace } from '../../actions/open-trace.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { TraceSpan } from '../../../projections/trace/trace.ts';
+import type { TraceSpan } from '../../../projections/topics/trace/trace.ts';
 import { closeTrace, showWithTrace } from '../../actions/open-trace.ts';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';

@@ -3,11 +3,11 @@
 import type { CSSProperties } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { stepInVoice } from '../../../projections/why/deed-words.ts';
-import { reasonSentence } from '../../../projections/why/brief.ts';
-import type { Step } from '../../../projections/why/chain.ts';
-import type { WhyAnswer } from '../../../projections/why/why.ts';
-import { reasonedRule } from '../../../projections/rules/rule-words.ts';
+import { stepInVoice } from '../../../projections/explanations/why/answer/deed-words.ts';
+import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
+import type { Step } from '../../../projections/explanations/why/answer/chain.ts';
+import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
+import { reasonedRule } from '../../../projections/topics/rules/rule-words.ts';
 import { useLive, useLooking } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';

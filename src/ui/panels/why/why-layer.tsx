@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import { operation } from '../../../projections/cluster/questions.ts';
+import { operation } from '../../../projections/topics/cluster/questions.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { openWhy } from '../../actions/open-why.ts';
 import { routeNow } from '../../navigation/navigate.ts';

@@ -3,9 +3,12 @@
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import type { Brief } from '../../../projections/why/brief.ts';
-import { replayWords, stepInVoice } from '../../../projections/why/deed-words.ts';
-import { actorName } from '../../../projections/wording/voice.ts';
+import type { Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import {
+  replayWords,
+  stepInVoice,
+} from '../../../projections/explanations/why/answer/deed-words.ts';
+import { actorName } from '../../../projections/topics/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep } from '../../actions/open-why.ts';
 import { WhyDetails } from './why-answer.tsx';

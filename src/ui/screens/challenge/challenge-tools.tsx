@@ -3,8 +3,8 @@
 import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { recentWrites } from '../../../projections/raft/writes.ts';
-import { brokenWords } from '../../../projections/rules/broken-words.ts';
+import { recentWrites } from '../../../projections/topics/raft/writes.ts';
+import { brokenWords } from '../../../projections/topics/rules/broken-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';

@@ -2,7 +2,7 @@
 // Untranslated file: These are console lines.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';

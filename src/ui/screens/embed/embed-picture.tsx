@@ -3,7 +3,7 @@
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { isFigure, replacesCluster } from '../../../projections/views/names.ts';
+import { isFigure, replacesCluster } from '../../../projections/pictures/views/names.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { isQuestionShown } from '../../actions/lesson/sayings.ts';
@@ -20,7 +20,7 @@ import { Totals } from '../../views/cluster/totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
-import { View } from '../../views/registry.tsx';
+import { View } from '../../views/view-components.tsx';
 import { isFree, killOrRestart } from './embed-store.ts';
 import { useFittingScale } from './use-fitting-scale.ts';
 

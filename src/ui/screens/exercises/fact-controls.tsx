@@ -4,7 +4,7 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
 import type { Exercise, Fact } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
-import type { ReplicaStatus } from '../../../projections/raft/replica-status.ts';
+import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { Tag } from './rule-parts.tsx';
 

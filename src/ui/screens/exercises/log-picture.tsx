@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
-import { termHue } from '../../../projections/figures/logs/logs-labels.ts';
+import { termHue } from '../../../projections/pictures/figures/logs/logs-labels.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
 import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';

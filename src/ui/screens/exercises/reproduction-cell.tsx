@@ -4,7 +4,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import type { Cell, Row } from '../../../exercises/reproduction-rows.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { LogCell } from '../../drawing/log-strip.tsx';
-import type { ReplicaStatus } from '../../../projections/raft/replica-status.ts';
+import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 
 export const lookOf = ({ state }: Row): ReplicaStatus =>
   state === null || state === 'frozen' ? 'follower' : state;

@@ -6,7 +6,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
-import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
+import { mistakeWords } from '../../../projections/topics/wording/expression-mistake-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { t } from '../../../language/translate.ts';

@@ -5,7 +5,7 @@ import type { Plotted } from '../../../experiments/chart/plotted.ts';
 import type { Run } from '../../../experiments/experiment.ts';
 import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
-import { asSentence } from '../../../projections/wording/line.ts';
+import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { watchRun } from '../../actions/lesson/watch-run.ts';

@@ -1,7 +1,7 @@
 // The first screen's column: the narrator's sentence, and the one button that is worth pressing now.
 
 import { useEffect, type ReactNode } from 'react';
-import { killLeaderWords } from '../../../projections/actions/first-step.ts';
+import { killLeaderWords } from '../../../projections/explanations/actions/first-step.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { soonModule } from '../../components/soon.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';

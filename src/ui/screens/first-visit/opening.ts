@@ -1,10 +1,10 @@
 // What the first screen shows until the narrator and the tour have arrived: the opening sentence and the first kill.
 
-import { isAlive, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import { sameDataHeadline } from '../../../projections/narrator/same-data.ts';
+import { isAlive, leaderOf, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import { sameDataHeadline } from '../../../projections/explanations/narrator/same-data.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { troubleSentence } from '../../../projections/status/outage-words.ts';
+import { troubleSentence } from '../../../projections/topics/status/outage-words.ts';
 import type { Command } from '../../../sim/command.ts';
 
 export interface Opening {

@@ -2,9 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { ACTS, tourOf, type TourAct, type TourStep } from '../../../projections/actions/tour.ts';
-import type { BrokenInvariant } from '../../../projections/events/activity-words.ts';
-import { narrate } from '../../../projections/narrator/narrate.ts';
+import {
+  ACTS,
+  tourOf,
+  type TourAct,
+  type TourStep,
+} from '../../../projections/explanations/actions/tour.ts';
+import type { BrokenInvariant } from '../../../projections/explanations/events/activity-words.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';

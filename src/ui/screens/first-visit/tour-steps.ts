@@ -2,7 +2,7 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
-import { tourOf, type TourStep } from '../../../projections/actions/tour.ts';
+import { tourOf, type TourStep } from '../../../projections/explanations/actions/tour.ts';
 import { startOver } from '../../actions/cluster-files.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { act, runLine } from '../../actions/tools.ts';

@@ -14,11 +14,11 @@ import { isOwn } from '../../state/library/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
-import { named } from '../../../projections/views/names.ts';
+import { named } from '../../../projections/pictures/views/names.ts';
 import { Loading } from '../../components/loading.tsx';
 import type { TextProps } from '../../drawing/view-props.ts';
 import { ClusterText } from '../../views/cluster/cluster-text.tsx';
-import { VIEW_PARTS } from '../../views/registry.tsx';
+import { VIEW_PARTS } from '../../views/view-components.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
 
 export function Handouts() {

@@ -2,10 +2,10 @@
 // leads to its moment.
 
 import { t } from '../../../language/translate.ts';
-import { standingOf } from '../../../projections/raft/replica-status.ts';
-import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { standingOf } from '../../../projections/topics/raft/replica-status.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
 import { longName } from '../../../projections/state/format.ts';
-import { TERMS } from '../../../projections/wording/terms.ts';
+import { TERMS } from '../../../projections/topics/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { ThingButtons } from '../../panels/action-bar/thing-buttons.tsx';

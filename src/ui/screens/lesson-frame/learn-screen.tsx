@@ -2,8 +2,8 @@
 // click away.
 
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions, storesOf } from '../../../projections/cluster/questions.ts';
-import type { Cast } from '../../../projections/picture/overview.ts';
+import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
@@ -20,7 +20,7 @@ import {
   useInScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { named, isTall } from '../../../projections/views/names.ts';
+import { named, isTall } from '../../../projections/pictures/views/names.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';

@@ -8,7 +8,7 @@ import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
-import { isTall } from '../../../projections/views/names.ts';
+import { isTall } from '../../../projections/pictures/views/names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';

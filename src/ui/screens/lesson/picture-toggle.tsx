@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { replacesCluster } from '../../../projections/views/names.ts';
+import { replacesCluster } from '../../../projections/pictures/views/names.ts';
 import { figureStepFor, pictureOf } from '../../../scenes/scene-picture.ts';
 import { Button } from '../../components/button.tsx';
 import { setScene, stepShown, useScene } from '../../state/lesson/scene-store.ts';

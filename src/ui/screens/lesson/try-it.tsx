@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
-import { isFigure, named } from '../../../projections/views/names.ts';
+import { isFigure, named } from '../../../projections/pictures/views/names.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { useSceneText } from '../../state/lesson/use-scene-text.ts';
 import { pictureShown, tryShown, useScene } from '../../state/lesson/scene-store.ts';

@@ -3,7 +3,12 @@
 
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import { familyOf, isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
+import {
+  familyOf,
+  isFigure,
+  named,
+  replacesCluster,
+} from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
@@ -34,7 +39,7 @@ import { listenInTalk } from './talk-keys.ts';
 import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
-import { View } from '../../views/registry.tsx';
+import { View } from '../../views/view-components.tsx';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;

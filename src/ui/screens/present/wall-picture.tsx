@@ -2,10 +2,10 @@
 
 import { useMemo, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { clientCard } from '../../../projections/picture/client-card.ts';
-import { overviewOf } from '../../../projections/picture/overview.ts';
-import { overviewOn, type Topic } from '../../../projections/picture/topics/topic.ts';
-import { plainMoment } from '../../../projections/status/plain-moment.ts';
+import { clientCard } from '../../../projections/pictures/cluster/client-card.ts';
+import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
+import { overviewOn, type Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { plainMoment } from '../../../projections/topics/status/plain-moment.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
 import { type Size } from '../../components/use-size.ts';

@@ -1,8 +1,8 @@
 // Where the picture of the cluster is on the wall, and how much it is enlarged. All sizes are in the wall's units.
 
-import { favoringLeaders } from '../../../projections/picture/emphasis.ts';
-import type { Overview } from '../../../projections/picture/overview.ts';
-import { rowAt } from '../../../projections/picture/rows.ts';
+import { favoringLeaders } from '../../../projections/pictures/cluster/emphasis.ts';
+import type { Overview } from '../../../projections/pictures/cluster/overview.ts';
+import { rowAt } from '../../../projections/pictures/cluster/rows.ts';
 import { SMALLEST_TYPE, unitOf } from '../../actions/lesson/present-layout.ts';
 import type { Size } from '../../components/use-size.ts';
 import type { Box } from '../../drawing/geometry.ts';

@@ -1,10 +1,10 @@
 // The recovery screen's lanes, and what is true once the recovery has finished.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import { QUIET_PD } from '../../../storm/quiet-pd.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { holdupWords, recoveryModel } from './recovery-model.ts';
 
 test('the lanes fit a short loss, and the finished recovery has a leader and the blame', async () => {

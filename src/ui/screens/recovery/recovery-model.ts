@@ -1,21 +1,21 @@
 // What the recovery screen shows: each Region's cost, and how its survivor fell behind.
 
 import { t } from '../../../language/translate.ts';
-import { endsOf } from '../../../projections/picture/rows.ts';
+import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import {
   forecastRecovery,
   transactionsHarmedIn,
   type LostWrite,
   type RecoveryForecast,
   type RegionForecast,
-} from '../../../projections/recovery/recovery-forecast.ts';
-import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
-import { pdLeader, pdMembers } from '../../../projections/cluster/pd-group.ts';
-import { reaches } from '../../../projections/cluster/region-map.ts';
+} from '../../../projections/topics/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../../../projections/topics/recovery/recovery-transactions.ts';
+import { pdLeader, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { reaches } from '../../../projections/topics/cluster/region-map.ts';
 import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
-import { writeWords } from '../../../projections/recovery/recovery-words.ts';
+import { transactionNames } from '../../../projections/topics/recovery/recovery-txn-words.ts';
+import { writeWords } from '../../../projections/topics/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import {
   storeNode,

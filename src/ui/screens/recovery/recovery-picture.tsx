@@ -2,15 +2,15 @@
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Card } from '../../../projections/picture/cards.ts';
+import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import {
   isCertain,
   lostWritesOf,
   type LostWrite,
-} from '../../../projections/recovery/recovery-forecast.ts';
+} from '../../../projections/topics/recovery/recovery-forecast.ts';
 import { capital, clock, counted, nodeName, series } from '../../../projections/state/format.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
-import { writeWords } from '../../../projections/recovery/recovery-words.ts';
+import { writeWords } from '../../../projections/topics/recovery/recovery-words.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionsOverlap } from '../../../tikv/raftstore/region.ts';

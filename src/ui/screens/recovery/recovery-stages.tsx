@@ -8,7 +8,7 @@ import {
   forgottenWords,
   planSentences,
   stageWords,
-} from '../../../projections/recovery/recovery-words.ts';
+} from '../../../projections/topics/recovery/recovery-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';

@@ -8,20 +8,23 @@ import {
   isCertain,
   lostWritesOf,
   type LostWrite,
-} from '../../../projections/recovery/recovery-forecast.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import { journalWords } from '../../../projections/journal/journal-sentences.ts';
+} from '../../../projections/topics/recovery/recovery-forecast.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { journalWords } from '../../../projections/topics/journal/journal-sentences.ts';
 import { capital, counted, listed, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { harmWords, transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
+import {
+  harmWords,
+  transactionNames,
+} from '../../../projections/topics/recovery/recovery-txn-words.ts';
 import {
   forecastHeadline,
   mayLoseMore,
   riskSentences,
   stageWords,
   writeWords,
-} from '../../../projections/recovery/recovery-words.ts';
+} from '../../../projections/topics/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';

@@ -13,7 +13,7 @@ import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { Button } from '../../components/button.tsx';
-import { givesAway } from '../../../projections/wording/voice.ts';
+import { givesAway } from '../../../projections/topics/wording/voice.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { nudged } from './choose-change.ts';

@@ -1,11 +1,11 @@
 // What the tags of What if say about the other history.
 
 import { expect, test } from 'vitest';
-import { openRowsOf } from '../../../projections/picture/cards.ts';
-import { tableOf } from '../../../projections/picture/rows.ts';
+import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';
+import { tableOf } from '../../../projections/pictures/cluster/rows.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { QUIET_PD } from '../../../storm/quiet-pd.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { contrastOf, differencesOf } from './differences.ts';
 
 async function after(lines: string): Promise<World> {

@@ -3,15 +3,19 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { keyPairs } from '../../../lab/what-if/data.ts';
 import { t } from '../../../language/translate.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
-import { hasManyRegions, isAlive, leaderOf } from '../../../projections/cluster/questions.ts';
-import type { Card } from '../../../projections/picture/cards.ts';
-import { brief } from '../../../projections/picture/entry-label.ts';
-import type { HeldKey, ListedKey } from '../../../projections/picture/parts.ts';
-import { heldKey } from '../../../projections/picture/replica-keys.ts';
-import { replicasOn, rowAt, tableOf } from '../../../projections/picture/rows.ts';
-import { roleOf } from '../../../projections/raft/replica-status.ts';
-import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
+import {
+  hasManyRegions,
+  isAlive,
+  leaderOf,
+} from '../../../projections/topics/cluster/questions.ts';
+import type { Card } from '../../../projections/pictures/cluster/cards.ts';
+import { brief } from '../../../projections/pictures/cluster/entry-label.ts';
+import type { HeldKey, ListedKey } from '../../../projections/pictures/cluster/parts.ts';
+import { heldKey } from '../../../projections/pictures/cluster/replica-keys.ts';
+import { replicasOn, rowAt, tableOf } from '../../../projections/pictures/cluster/rows.ts';
+import { roleOf } from '../../../projections/topics/raft/replica-status.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
 import { series } from '../../../projections/state/format.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';

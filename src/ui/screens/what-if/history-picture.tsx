@@ -3,8 +3,8 @@
 import { useMemo, type ReactNode } from 'react';
 import { isPartial } from '../../../lab/what-if/data.ts';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
-import type { Card } from '../../../projections/picture/cards.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import { capital } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';

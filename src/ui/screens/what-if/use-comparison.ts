@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
-import type { Voice } from '../../../projections/wording/voice.ts';
+import type { Voice } from '../../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../../sim/recording.ts';
 
 export interface Comparing {

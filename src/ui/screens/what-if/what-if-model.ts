@@ -10,13 +10,16 @@ import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { t } from '../../../language/translate.ts';
-import { versionsNow } from '../../../projections/transactions/key-home.ts';
-import { hasManyRegions, leaderOf } from '../../../projections/cluster/questions.ts';
-import type { Cast } from '../../../projections/picture/overview.ts';
-import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { hasManyRegions, leaderOf } from '../../../projections/topics/cluster/questions.ts';
+import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import {
+  regionStatus,
+  type RegionStatus,
+} from '../../../projections/topics/status/region-status.ts';
 import { duration, listed, nodeName, seconds, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { regionShown } from '../../state/cluster/readings.ts';

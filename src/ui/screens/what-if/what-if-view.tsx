@@ -7,7 +7,7 @@ import { actionsIn, changeProblem, forkOf } from '../../../lab/what-if/change.ts
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
-import { commitMoment } from '../../../projections/transactions/commit-step-words.ts';
+import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';

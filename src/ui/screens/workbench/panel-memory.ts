@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';
-import { tabOf } from '../../../projections/views/names.ts';
+import { tabOf } from '../../../projections/pictures/views/names.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
 import { recall, remember } from '../../platform/memory.ts';

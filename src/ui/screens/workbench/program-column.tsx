@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
-import type { CallLog } from '../../../projections/programs/program-calls.ts';
-import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
+import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
+import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
 import { Button } from '../../components/button.tsx';
 import { copy } from '../../platform/copy.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { recorded } from '../../../testing/harness/lab-of.ts';
+import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
 import { loadSoonParts } from '../../components/soon.ts';
 import { EventLines } from './event-lines.ts';
 

@@ -1,16 +1,16 @@
 // A source's event list. The first screen does not wait for its sentences, so the records that come before them are kept and
 // listed afterward.
 
-import type { EventList } from '../../../projections/events/event-list.ts';
+import type { EventList } from '../../../projections/explanations/events/event-list.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Line } from '../../../projections/wording/line.ts';
+import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { soonModule } from '../../components/soon.ts';
 import { isEmbedScreen } from '../../navigation/opening-query.ts';
 
-const listing = soonModule(() => import('../../../projections/events/event-list.ts'));
+const listing = soonModule(() => import('../../../projections/explanations/events/event-list.ts'));
 
 const NO_LINES: readonly Line[] = [];
 

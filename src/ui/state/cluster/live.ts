@@ -14,7 +14,7 @@ import {
 import { equalPlain } from '../../../base/plain.ts';
 import { must } from '../../../base/assert.ts';
 import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
-import type { Line } from '../../../projections/wording/line.ts';
+import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { onFrame, stir, type FrameListener } from './frame-loop.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
-import { listRecord, newEventList } from '../../../projections/events/event-list.ts';
+import { listRecord, newEventList } from '../../../projections/explanations/events/event-list.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';

@@ -4,7 +4,7 @@
 import { countWhile } from '../../../base/sorted.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { Past, recordsUntil } from '../../../projections/fold/past.ts';
-import type { Line } from '../../../projections/wording/line.ts';
+import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 

@@ -2,7 +2,7 @@
 
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { isRoutine } from '../../../projections/picture/message-look.ts';
+import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from './world-source.ts';
 

@@ -1,7 +1,7 @@
-// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/cluster/questions.ts.
+// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/topics/cluster/questions.ts.
 
 import type { NodeState } from '../../../projections/state/cluster.ts';
-import { leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import { leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../../tikv/ids.ts';

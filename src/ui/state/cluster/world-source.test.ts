@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
-import { recorded } from '../../../testing/harness/lab-of.ts';
+import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { loadSoonParts } from '../../components/soon.ts';
 import { WorldSource } from './world-source.ts';

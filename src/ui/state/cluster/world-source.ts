@@ -5,17 +5,17 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { languageNow, type Language } from '../../../language/translate.ts';
-import type { EventIndex } from '../../../projections/triggers/triggers.ts';
+import type { EventIndex } from '../../../projections/explanations/triggers/triggers.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
-import type { Line } from '../../../projections/wording/line.ts';
+import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { resetVersions } from '../selection/versions-store.ts';
 import { EventLines } from './event-lines.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
-import { RecordNumbers } from '../../../projections/triggers/record-numbers.ts';
+import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 
 type Subscribe = (listener: () => void) => () => void;
 

@@ -1,8 +1,8 @@
 // The lines of the event list, in the voice of the scene that is playing.
 
 import { useMemo } from 'react';
-import { lineInVoice } from '../../../projections/events/all.ts';
-import type { Line } from '../../../projections/wording/line.ts';
+import { lineInVoice } from '../../../projections/explanations/events/all.ts';
+import type { Line } from '../../../projections/topics/wording/line.ts';
 import { useScene } from './scene-store.ts';
 import { voiceAt, type Told } from './scene-voice.ts';
 

@@ -3,13 +3,13 @@
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
-import type { Actor } from '../../../projections/wording/voice.ts';
+import type { Actor } from '../../../projections/topics/wording/voice.ts';
 import type { Scene, Step, Try } from '../../../scenes/scene-format.ts';
 import { clusterFor, figureStepFor, pictureOf } from '../../../scenes/scene-picture.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import type { Move, Tried } from '../../../scenes/scene-try.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { Picture } from '../../../projections/views/names.ts';
+import type { Picture } from '../../../projections/pictures/views/names.ts';
 import type { Selection } from '../selection/viewer-store.ts';
 import type { Live } from '../cluster/live.ts';
 

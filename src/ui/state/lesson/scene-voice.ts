@@ -1,6 +1,6 @@
 // Decides in whose voice the page tells a command. In a lesson, the script gave most of them.
 
-import type { Actor, Voice } from '../../../projections/wording/voice.ts';
+import type { Actor, Voice } from '../../../projections/topics/wording/voice.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isCaseOpen, type SceneState } from './scene-store.ts';
 

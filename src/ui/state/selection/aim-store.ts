@@ -1,7 +1,7 @@
 // What an action is about to be used on, so that the picture can show its cost first.
 
 import { create } from 'zustand';
-import type { Cost } from '../../../projections/status/cost-words.ts';
+import type { Cost } from '../../../projections/topics/status/cost-words.ts';
 import type { KeyThing, Target, Tool } from './viewer-store.ts';
 
 /** Every action of the table has this shape. */

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { Comparison } from '../../../lab/compare/compare.ts';
-import type { ViewName } from '../../../projections/views/names.ts';
+import type { ViewName } from '../../../projections/pictures/views/names.ts';
 import { setViewer, useViewer } from './viewer-store.ts';
 import { closeSheet } from './panels.ts';
 

@@ -1,7 +1,7 @@
 // What a sentence and its picture share: the thing that is being pointed at, and the hue that each mark has.
 
 import { create } from 'zustand';
-import type { Hue } from '../../../projections/figures/kit/figure.ts';
+import type { Hue } from '../../../projections/pictures/figures/kit/figure.ts';
 
 interface Marks {
   /** The highlight under the pointer, such as `entry:7`. */

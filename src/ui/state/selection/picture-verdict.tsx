@@ -2,7 +2,7 @@
 
 import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';
-import type { Verdict } from '../../../projections/figures/kit/figure.ts';
+import type { Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { unbroken } from '../../drawing/words.ts';
 

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
-import { named, type DemoView, type ViewName } from '../../../projections/views/names.ts';
+import { named, type DemoView, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { readText, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';

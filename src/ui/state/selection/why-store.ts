@@ -1,7 +1,7 @@
 // The question that Why has open, with its answer.
 
 import { create } from 'zustand';
-import type { WhyAnswer } from '../../../projections/why/why.ts';
+import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { Selection } from './viewer-store.ts';
 
 export interface OpenWhy {

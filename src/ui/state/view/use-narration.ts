@@ -1,8 +1,8 @@
 // What Now says at the moment on the screen, in the voice of the scene that is playing. A view that has a
 // headline of its own goes before the news of the cluster.
 
-import { invitation } from '../../../projections/narrator/accounts.ts';
-import { narrate, type Narration } from '../../../projections/narrator/narrate.ts';
+import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
+import { narrate, type Narration } from '../../../projections/explanations/narrator/narrate.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { voiceAt } from '../lesson/scene-voice.ts';

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import {
@@ -13,7 +13,7 @@ import {
   rowOf,
   type Picture,
   type ViewName,
-} from '../../../projections/views/names.ts';
+} from '../../../projections/pictures/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { pictureShown, useScene } from '../lesson/scene-store.ts';
 import { type Live, usePacedModel, useShown, useStageModel } from '../cluster/live.ts';

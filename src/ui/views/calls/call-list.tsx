@@ -3,10 +3,13 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode, UIEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasRetries, type CallItem } from '../../../projections/programs/call.ts';
-import type { CallLog } from '../../../projections/programs/program-calls.ts';
+import { hasRetries, type CallItem } from '../../../projections/topics/programs/call.ts';
+import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { duration } from '../../../projections/state/format.ts';
-import { callsMatching, type CallFilter } from '../../../projections/programs/program-words.ts';
+import {
+  callsMatching,
+  type CallFilter,
+} from '../../../projections/topics/programs/program-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Waterfall } from '../../drawing/waterfall.tsx';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';

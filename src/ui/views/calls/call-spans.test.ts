@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CallLog } from '../../../projections/programs/program-calls.ts';
-import { OutsideProgram } from '../../../testing/harness/outside-program.ts';
+import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
+import { OutsideProgram } from '../../../testing/harness/drivers/outside-program.ts';
 import { spanOf } from './call-spans.ts';
 
 test('a call opens to its requests, and a request to Raft and the disks while its records are kept', async () => {

@@ -1,7 +1,7 @@
 // A program's calls and requests as spans, and the stretch of time that their bars share.
 
 import { perLanguage, t } from '../../../language/translate.ts';
-import { atNow, recordsOf } from '../../../projections/journal/search.ts';
+import { atNow, recordsOf } from '../../../projections/topics/journal/search.ts';
 import {
   fateOfCall,
   tookOf,
@@ -9,21 +9,21 @@ import {
   type CallItem,
   type CallNote,
   type CallRequest,
-} from '../../../projections/programs/call.ts';
+} from '../../../projections/topics/programs/call.ts';
 import {
   callAnswer,
   callSubject,
   noteWords,
   requestAnswer,
   requestSubject,
-} from '../../../projections/programs/program-words.ts';
-import { requestKind, requestSteps } from '../../../projections/programs/request-steps.ts';
-import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
-import { fateOf, type Fate } from '../../../projections/programs/wire.ts';
+} from '../../../projections/topics/programs/program-words.ts';
+import { requestKind, requestSteps } from '../../../projections/topics/programs/request-steps.ts';
+import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
+import { fateOf, type Fate } from '../../../projections/topics/programs/wire.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { TraceSpan } from '../../../projections/trace/trace.ts';
+import type { TraceSpan } from '../../../projections/topics/trace/trace.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Domain, DrawnSpan } from '../../drawing/waterfall.tsx';

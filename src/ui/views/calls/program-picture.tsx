@@ -3,18 +3,22 @@
 import type { ReactNode } from 'react';
 import { clippedToLetters } from '../../../language/text-width.ts';
 import { t, paragraph } from '../../../language/translate.ts';
-import { hasManyRegions, leaderOf, termSpans } from '../../../projections/cluster/questions.ts';
-import { programWork } from '../../../projections/picture/client-card.ts';
-import type { ClientCard, Tone } from '../../../projections/picture/parts.ts';
-import { storeRemark } from '../../../projections/picture/remarks.ts';
-import { stepOf } from '../../../projections/picture/txn-work.ts';
-import { requestKind } from '../../../projections/programs/request-steps.ts';
-import { answerWords, subjectOf } from '../../../projections/programs/wire-words.ts';
-import { fateOf, regionAsked } from '../../../projections/programs/wire.ts';
+import {
+  hasManyRegions,
+  leaderOf,
+  termSpans,
+} from '../../../projections/topics/cluster/questions.ts';
+import { programWork } from '../../../projections/pictures/cluster/client-card.ts';
+import type { ClientCard, Tone } from '../../../projections/pictures/cluster/parts.ts';
+import { storeRemark } from '../../../projections/pictures/cluster/remarks.ts';
+import { stepOf } from '../../../projections/pictures/cluster/txn-work.ts';
+import { requestKind } from '../../../projections/topics/programs/request-steps.ts';
+import { answerWords, subjectOf } from '../../../projections/topics/programs/wire-words.ts';
+import { fateOf, regionAsked } from '../../../projections/topics/programs/wire.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { SpanKind } from '../../../projections/trace/trace.ts';
+import type { SpanKind } from '../../../projections/topics/trace/trace.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useIsPast, useSessionState, usePacedModel } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CallLog } from '../../../projections/programs/program-calls.ts';
-import { OutsideProgram } from '../../../testing/harness/outside-program.ts';
+import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
+import { OutsideProgram } from '../../../testing/harness/drivers/outside-program.ts';
 import { staticSession } from '../../app/static-page.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
 import { chooseCall, notableCall } from './program-store.ts';

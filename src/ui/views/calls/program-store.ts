@@ -7,8 +7,8 @@ import {
   tookOf,
   type Call,
   type CallRequest,
-} from '../../../projections/programs/call.ts';
-import { CallLog } from '../../../projections/programs/program-calls.ts';
+} from '../../../projections/topics/programs/call.ts';
+import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';

@@ -1,10 +1,10 @@
 // What Now says beside a program's calls: how to connect, or what one call did.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Call } from '../../../projections/programs/call.ts';
-import { explainCall } from '../../../projections/programs/call-explanation.ts';
-import type { CallLog } from '../../../projections/programs/program-calls.ts';
-import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
+import type { Call } from '../../../projections/topics/programs/call.ts';
+import { explainCall } from '../../../projections/topics/programs/call-explanation.ts';
+import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
+import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { isBusyAt, notableCall, type Chosen } from './program-store.ts';
 

@@ -7,7 +7,7 @@ import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { shown, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { isBare, newestValue } from '../../../projections/state/mvcc.ts';
-import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';

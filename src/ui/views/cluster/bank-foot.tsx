@@ -3,11 +3,11 @@
 import { useEffect, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { transferInFocus } from '../../../projections/bank/account-words.ts';
-import { narrateKeys } from '../../../projections/narrator/accounts.ts';
-import { meetingWords } from '../../../projections/bank/meeting-words.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { totalsOf } from '../../../projections/bank/totals.ts';
+import { transferInFocus } from '../../../projections/topics/bank/account-words.ts';
+import { narrateKeys } from '../../../projections/explanations/narrator/accounts.ts';
+import { meetingWords } from '../../../projections/topics/bank/meeting-words.ts';
+import { bankOf } from '../../../projections/topics/bank/bank.ts';
+import { totalsOf } from '../../../projections/topics/bank/totals.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { nextBankStep } from '../../actions/next-bank-step.ts';
@@ -18,7 +18,7 @@ import { type Live, useLive, useSessionState, useStageModel } from '../../state/
 import { useInScene, useIsAhead } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 import { Totals, useIsSecret } from './totals.tsx';
-import { openOperations } from '../../../projections/cluster/questions.ts';
+import { openOperations } from '../../../projections/topics/cluster/questions.ts';
 
 interface Props {
   readonly keys: readonly Bytes[];

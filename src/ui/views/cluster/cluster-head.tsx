@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { clusterSentence } from '../../../projections/status/alarm-words.ts';
-import { alarmsOf } from '../../../projections/status/alarms.ts';
+import { clusterSentence } from '../../../projections/topics/status/alarm-words.ts';
+import { alarmsOf } from '../../../projections/topics/status/alarms.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { unfocusAction } from '../../actions/table/picture-actions.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';

@@ -2,11 +2,11 @@
 
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { openRowsOf } from '../../../projections/picture/cards.ts';
-import { favoringLeaders, withEmphasis } from '../../../projections/picture/emphasis.ts';
-import { rowAt } from '../../../projections/picture/rows.ts';
-import { storesOverview } from '../../../projections/picture/stores-overview.ts';
-import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
+import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';
+import { favoringLeaders, withEmphasis } from '../../../projections/pictures/cluster/emphasis.ts';
+import { rowAt } from '../../../projections/pictures/cluster/rows.ts';
+import { storesOverview } from '../../../projections/pictures/cluster/stores-overview.ts';
+import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';

@@ -3,22 +3,26 @@
 import type { ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
-import { openRowsOf, type Card, type OpenRow } from '../../../projections/picture/cards.ts';
-import { overviewOf, type Overview } from '../../../projections/picture/overview.ts';
-import { rowNames } from '../../../projections/picture/rows.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import {
+  openRowsOf,
+  type Card,
+  type OpenRow,
+} from '../../../projections/pictures/cluster/cards.ts';
+import { overviewOf, type Overview } from '../../../projections/pictures/cluster/overview.ts';
+import { rowNames } from '../../../projections/pictures/cluster/rows.ts';
 import {
   actorLines,
   linkLines,
   logLines,
   timerLine,
-} from '../../../projections/picture/picture-text.ts';
-import { tileLine } from '../../../projections/picture/tile-words.ts';
-import { topicOf } from '../../../projections/picture/topics/all.ts';
-import { overviewOn, rowsOn } from '../../../projections/picture/topics/topic.ts';
+} from '../../../projections/pictures/cluster/picture-text.ts';
+import { tileLine } from '../../../projections/pictures/cluster/tile-words.ts';
+import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { named } from '../../../projections/views/names.ts';
+import { named } from '../../../projections/pictures/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 

@@ -1,10 +1,10 @@
 // What it would cost to take each store away, while a tool or an action is about to.
 
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions, storesOf } from '../../../projections/cluster/questions.ts';
-import type { Remark } from '../../../projections/picture/parts.ts';
+import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
+import type { Remark } from '../../../projections/pictures/cluster/parts.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { costOfLosing, type RegionCost } from '../../../projections/status/availability.ts';
+import { costOfLosing, type RegionCost } from '../../../projections/topics/status/availability.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { lossOf } from '../../actions/tool-work.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';

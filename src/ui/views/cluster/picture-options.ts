@@ -1,10 +1,10 @@
 // What a screen can ask of the picture. Every option has a default, which is the workbench's.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Card, Detail } from '../../../projections/picture/cards.ts';
-import type { Cast } from '../../../projections/picture/overview.ts';
-import type { ClientCard } from '../../../projections/picture/parts.ts';
-import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import type { Card, Detail } from '../../../projections/pictures/cluster/cards.ts';
+import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import type { ClientCard } from '../../../projections/pictures/cluster/parts.ts';
+import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Placing } from './layout/glide.ts';

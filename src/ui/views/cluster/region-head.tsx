@@ -2,13 +2,17 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions, membersIn, replicasOf } from '../../../projections/cluster/questions.ts';
-import { endsOf } from '../../../projections/picture/rows.ts';
+import {
+  hasManyRegions,
+  membersIn,
+  replicasOf,
+} from '../../../projections/topics/cluster/questions.ts';
+import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import { series } from '../../../projections/state/format.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
-import { mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
+import { mapRegions, type MappedRegion } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { named } from '../../../projections/views/names.ts';
+import { named } from '../../../projections/pictures/views/names.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
 import { useTouch } from '../controls/use-touch.ts';

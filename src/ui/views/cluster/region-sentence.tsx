@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Detail } from '../../../projections/picture/cards.ts';
-import { plainMoment } from '../../../projections/status/plain-moment.ts';
+import type { Detail } from '../../../projections/pictures/cluster/cards.ts';
+import { plainMoment } from '../../../projections/topics/status/plain-moment.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { placeOf, px } from '../../drawing/place.ts';
 import { useModel } from '../../state/cluster/live.ts';

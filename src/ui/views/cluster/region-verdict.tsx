@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Detail } from '../../../projections/picture/cards.ts';
-import { partitionVerdict } from '../../../projections/picture/partition-verdict.ts';
-import { regionWords } from '../../../projections/picture/region-words.ts';
+import type { Detail } from '../../../projections/pictures/cluster/cards.ts';
+import { partitionVerdict } from '../../../projections/pictures/cluster/partition-verdict.ts';
+import { regionWords } from '../../../projections/pictures/cluster/region-words.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 

@@ -1,7 +1,7 @@
 // The heading and the verdict of a picture with a topic.
 
 import type { ReactNode } from 'react';
-import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';

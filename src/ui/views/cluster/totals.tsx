@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { totalsOf, wrongTotal } from '../../../projections/bank/totals.ts';
+import { bankOf } from '../../../projections/topics/bank/bank.ts';
+import { totalsOf, wrongTotal } from '../../../projections/topics/bank/totals.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 

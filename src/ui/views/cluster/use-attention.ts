@@ -3,10 +3,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
-import { keySpacesOf } from '../../../projections/picture/replica-keys.ts';
-import type { Topic } from '../../../projections/picture/topics/topic.ts';
+import { keySpacesOf } from '../../../projections/pictures/cluster/replica-keys.ts';
+import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { flightById } from '../../../projections/state/flights.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useModel } from '../../state/cluster/live.ts';

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { NONE } from '../../../base/lists.ts';
 import { equalPlain } from '../../../base/plain.ts';
-import type { Card } from '../../../projections/picture/cards.ts';
+import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { keepSmooth } from '../../state/cluster/frame-loop.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';

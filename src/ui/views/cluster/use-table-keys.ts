@@ -4,7 +4,7 @@
 import { least } from 'd3';
 import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Row } from '../../../projections/picture/rows.ts';
+import type { Row } from '../../../projections/pictures/cluster/rows.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 

@@ -2,11 +2,11 @@
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isAlive } from '../../../projections/cluster/questions.ts';
-import type { Card } from '../../../projections/picture/cards.ts';
-import type { Cast } from '../../../projections/picture/overview.ts';
-import { topicOf } from '../../../projections/picture/topics/all.ts';
-import { nearestMajority } from '../../../projections/picture/topics/zones.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import type { Card } from '../../../projections/pictures/cluster/cards.ts';
+import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
+import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { nearestMajority } from '../../../projections/pictures/cluster/topics/zones.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { toggleHandle } from '../../actions/lesson/scene-moves.ts';

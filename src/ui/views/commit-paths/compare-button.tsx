@@ -1,9 +1,9 @@
 // From a transfer in the inspector to the three ways in which it could be committed.
 
 import { t } from '../../../language/translate.ts';
-import { transferOf } from '../../../projections/bank/accounts.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
-import { wordOf } from '../../../projections/wording/line-word.ts';
+import { transferOf } from '../../../projections/topics/bank/accounts.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
+import { wordOf } from '../../../projections/topics/wording/line-word.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { runLine } from '../../actions/tools.ts';

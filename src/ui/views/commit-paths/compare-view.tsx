@@ -5,7 +5,7 @@ import { roundTrips, WAYS } from '../../../lab/compare/compare-text.ts';
 import type { ComparedWay, Comparison } from '../../../lab/compare/compare.ts';
 import { onLanguageChange, paragraph, t } from '../../../language/translate.ts';
 import { duration, listed, shown } from '../../../projections/state/format.ts';
-import type { Trace } from '../../../projections/trace/trace.ts';
+import type { Trace } from '../../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { comparisonActions, comparisonLine } from '../../actions/table/picture-actions.ts';
 import { runLine } from '../../actions/tools.ts';

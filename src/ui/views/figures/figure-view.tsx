@@ -7,9 +7,9 @@ import {
   type ComponentType,
   type SyntheticEvent,
 } from 'react';
-import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
+import type { Figure, FigureAsk, Hue } from '../../../projections/pictures/figures/kit/figure.ts';
 import { askOf, figureStepFor, partsOf } from '../../../scenes/scene-picture.ts';
-import { figureOf, named, type FigureName } from '../../../projections/views/names.ts';
+import { figureOf, named, type FigureName } from '../../../projections/pictures/views/names.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';

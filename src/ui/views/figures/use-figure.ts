@@ -1,8 +1,8 @@
 // A figure's facts at the moment on the screen, and the handles that the step offers.
 
 import { useMemo, useState } from 'react';
-import type { Figure, FigureAsk } from '../../../projections/figures/kit/figure.ts';
-import { isDrawnFrom, type FigureRun } from '../../../projections/figures/kit/run.ts';
+import type { Figure, FigureAsk } from '../../../projections/pictures/figures/kit/figure.ts';
+import { isDrawnFrom, type FigureRun } from '../../../projections/pictures/figures/kit/run.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';

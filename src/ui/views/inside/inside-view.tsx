@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { replicasOf } from '../../../projections/cluster/questions.ts';
-import { insideOf, type Inside } from '../../../projections/inside/inside.ts';
-import { timeLeft } from '../../../projections/picture/cards.ts';
+import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { insideOf, type Inside } from '../../../projections/pictures/inside/inside.ts';
+import { timeLeft } from '../../../projections/pictures/cluster/cards.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';

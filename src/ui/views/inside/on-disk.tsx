@@ -3,7 +3,7 @@
 import { useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import type { InsideRow } from '../../../projections/inside/inside-rows.ts';
+import type { InsideRow } from '../../../projections/pictures/inside/inside-rows.ts';
 import {
   durabilityWords,
   entryCaption,
@@ -11,9 +11,9 @@ import {
   rowlessWords,
   unlistedWords,
   type Inside,
-} from '../../../projections/inside/inside.ts';
-import type { Durability } from '../../../projections/inside/replica-disk.ts';
-import type { KeyState } from '../../../projections/picture/parts.ts';
+} from '../../../projections/pictures/inside/inside.ts';
+import type { Durability } from '../../../projections/pictures/inside/replica-disk.ts';
+import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';

@@ -2,9 +2,12 @@
 
 import { useEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
-import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
-import { replicaHighlighted, storeToOpen } from '../../../projections/inside/inside.ts';
-import type { ReplicaAsked, ReplicaDisk } from '../../../projections/inside/replica-disk.ts';
+import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
+import { replicaHighlighted, storeToOpen } from '../../../projections/pictures/inside/inside.ts';
+import type {
+  ReplicaAsked,
+  ReplicaDisk,
+} from '../../../projections/pictures/inside/replica-disk.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { lookInside } from '../../actions/open-inside.ts';
 import { replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';

@@ -1,21 +1,21 @@
 // A client's cached map beside the true one, row by row, and the calls of its newest request.
 
 import { t } from '../../../language/translate.ts';
-import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
-import { isAlive } from '../../../projections/cluster/questions.ts';
+import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import {
   orderedMap,
   rangeWords,
   type MapEntry,
   type MapKey,
-} from '../../../projections/pd/ordered-map.ts';
-import { endsOf, rangeName } from '../../../projections/picture/rows.ts';
+} from '../../../projections/topics/pd/ordered-map.ts';
+import { endsOf, rangeName } from '../../../projections/pictures/cluster/rows.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { answerWords } from '../../../projections/clients/outcome-words.ts';
-import { regionErrorWords } from '../../../projections/clients/region-error-words.ts';
+import { answerWords } from '../../../projections/topics/clients/outcome-words.ts';
+import { regionErrorWords } from '../../../projections/topics/clients/region-error-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';

@@ -10,7 +10,7 @@ import {
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 
-import type { MapKey } from '../../../projections/pd/ordered-map.ts';
+import type { MapKey } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
 import { splitUnderAWrite } from '../../../lessons/scenes/split-under-a-write.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { clientMapOf } from './client-map-model.ts';
-import { pictures } from '../../../testing/harness/figure-runs.ts';
+import { pictures } from '../../../testing/harness/drivers/figure-runs.ts';
 
 const ofC1 = (world: World) => clientMapOf(world, 'c1');
 const heads = ({ calls }: ReturnType<typeof ofC1>) => calls.map(({ head }) => head);

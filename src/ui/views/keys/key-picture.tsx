@@ -10,9 +10,9 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { useInScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import type { PictureProps } from './picture-parts.tsx';
-import { orderedMap } from '../../../projections/pd/ordered-map.ts';
+import { orderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 
-import type { ViewName } from '../../../projections/views/names.ts';
+import type { ViewName } from '../../../projections/pictures/views/names.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { Loading } from '../../components/loading.tsx';
 

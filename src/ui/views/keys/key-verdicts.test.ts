@@ -4,15 +4,15 @@ import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
-import type { Verdict } from '../../../projections/figures/kit/figure.ts';
-import { orderedMap } from '../../../projections/pd/ordered-map.ts';
+import type { Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import { orderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMapOf } from './client-map-model.ts';
 import { clientMapVerdict, mapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
-import { sceneOf } from '../../../testing/harness/figure-runs.ts';
+import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
 const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
 

@@ -1,8 +1,8 @@
 // The verdicts of the pictures of keys: one sentence each, from the same model that the picture draws.
 
 import { rich, t } from '../../../language/translate.ts';
-import { verdict, type Verdict } from '../../../projections/figures/kit/figure.ts';
-import type { MapRegion, OrderedMap } from '../../../projections/pd/ordered-map.ts';
+import { verdict, type Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeNames, shown } from '../../../projections/state/format.ts';
 import type { ClientMap } from './client-map-model.ts';
 import type { Walk } from './map-model.ts';

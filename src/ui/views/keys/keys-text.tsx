@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { orderedMap, rangeWords } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { sentence } from '../../components/sentence.tsx';

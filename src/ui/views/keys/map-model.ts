@@ -9,7 +9,7 @@ import {
   type MapKey,
   type MapRegion,
   type OrderedMap,
-} from '../../../projections/pd/ordered-map.ts';
+} from '../../../projections/topics/pd/ordered-map.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';

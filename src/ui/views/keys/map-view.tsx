@@ -3,8 +3,12 @@
 import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
-import { orderedMap, type MapKey, type OrderedMap } from '../../../projections/pd/ordered-map.ts';
-import { rangeName } from '../../../projections/picture/rows.ts';
+import {
+  orderedMap,
+  type MapKey,
+  type OrderedMap,
+} from '../../../projections/topics/pd/ordered-map.ts';
+import { rangeName } from '../../../projections/pictures/cluster/rows.ts';
 import { capital, counted, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';

@@ -10,8 +10,12 @@ import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
 import { rangeOrHash } from '../../../lessons/scenes/range-or-hash.ts';
 import { versionsSeek } from '../../../lessons/scenes/versions-seek.ts';
-import { endedOperations, orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
-import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
+import {
+  endedOperations,
+  orderedMap,
+  rangeWords,
+} from '../../../projections/topics/pd/ordered-map.ts';
+import { placementOf, type Placement } from '../../../projections/topics/pd/placement.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
 import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
@@ -22,7 +26,7 @@ import {
   rowsOnDiskModel,
   withSought,
 } from './rows-on-disk-model.ts';
-import { sceneOf } from '../../../testing/harness/figure-runs.ts';
+import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
 async function played(source: SceneSource, steps = source.script.length): Promise<Lab> {
   return (await playScene(sceneOf(source), { steps })).lab;

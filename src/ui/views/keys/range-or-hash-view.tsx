@@ -11,9 +11,13 @@ import {
 } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import { placementOf, type Placement, type ScanRange } from '../../../projections/pd/placement.ts';
-import { rowNames } from '../../../projections/picture/rows.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import {
+  placementOf,
+  type Placement,
+  type ScanRange,
+} from '../../../projections/topics/pd/placement.ts';
+import { rowNames } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Trial } from '../../../scenes/range-or-hash.ts';

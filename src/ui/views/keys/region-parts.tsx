@@ -1,10 +1,10 @@
 // A Region in the pictures of keys: its box with its name, who leads it, and the cards of its replicas.
 
 import type { ComponentProps, ReactNode } from 'react';
-import { isAlive } from '../../../projections/cluster/questions.ts';
-import { replicaStatus } from '../../../projections/raft/replica-status.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { leadWords } from '../../../projections/status/lead-words.ts';
+import { leadWords } from '../../../projections/topics/status/lead-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { button } from '../../drawing/press.ts';
 import { RegionBox } from '../../drawing/region-box.tsx';

@@ -3,9 +3,9 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { versionsNow } from '../../../projections/transactions/key-home.ts';
-import { endedOperations, versionsGap } from '../../../projections/pd/ordered-map.ts';
-import { readAt } from '../../../projections/transactions/read-at.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { endedOperations, versionsGap } from '../../../projections/topics/pd/ordered-map.ts';
+import { readAt } from '../../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
 import {
   isVersion,
@@ -15,7 +15,7 @@ import {
   type KeyVersions,
 } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import { tsWord } from '../../../projections/topics/transactions/txn-words.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 
 export interface VersionRow {

@@ -4,9 +4,9 @@
 import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
-import { freeNames, kindOfKey } from '../../../projections/actions/key-kinds.ts';
+import { freeNames, kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
 
-import { shortKey } from '../../../projections/picture/rows.ts';
+import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 

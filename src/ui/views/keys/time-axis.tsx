@@ -3,7 +3,7 @@
 import { useState, type ComponentProps, type PointerEvent, type ReactNode } from 'react';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import type { KeyState } from '../../../projections/picture/parts.ts';
+import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import type { Range } from '../../state/selection/versions-store.ts';
 import type { VersionRow } from './rows-on-disk-model.ts';

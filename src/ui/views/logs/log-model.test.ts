@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { logRows } from './log-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 

@@ -1,21 +1,21 @@
 // What the logs show of a world: per replica which entries are where, and what the leader knows of each.
 
 import { t } from '../../../language/translate.ts';
-import { entryLabel } from '../../../projections/picture/entry-label.ts';
-import { entryState, lastIndexOf } from '../../../projections/raft/entry.ts';
-import { STATE_WORDS } from '../../../projections/raft/entry-state-words.ts';
-import { storeStatus } from '../../../projections/cluster/store-status.ts';
+import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';
+import { entryState, lastIndexOf } from '../../../projections/topics/raft/entry.ts';
+import { STATE_WORDS } from '../../../projections/topics/raft/entry-state-words.ts';
+import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
-import { isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
-import { neededWords } from '../../../projections/raft/quorum-words.ts';
+import { neededWords } from '../../../projections/topics/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
-import { replicaStatus, standingOf } from '../../../projections/raft/replica-status.ts';
-import { shortStandingWord } from '../../../projections/raft/replica-words.ts';
+import { replicaStatus, standingOf } from '../../../projections/topics/raft/replica-status.ts';
+import { shortStandingWord } from '../../../projections/topics/raft/replica-words.ts';
 import { progressWords } from '../../drawing/progress-words.ts';
 import { lastLeaderOf } from '../../state/cluster/readings.ts';
 

@@ -4,11 +4,11 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { replicaStatus } from '../../../projections/raft/replica-status.ts';
+import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;

@@ -4,8 +4,8 @@
 import { startReplays } from '../../../browser/page/replays.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
-import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
+import { mermaidOf } from '../../../projections/pictures/spacetime/mermaid.ts';
+import { TraceWriter } from '../../../projections/pictures/spacetime/perfetto.ts';
 import { clock, commas } from '../../../projections/state/format.ts';
 import { svgOf } from '../../drawing/svg-export.ts';
 import type { Live } from '../../state/cluster/live.ts';

@@ -2,12 +2,12 @@
 
 import { memo, useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Focus } from '../../../projections/spacetime/focus.ts';
+import type { Focus } from '../../../projections/pictures/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Span } from '../../../projections/journal/search.ts';
-import { requestWords } from '../../../projections/clients/request-words.ts';
-import { txnLabel } from '../../../projections/transactions/txn-words.ts';
+import type { Span } from '../../../projections/topics/journal/search.ts';
+import { requestWords } from '../../../projections/topics/clients/request-words.ts';
+import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { followAction, messagesZoom } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../controls/action-button.tsx';

@@ -1,9 +1,9 @@
 // Where the lines, marks and labels of a space-time diagram go, and which of them a pointer means.
 
 import { t } from '../../../language/translate.ts';
-import { recordOf, type Item } from '../../../projections/spacetime/diagram.ts';
-import type { Excerpt } from '../../../projections/spacetime/excerpt.ts';
-import { axisOf, xAt, type Stretch } from '../../../projections/spacetime/time-axis.ts';
+import { recordOf, type Item } from '../../../projections/pictures/spacetime/diagram.ts';
+import type { Excerpt } from '../../../projections/pictures/spacetime/excerpt.ts';
+import { axisOf, xAt, type Stretch } from '../../../projections/pictures/spacetime/time-axis.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Box, Point } from '../../drawing/geometry.ts';
 import { Placer } from '../../drawing/placer.ts';

@@ -2,10 +2,10 @@
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import { hasManyRegions } from '../../../projections/cluster/questions.ts';
-import { regionOf, type Focus } from '../../../projections/spacetime/focus.ts';
-import { operationOfMessage } from '../../../projections/why/requests.ts';
-import { recordsOf, withId } from '../../../projections/journal/search.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { regionOf, type Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import { operationOfMessage } from '../../../projections/explanations/why/causes/requests.ts';
+import { recordsOf, withId } from '../../../projections/topics/journal/search.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, type Live } from '../../state/cluster/live.ts';

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Diagram, Item } from '../../../projections/spacetime/diagram.ts';
-import type { Lane } from '../../../projections/spacetime/excerpt.ts';
-import type { Shape } from '../../../projections/spacetime/marks.ts';
-import { ticksOf, xAt } from '../../../projections/spacetime/time-axis.ts';
+import type { Diagram, Item } from '../../../projections/pictures/spacetime/diagram.ts';
+import type { Lane } from '../../../projections/pictures/spacetime/excerpt.ts';
+import type { Shape } from '../../../projections/pictures/spacetime/marks.ts';
+import { ticksOf, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
 import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
 import type { MessageKind } from '../../../projections/state/messages.ts';
 import { WORDY_FOLD, type Figure, type Layout } from './messages-layout.ts';

@@ -2,11 +2,11 @@
 
 import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { itemWords, type Diagram } from '../../../projections/spacetime/diagram.ts';
-import type { Lane } from '../../../projections/spacetime/excerpt.ts';
-import { instantAt, xAt } from '../../../projections/spacetime/time-axis.ts';
+import { itemWords, type Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
+import type { Lane } from '../../../projections/pictures/spacetime/excerpt.ts';
+import { instantAt, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
 import { clock } from '../../../projections/state/format.ts';
-import type { Span } from '../../../projections/journal/search.ts';
+import type { Span } from '../../../projections/topics/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { figureAt, labelsOf, type Figure, type Layout } from './messages-layout.ts';
 import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';

@@ -2,10 +2,14 @@
 
 import { create } from 'zustand';
 import { onLanguageChange } from '../../../language/translate.ts';
-import { Diagram } from '../../../projections/spacetime/diagram.ts';
-import { excerptOf, rangeUpTo, type Excerpt } from '../../../projections/spacetime/excerpt.ts';
-import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
-import type { Span } from '../../../projections/journal/search.ts';
+import { Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
+import {
+  excerptOf,
+  rangeUpTo,
+  type Excerpt,
+} from '../../../projections/pictures/spacetime/excerpt.ts';
+import { filterFor, type Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import type { Span } from '../../../projections/topics/journal/search.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';

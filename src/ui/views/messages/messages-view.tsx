@@ -2,16 +2,16 @@
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { t } from '../../../language/translate.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import {
   isItemInPast,
   itemWords,
   lanesOf,
   regionsOf,
-} from '../../../projections/spacetime/diagram.ts';
-import { laneIn, rangeUpTo } from '../../../projections/spacetime/excerpt.ts';
-import type { Focus } from '../../../projections/spacetime/focus.ts';
-import { pastOf } from '../../../projections/spacetime/happens-before.ts';
+} from '../../../projections/pictures/spacetime/diagram.ts';
+import { laneIn, rangeUpTo } from '../../../projections/pictures/spacetime/excerpt.ts';
+import type { Focus } from '../../../projections/pictures/spacetime/focus.ts';
+import { pastOf } from '../../../projections/pictures/spacetime/happens-before.ts';
 import { clock, nameAmong } from '../../../projections/state/format.ts';
 import { answerAbout } from '../../actions/why-answer.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
@@ -35,7 +35,7 @@ import {
   useWish,
   type Showing,
 } from './messages-store.ts';
-import { asSentence } from '../../../projections/wording/line.ts';
+import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 
 /** The width that one message or mark needs on average. */

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { traceLines } from '../../../projections/trace/trace-text.ts';
+import { traceLines } from '../../../projections/topics/trace/trace-text.ts';
 import { TextBoxes } from '../../drawing/text-boxes.tsx';
 import type { TextProps } from '../../drawing/view-props.ts';
 

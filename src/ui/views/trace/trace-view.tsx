@@ -2,11 +2,11 @@
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { spanTime } from '../../../projections/trace/trace-text.ts';
-import type { Trace, TraceSpan } from '../../../projections/trace/trace.ts';
-import type { TraceSubject } from '../../../projections/why/traced.ts';
-import { reasonSentence } from '../../../projections/why/brief.ts';
-import { deedWords } from '../../../projections/why/deed-words.ts';
+import { spanTime } from '../../../projections/topics/trace/trace-text.ts';
+import type { Trace, TraceSpan } from '../../../projections/topics/trace/trace.ts';
+import type { TraceSubject } from '../../../projections/explanations/why/traced.ts';
+import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
+import { deedWords } from '../../../projections/explanations/why/answer/deed-words.ts';
 import { closeTrace } from '../../actions/open-trace.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';

@@ -3,9 +3,13 @@
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
 import { languageNow } from '../../../language/translate.ts';
-import type { TraceSpan } from '../../../projections/trace/trace.ts';
-import { newestSubject } from '../../../projections/trace/newest-subject.ts';
-import { traced, type Traced, type TraceSubject } from '../../../projections/why/traced.ts';
+import type { TraceSpan } from '../../../projections/topics/trace/trace.ts';
+import { newestSubject } from '../../../projections/topics/trace/newest-subject.ts';
+import {
+  traced,
+  type Traced,
+  type TraceSubject,
+} from '../../../projections/explanations/why/traced.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { askedAt } from '../../actions/why-answer.ts';
 import { useRoute } from '../../navigation/navigate.ts';

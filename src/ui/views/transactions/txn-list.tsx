@@ -9,12 +9,12 @@ import {
   heldLocks,
   lockedKeys,
   txnState,
-} from '../../../projections/transactions/transaction.ts';
+} from '../../../projections/topics/transactions/transaction.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
-import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
-import { tsWord, txnName } from '../../../projections/transactions/txn-words.ts';
-import { lifeLeft } from '../../../projections/clients/versions-text.ts';
+import { txnNextWords } from '../../../projections/topics/transactions/txn-next-words.ts';
+import { tsWord, txnName } from '../../../projections/topics/transactions/txn-words.ts';
+import { lifeLeft } from '../../../projections/topics/clients/versions-text.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { LOAD_TXN } from '../../../tikv/client/load.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -22,7 +22,7 @@ import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 import { toneOf } from './txn-tone.ts';
-import { txnStateWords } from '../../../projections/transactions/progress-words.ts';
+import { txnStateWords } from '../../../projections/topics/transactions/progress-words.ts';
 
 const LOCKS_SHOWN = 8;
 const TRANSACTIONS_SHOWN = 4;

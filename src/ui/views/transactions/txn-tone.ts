@@ -1,6 +1,6 @@
 // The color of a transaction's state: amber while it locks, green from its commit on, red where it failed or was left.
 
-import type { TxnState } from '../../../projections/transactions/transaction.ts';
+import type { TxnState } from '../../../projections/topics/transactions/transaction.ts';
 
 export type TxnTone = 'lock' | 'commit' | 'fault' | 'muted';
 

@@ -1,7 +1,7 @@
 // Versions over the fixture of its picture, as the real engine plays it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { totalAt, transferOf } from '../../../projections/bank/accounts.ts';
+import { totalAt, transferOf } from '../../../projections/topics/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
@@ -9,7 +9,7 @@ import {
   CHRONICLE_SEED,
   CHRONICLE_FIXTURE,
 } from '../../../testing/fixtures/chronicle-fixture.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import { versionsShape, commitsIn, rowModel, type RowModel } from './versions-model.ts';
 import { marksOf, worthALook } from './worth-a-look.ts';

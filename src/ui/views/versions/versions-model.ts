@@ -3,19 +3,19 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import { endsOf, rangeName } from '../../../projections/picture/rows.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import { endsOf, rangeName } from '../../../projections/pictures/cluster/rows.ts';
 
-import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
 import {
   isVersion,
   placeOf,
   timestampAt,
   type KeyVersions,
 } from '../../../projections/state/mvcc.ts';
-import { settledRead } from '../../../projections/transactions/read-at.ts';
+import { settledRead } from '../../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { tsWord, txnName } from '../../../projections/transactions/txn-words.ts';
+import { tsWord, txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';

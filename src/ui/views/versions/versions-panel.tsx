@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { counted } from '../../../projections/state/format.ts';
-import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
+import { totalAt, type Total } from '../../../projections/topics/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
-import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import { tsWord } from '../../../projections/topics/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useModel } from '../../state/cluster/live.ts';

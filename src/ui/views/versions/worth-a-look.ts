@@ -7,15 +7,15 @@ import {
   writeConflicts,
   writeSkews,
   type SkewHalf,
-} from '../../../projections/transactions/isolation.ts';
+} from '../../../projections/topics/transactions/isolation.ts';
 import {
   heldLocks,
   txnState,
   type HeldKey,
-} from '../../../projections/transactions/transaction.ts';
+} from '../../../projections/topics/transactions/transaction.ts';
 import { placeOf, type Transaction } from '../../../projections/state/mvcc.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { keysWord, tsWord, txnName } from '../../../projections/transactions/txn-words.ts';
+import { keysWord, tsWord, txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 
 export interface Finding {

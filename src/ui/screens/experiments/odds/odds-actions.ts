@@ -6,7 +6,7 @@ import type { Odds } from '../../../../experiments/odds/odds.ts';
 import type { Continuation } from '../../../../experiments/odds/work/continuations.ts';
 import { readRecording, writeRecording } from '../../../../lab/recording/recording-format.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/voice.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { AskedRun } from '../../../actions/open-odds.ts';
 import { openWhatIf } from '../../../actions/open-what-if.ts';

@@ -8,7 +8,7 @@ import { oddsHeading, oddsWords } from '../../../../experiments/odds/outcome-wor
 import { runsProblem, usualRuns } from '../../../../experiments/odds/plan.ts';
 import { shareOf } from '../../../../experiments/statistics.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/voice.ts';
 import { Button } from '../../../components/button.tsx';
 import { ChartFiles } from '../frame/chart-files.tsx';
 import { ChartArea, ChartTable } from '../frame/chart-frame.tsx';

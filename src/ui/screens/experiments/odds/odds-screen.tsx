@@ -6,7 +6,7 @@ import { drawSentence, timeWords } from '../../../../experiments/odds/draw-words
 import { otherWay, type Odds } from '../../../../experiments/odds/odds.ts';
 import { outcomeWords } from '../../../../experiments/odds/outcome-words.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Actor } from '../../../../projections/wording/voice.ts';
+import type { Actor } from '../../../../projections/topics/wording/voice.ts';
 import { navigate, revisit, useNavigation } from '../../../navigation/navigate.ts';
 import type { RouteTo } from '../../../navigation/route.ts';
 import { reportFailure } from '../../../state/selection/viewer-store.ts';

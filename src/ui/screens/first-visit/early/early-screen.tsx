@@ -6,9 +6,9 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { noScriptAdvice, type Advice } from '../../../../grading/no-scripts.ts';
 import { languageOf, type Catalog } from '../../../../language/catalog.ts';
 import { ENGLISH, setLanguage, t } from '../../../../language/translate.ts';
-import { killLeaderWords } from '../../../../projections/actions/first-step.ts';
+import { killLeaderWords } from '../../../../projections/explanations/actions/first-step.ts';
 import { Brand, NextButton, VisitColumn } from '../opening-parts.tsx';
-import { sameDataHeadline } from '../../../../projections/narrator/same-data.ts';
+import { sameDataHeadline } from '../../../../projections/explanations/narrator/same-data.ts';
 
 /** The live page chooses its layout by script. Here each has a copy, and a media query shows one (early.css). */
 const LAYOUTS = ['wide', 'tight', 'phone'] as const;

@@ -2,8 +2,8 @@
 
 import { sum } from 'd3';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Step } from '../../../../projections/picture/parts.ts';
-import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Step } from '../../../../projections/pictures/cluster/parts.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
 import type { Size } from '../../../components/use-size.ts';

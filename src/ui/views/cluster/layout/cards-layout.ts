@@ -1,6 +1,6 @@
 // Fills either plan with cards and their tiles.
 
-import type { Card, OpenRow, OpenRows } from '../../../../projections/picture/cards.ts';
+import type { Card, OpenRow, OpenRows } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts';

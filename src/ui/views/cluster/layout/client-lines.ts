@@ -1,8 +1,8 @@
 // The lines that lead away from clients. Like the clients themselves, they load after the first screen.
 
 import { cross } from 'd3';
-import { joins } from '../../../../projections/picture/columns.ts';
-import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
+import { joins } from '../../../../projections/pictures/cluster/columns.ts';
+import type { Tone, Wait } from '../../../../projections/pictures/cluster/parts.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { placeSteps } from './actors-layout.ts';
 import { boxIn, idOf, isNarrow } from './layout.ts';

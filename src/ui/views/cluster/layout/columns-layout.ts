@@ -2,8 +2,8 @@
 
 import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { Overview } from '../../../../projections/picture/overview.ts';
-import { borderText, type Row } from '../../../../projections/picture/rows.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import { borderText, type Row } from '../../../../projections/pictures/cluster/rows.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';

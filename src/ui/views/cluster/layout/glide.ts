@@ -2,7 +2,7 @@
 // directions, so a merge is a split played backward. A frame depends only on the two layouts and on how far the glide is.
 
 import { equalPlain } from '../../../../base/plain.ts';
-import type { Card } from '../../../../projections/picture/cards.ts';
+import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';

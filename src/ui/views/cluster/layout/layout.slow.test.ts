@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { openRowsOf } from '../../../../projections/picture/cards.ts';
-import { favoringLeaders } from '../../../../projections/picture/emphasis.ts';
-import { overviewOf } from '../../../../projections/picture/overview.ts';
+import { openRowsOf } from '../../../../projections/pictures/cluster/cards.ts';
+import { favoringLeaders } from '../../../../projections/pictures/cluster/emphasis.ts';
+import { overviewOf } from '../../../../projections/pictures/cluster/overview.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import { bigFixture } from '../../../../testing/fixtures/cluster-fixtures.ts';
-import { labOf, runAll } from '../../../../testing/harness/lab-of.ts';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { foldRecord } from '../../../../projections/fold/fold.ts';
 import { newWorld } from '../../../../projections/state/world.ts';
 import { grown, overlaps, within, type Box } from '../../../drawing/geometry.ts';

@@ -1,12 +1,12 @@
 // What both layouts produce: a box for each thing, by an id that stays the same from one layout to the next.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { Card, Detail } from '../../../../projections/picture/cards.ts';
-import type { TopicName } from '../../../../projections/views/view-row.ts';
+import type { Card, Detail } from '../../../../projections/pictures/cluster/cards.ts';
+import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 
 export type Boxes = ReadonlyMap<string, Box>;
 

@@ -1,10 +1,10 @@
 // The lines that stand still: each Raft group's thread, links, and what clients wait for.
 
 import { cross, least, pairs } from 'd3';
-import type { OpenRow } from '../../../../projections/picture/cards.ts';
-import { joins } from '../../../../projections/picture/columns.ts';
-import type { Overview } from '../../../../projections/picture/overview.ts';
-import type { Tone } from '../../../../projections/picture/parts.ts';
+import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
+import { joins } from '../../../../projections/pictures/cluster/columns.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';

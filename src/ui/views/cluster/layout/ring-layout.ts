@@ -2,7 +2,7 @@
 // apart into two stacks.
 
 import { max, range } from 'd3';
-import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';

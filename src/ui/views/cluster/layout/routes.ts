@@ -3,7 +3,7 @@
 import { range } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { OpenRow } from '../../../../projections/picture/cards.ts';
+import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { along, centreOf, overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
 import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';

@@ -1,7 +1,7 @@
 // The tiles of two topics: small ones that fill a card key by key, and large ones with small print.
 
-import type { Tile } from '../../../../projections/picture/cards.ts';
-import type { TopicName } from '../../../../projections/views/view-row.ts';
+import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { clamp } from './layout.ts';

@@ -1,8 +1,8 @@
 // Shares the width among zones. Each has its stores' columns, and its clients and PD's members above them.
 
 import { max, sum } from 'd3';
-import type { StoreGroup } from '../../../../projections/picture/columns.ts';
-import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { StoreGroup } from '../../../../projections/pictures/cluster/columns.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { actorHeight } from './actors-layout.ts';

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { textWidth, wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { ClientCard, PdCard } from '../../../../projections/picture/parts.ts';
+import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
 import { PD_NODE } from '../../../../tikv/ids.ts';
 import { useScreenKind } from '../../../components/use-size.ts';

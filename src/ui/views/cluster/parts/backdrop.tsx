@@ -4,7 +4,7 @@ import { range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Remark } from '../../../../projections/picture/parts.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box, Point } from '../../../drawing/geometry.ts';

@@ -2,9 +2,9 @@
 
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import { messageLabel } from '../../../../projections/network/message-label.ts';
-import { isRoutine, messageLook } from '../../../../projections/picture/message-look.ts';
-import type { Tone } from '../../../../projections/picture/parts.ts';
+import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
+import { isRoutine, messageLook } from '../../../../projections/pictures/cluster/message-look.ts';
+import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -23,7 +23,7 @@ import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
-import { isForResolvedTs } from '../../../../projections/network/message-kind.ts';
+import { isForResolvedTs } from '../../../../projections/topics/network/message-kind.ts';
 
 const MOST_DRAWN = 40;
 const MOST_WORDED = 6;

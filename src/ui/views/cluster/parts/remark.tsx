@@ -1,7 +1,7 @@
 // A state in a word or two, and the meter that some states have.
 
 import type { ReactNode } from 'react';
-import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
+import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import { Icon, type IconName } from '../../../components/icon.tsx';
 
 const SIGNS: Readonly<Record<string, IconName>> = {

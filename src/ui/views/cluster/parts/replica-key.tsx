@@ -4,11 +4,15 @@ import { createContext, use, type ReactNode } from 'react';
 import { printable } from '../../../../base/printable.ts';
 import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Tile } from '../../../../projections/picture/cards.ts';
-import type { KeyState } from '../../../../projections/picture/parts.ts';
-import { shortKey } from '../../../../projections/picture/rows.ts';
-import { nextWords, spokenTile, valuesOf } from '../../../../projections/picture/tile-words.ts';
-import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
+import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import type { KeyState } from '../../../../projections/pictures/cluster/parts.ts';
+import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
+import {
+  nextWords,
+  spokenTile,
+  valuesOf,
+} from '../../../../projections/pictures/cluster/tile-words.ts';
+import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Card } from '../../../../projections/picture/cards.ts';
-import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
+import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
+import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { LogCell, LogStrip } from '../../../drawing/log-strip.tsx';

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Card, OpenRow } from '../../../../projections/picture/cards.ts';
-import type { Remark } from '../../../../projections/picture/parts.ts';
-import { rowAt } from '../../../../projections/picture/rows.ts';
+import type { Card, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
+import { rowAt } from '../../../../projections/pictures/cluster/rows.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';

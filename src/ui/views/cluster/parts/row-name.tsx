@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { OpenRow } from '../../../../projections/picture/cards.ts';
-import type { Remark } from '../../../../projections/picture/parts.ts';
-import { rowNames } from '../../../../projections/picture/rows.ts';
+import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
+import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { showRegion } from '../../../actions/table/one-region-actions.ts';
 import { Icon } from '../../../components/icon.tsx';

@@ -4,7 +4,7 @@ import { max, mean } from 'd3';
 import type { ReactNode } from 'react';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Remark } from '../../../../projections/picture/parts.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';

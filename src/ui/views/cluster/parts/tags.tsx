@@ -1,7 +1,7 @@
 // What a screen writes on the things of the picture, such as the answers to a question.
 
 import type { ReactNode } from 'react';
-import type { Tone } from '../../../../projections/picture/parts.ts';
+import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Boxes } from '../layout/layout.ts';
 import { styleOf } from './place.ts';

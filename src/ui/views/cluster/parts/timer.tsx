@@ -3,7 +3,11 @@
 import { useRef, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { timeLeft, type Card, type TimeLeft } from '../../../../projections/picture/cards.ts';
+import {
+  timeLeft,
+  type Card,
+  type TimeLeft,
+} from '../../../../projections/pictures/cluster/cards.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
 import { keepSmooth } from '../../../state/cluster/frame-loop.ts';
 import { useShown } from '../../../state/cluster/live.ts';

@@ -9,9 +9,9 @@ import {
   textWidth,
 } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Tile } from '../../../../projections/picture/cards.ts';
-import { shortKey } from '../../../../projections/picture/rows.ts';
-import { valuesOf } from '../../../../projections/picture/tile-words.ts';
+import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
+import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
+import { valuesOf } from '../../../../projections/pictures/cluster/tile-words.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useIsAhead } from '../../../state/lesson/scene-store.ts';

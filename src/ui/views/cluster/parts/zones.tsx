@@ -3,8 +3,8 @@
 import { createContext, Fragment, useContext, type HTMLAttributes, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { zonePair, eachWay } from '../../../../projections/cluster/zone-words.ts';
-import type { ZoneLink } from '../../../../projections/picture/columns.ts';
+import { zonePair, eachWay } from '../../../../projections/topics/cluster/zone-words.ts';
+import type { ZoneLink } from '../../../../projections/pictures/cluster/columns.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import { toggleHandle } from '../../../actions/lesson/scene-moves.ts';
 import { grown } from '../../../drawing/geometry.ts';

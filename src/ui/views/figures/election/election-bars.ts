@@ -1,14 +1,14 @@
 // The bars of the figure Election: which spans are drawn, how they look, and what they say.
 
 import { t } from '../../../../language/translate.ts';
-import { requestWords } from '../../../../projections/clients/request-words.ts';
+import { requestWords } from '../../../../projections/topics/clients/request-words.ts';
 import type {
   ElectionFacts,
   Elector,
   Request,
-} from '../../../../projections/figures/election/election-facts.ts';
-import { showsDeadlines } from '../../../../projections/figures/election/election-secrets.ts';
-import type { Span, Wait } from '../../../../projections/figures/election/timer-spans.ts';
+} from '../../../../projections/pictures/figures/election/election-facts.ts';
+import { showsDeadlines } from '../../../../projections/pictures/figures/election/election-secrets.ts';
+import type { Span, Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { DrawingProps } from '../kit/drawing.ts';

@@ -13,7 +13,7 @@ import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { Overlay } from './overlay.tsx';
 import { Rounds } from './round-panel.tsx';
 import { StoreRow } from './store-row.tsx';
-import { ELECTION } from '../../../../projections/figures/election/election-figure.ts';
+import { ELECTION } from '../../../../projections/pictures/figures/election/election-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 function StoreTerms(props: ElectionProps & { layout: ElectionLayout }): ReactNode {

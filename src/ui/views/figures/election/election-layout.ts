@@ -1,15 +1,15 @@
 // How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
 
 import { min, sum } from 'd3';
-import type { Elector } from '../../../../projections/figures/election/election-facts.ts';
+import type { Elector } from '../../../../projections/pictures/figures/election/election-facts.ts';
 import {
   rowsOf,
   showsDeadlines,
-} from '../../../../projections/figures/election/election-secrets.ts';
-import { statusWord } from '../../../../projections/figures/election/election-words.ts';
-import type { Wait } from '../../../../projections/figures/election/timer-spans.ts';
-import type { Round } from '../../../../projections/figures/election/vote-rounds.ts';
-import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
+} from '../../../../projections/pictures/figures/election/election-secrets.ts';
+import { statusWord } from '../../../../projections/pictures/figures/election/election-words.ts';
+import type { Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
+import type { Round } from '../../../../projections/pictures/figures/election/vote-rounds.ts';
+import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';

@@ -10,18 +10,18 @@ import {
   isGranted,
   rowsOf,
   showsMajority,
-} from '../../../../projections/figures/election/election-secrets.ts';
+} from '../../../../projections/pictures/figures/election/election-secrets.ts';
 import {
   ballotWords,
   majorityWords,
   roundCaption,
   roundTitles,
-} from '../../../../projections/figures/election/election-words.ts';
+} from '../../../../projections/pictures/figures/election/election-words.ts';
 import type {
   Candidacy,
   Round,
   Vote,
-} from '../../../../projections/figures/election/vote-rounds.ts';
+} from '../../../../projections/pictures/figures/election/vote-rounds.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';

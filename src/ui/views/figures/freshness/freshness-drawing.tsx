@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { FreshnessFacts } from '../../../../projections/figures/freshness/freshness-facts.ts';
+import type { FreshnessFacts } from '../../../../projections/pictures/figures/freshness/freshness-facts.ts';
 import { duration, nodeName, shown } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { Handle, Track, TRACK } from '../kit/handle.tsx';
@@ -18,7 +18,10 @@ import {
 import { AXIS, Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Badge, Line, Sheet, Thing } from '../kit/sheet.tsx';
-import { FRESHNESS, readName } from '../../../../projections/figures/freshness/freshness-figure.ts';
+import {
+  FRESHNESS,
+  readName,
+} from '../../../../projections/pictures/figures/freshness/freshness-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<FreshnessFacts>;

@@ -1,7 +1,7 @@
 // The figure Freshness has the cluster's own picture above its lanes, if the stage is high enough for both.
 
 import { useMemo, type ReactNode } from 'react';
-import { replicasOf } from '../../../../projections/cluster/questions.ts';
+import { replicasOf } from '../../../../projections/topics/cluster/questions.ts';
 import { px } from '../../../drawing/place.ts';
 import type { ViewProps } from '../../../drawing/view-props.ts';
 import { useModel } from '../../../state/cluster/live.ts';

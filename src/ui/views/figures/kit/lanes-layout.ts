@@ -1,7 +1,7 @@
 // Where lanes, bars and their labels go: names at the left, and time running right.
 
 import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
 import { beside, inside, Placer, type Side } from '../../../drawing/placer.ts';

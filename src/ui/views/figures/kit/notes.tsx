@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import type { Placer, Spots } from '../../../drawing/placer.ts';
 import { leastType } from './drawing.ts';

@@ -1,7 +1,7 @@
 // The sheet that a figure is drawn on, and the pieces that all figures share.
 
 import type { ComponentProps, ReactNode } from 'react';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import { PATHS, type IconName } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';

@@ -3,16 +3,16 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Cell } from '../../../../projections/figures/logs/logs-columns.ts';
-import type { Row } from '../../../../projections/figures/logs/logs-facts.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { Cell } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { Row } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import {
   contentLabel,
   heardLabel,
   shortHeardLabel,
   termHue,
-} from '../../../../projections/figures/logs/logs-labels.ts';
-import { STATE_WORDS } from '../../../../projections/raft/entry-state-words.ts';
+} from '../../../../projections/pictures/figures/logs/logs-labels.ts';
+import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip, type LogCellProps } from '../../../drawing/log-strip.tsx';

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
-import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
-import { entryName, fateLabel } from '../../../../projections/figures/logs/logs-labels.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { Fate } from '../../../../projections/pictures/figures/logs/entry-fate.ts';
+import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import { entryName, fateLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';

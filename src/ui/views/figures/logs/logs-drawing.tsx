@@ -2,10 +2,10 @@
 
 import { grown } from '../../../drawing/geometry.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
-import type { LogsFacts, Row } from '../../../../projections/figures/logs/logs-facts.ts';
-import { statusLabel } from '../../../../projections/figures/logs/logs-labels.ts';
-import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
+import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { LogsFacts, Row } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
+import { statusLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
+import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { NameCard, type Named } from '../kit/name-card.tsx';
@@ -18,7 +18,7 @@ import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';
 import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
-import { LOGS } from '../../../../projections/figures/logs/logs-figure.ts';
+import { LOGS } from '../../../../projections/pictures/figures/logs/logs-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 function lookOf({ status }: Row): Named['look'] {

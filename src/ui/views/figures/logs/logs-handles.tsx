@@ -2,8 +2,8 @@
 
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
-import type { LogsFacts } from '../../../../projections/figures/logs/logs-facts.ts';
+import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';

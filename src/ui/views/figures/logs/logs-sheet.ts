@@ -1,7 +1,7 @@
 // What every piece of the figure Logs is drawn from.
 
-import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
-import type { LogsFacts } from '../../../../projections/figures/logs/logs-facts.ts';
+import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
+import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import type { LogsLayout } from './logs-layout.ts';
 

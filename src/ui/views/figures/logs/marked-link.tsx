@@ -1,7 +1,7 @@
 // The link that a step highlights, drawn from the end of one log to the end of another.
 
 import { t } from '../../../../language/translate.ts';
-import type { MarkedLink } from '../../../../projections/figures/logs/logs-facts.ts';
+import type { MarkedLink } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import { Arrow } from '../kit/sheet.tsx';
 import { WordBox } from './log-cells.tsx';

@@ -3,9 +3,9 @@
 import { range } from 'd3';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { rivalsIn } from '../../../../projections/figures/logs/logs-facts.ts';
-import { entryName } from '../../../../projections/figures/logs/logs-labels.ts';
-import type { Prospect } from '../../../../projections/figures/logs/next-winners.ts';
+import { rivalsIn } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
+import { entryName } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
+import type { Prospect } from '../../../../projections/pictures/figures/logs/next-winners.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';

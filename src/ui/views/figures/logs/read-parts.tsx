@@ -3,12 +3,12 @@
 import type { ReactNode } from 'react';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Read } from '../../../../projections/figures/logs/newest-read.ts';
+import type { Read } from '../../../../projections/pictures/figures/logs/newest-read.ts';
 import {
   readAnswer,
   readHead,
   readSteps,
-} from '../../../../projections/figures/logs/read-words.ts';
+} from '../../../../projections/pictures/figures/logs/read-words.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { grown, type Box } from '../../../drawing/geometry.ts';

@@ -3,18 +3,21 @@
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { StoreCard as Card } from '../../../../projections/figures/majority/majority-cards.ts';
+import type { StoreCard as Card } from '../../../../projections/pictures/figures/majority/majority-cards.ts';
 import {
   shows,
   type MajorityFacts,
-} from '../../../../projections/figures/majority/majority-facts.ts';
+} from '../../../../projections/pictures/figures/majority/majority-facts.ts';
 import {
   absenceOf,
   detailsOf,
   remarkOf,
   statusWord,
-} from '../../../../projections/figures/majority/majority-words.ts';
-import { asksForVotes, type ReplicaStatus } from '../../../../projections/raft/replica-status.ts';
+} from '../../../../projections/pictures/figures/majority/majority-words.ts';
+import {
+  asksForVotes,
+  type ReplicaStatus,
+} from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { KeyTile } from '../../../drawing/key-tile.tsx';

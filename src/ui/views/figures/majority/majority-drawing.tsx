@@ -7,19 +7,19 @@ import { t } from '../../../../language/translate.ts';
 import {
   shows,
   type MajorityFacts,
-} from '../../../../projections/figures/majority/majority-facts.ts';
+} from '../../../../projections/pictures/figures/majority/majority-facts.ts';
 import {
   outlinesOf,
   overlapOf,
   type Outline,
-} from '../../../../projections/figures/majority/majority-outlines.ts';
+} from '../../../../projections/pictures/figures/majority/majority-outlines.ts';
 import {
   headingOf,
   moveRemark,
   requestRemark,
   type Remark,
-} from '../../../../projections/figures/majority/majority-words.ts';
-import { rowNames } from '../../../../projections/picture/rows.ts';
+} from '../../../../projections/pictures/figures/majority/majority-words.ts';
+import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
@@ -30,7 +30,7 @@ import { HtmlThing } from '../kit/sheet.tsx';
 import { MajorityCard } from './majority-card.tsx';
 import { ExchangeLines, VoterList } from './majority-rows.tsx';
 import { Stacks, stacksHeight } from './majority-stacks.tsx';
-import { MAJORITY } from '../../../../projections/figures/majority/majority-figure.ts';
+import { MAJORITY } from '../../../../projections/pictures/figures/majority/majority-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<MajorityFacts>;

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import { exchangeSentence } from '../../../../projections/figures/majority/majority-exchange.ts';
-import type { MajorityFacts } from '../../../../projections/figures/majority/majority-facts.ts';
-import type { Outline } from '../../../../projections/figures/majority/majority-outlines.ts';
+import { exchangeSentence } from '../../../../projections/pictures/figures/majority/majority-exchange.ts';
+import type { MajorityFacts } from '../../../../projections/pictures/figures/majority/majority-facts.ts';
+import type { Outline } from '../../../../projections/pictures/figures/majority/majority-outlines.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { DrawingProps } from '../kit/drawing.ts';

@@ -3,8 +3,11 @@
 import { range } from 'd3';
 import { useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { MajorityFacts } from '../../../../projections/figures/majority/majority-facts.ts';
-import { spareOf, stackSizes } from '../../../../projections/figures/majority/majority-words.ts';
+import type { MajorityFacts } from '../../../../projections/pictures/figures/majority/majority-facts.ts';
+import {
+  spareOf,
+  stackSizes,
+} from '../../../../projections/pictures/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';

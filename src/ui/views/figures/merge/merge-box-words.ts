@@ -2,11 +2,11 @@
 
 import { wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import {
   isSplitAfter,
   type MergeFacts,
-} from '../../../../projections/figures/merge/merge-facts.ts';
+} from '../../../../projections/pictures/figures/merge/merge-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { Wish } from '../kit/notes.tsx';
 import type { MergeProps, PlacedBox } from './merge-layout.ts';

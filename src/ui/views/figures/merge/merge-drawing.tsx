@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { KeyRow, Origin } from '../../../../projections/figures/merge/merge-boxes.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { KeyRow, Origin } from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
@@ -18,7 +18,7 @@ import { Arrow, Badge, Line, Placed, Sheet, Thing, Tile, Title } from '../kit/sh
 import { layOutMerge, type MergeProps } from './merge-layout.ts';
 import { marksOf } from './merge-marks.ts';
 import { milestonesOf, wordsOf, type PlacedTally } from './merge-words-layout.ts';
-import { MERGE } from '../../../../projections/figures/merge/merge-figure.ts';
+import { MERGE } from '../../../../projections/pictures/figures/merge/merge-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 const TONES: Partial<Record<Origin, Hue>> = { frozen: 'lock', merged: 'commit' };

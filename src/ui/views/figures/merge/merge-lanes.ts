@@ -1,8 +1,8 @@
 // The clients' lanes in the figure Merge: a bar for each operation, or for each stage of a transaction.
 
 import { t } from '../../../../language/translate.ts';
-import { requestWords } from '../../../../projections/clients/request-words.ts';
-import type { Errand } from '../../../../projections/figures/merge/merge-clients.ts';
+import { requestWords } from '../../../../projections/topics/clients/request-words.ts';
+import type { Errand } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
 import { capital, shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Bar, Lane } from '../kit/lanes-layout.ts';

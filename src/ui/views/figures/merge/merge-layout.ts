@@ -1,7 +1,10 @@
 // Where the lanes, keys, boxes and handles of the figure Merge go. Keys run down, and time runs right.
 
-import type { KeyRow, RegionBox } from '../../../../projections/figures/merge/merge-boxes.ts';
-import type { MergeFacts } from '../../../../projections/figures/merge/merge-facts.ts';
+import type {
+  KeyRow,
+  RegionBox,
+} from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
+import type { MergeFacts } from '../../../../projections/pictures/figures/merge/merge-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';

@@ -1,10 +1,13 @@
 // What lies on the ground of the figure Merge: keys, locks, a lease, attempts and arrows. Words then keep clear of these.
 
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { KeyRow } from '../../../../projections/figures/merge/merge-boxes.ts';
-import type { Attempt, Errand } from '../../../../projections/figures/merge/merge-clients.ts';
-import { showsLease } from '../../../../projections/figures/merge/merge-sentences.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { KeyRow } from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
+import type {
+  Attempt,
+  Errand,
+} from '../../../../projections/pictures/figures/merge/merge-clients.ts';
+import { showsLease } from '../../../../projections/pictures/figures/merge/merge-sentences.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';

@@ -2,12 +2,12 @@
 
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Attempt } from '../../../../projections/figures/merge/merge-clients.ts';
+import type { Attempt } from '../../../../projections/pictures/figures/merge/merge-clients.ts';
 import {
   isSplitAfter,
   type MergeFacts,
-} from '../../../../projections/figures/merge/merge-facts.ts';
-import { rowNames } from '../../../../projections/picture/rows.ts';
+} from '../../../../projections/pictures/figures/merge/merge-facts.ts';
+import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { around, centreOf, grown, type Box, type Segment } from '../../../drawing/geometry.ts';

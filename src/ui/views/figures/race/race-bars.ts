@@ -2,19 +2,22 @@
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Stage } from '../../../../projections/figures/race/attempts.ts';
-import { lengthOf, type RaceRound } from '../../../../projections/figures/race/race-facts.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { Stage } from '../../../../projections/pictures/figures/race/attempts.ts';
+import {
+  lengthOf,
+  type RaceRound,
+} from '../../../../projections/pictures/figures/race/race-facts.ts';
 import type {
   ClientLane,
   KeyLane,
   RaceAttempt,
-} from '../../../../projections/figures/race/rounds.ts';
+} from '../../../../projections/pictures/figures/race/rounds.ts';
 import {
   stageWords,
   stampWords,
   valueWords,
-} from '../../../../projections/figures/race/stage-words.ts';
+} from '../../../../projections/pictures/figures/race/stage-words.ts';
 import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { uncovered, type Bar, type Stretch } from '../kit/lanes-layout.ts';

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { RaceFacts } from '../../../../projections/figures/race/race-facts.ts';
-import { wayWords } from '../../../../projections/figures/race/stage-words.ts';
+import type { RaceFacts } from '../../../../projections/pictures/figures/race/race-facts.ts';
+import { wayWords } from '../../../../projections/pictures/figures/race/stage-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Point } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
@@ -12,7 +12,7 @@ import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { layOutRace, type RoundLayout } from './race-layout.ts';
-import { RACE } from '../../../../projections/figures/race/race-figure.ts';
+import { RACE } from '../../../../projections/pictures/figures/race/race-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<RaceFacts>;

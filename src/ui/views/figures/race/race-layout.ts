@@ -4,8 +4,11 @@ import { greatest, pairs } from 'd3';
 import { textOf } from '../../../../base/bytes.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { RaceFacts, RaceRound } from '../../../../projections/figures/race/race-facts.ts';
-import type { ClientLane, KeyLane } from '../../../../projections/figures/race/rounds.ts';
+import type {
+  RaceFacts,
+  RaceRound,
+} from '../../../../projections/pictures/figures/race/race-facts.ts';
+import type { ClientLane, KeyLane } from '../../../../projections/pictures/figures/race/rounds.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import {

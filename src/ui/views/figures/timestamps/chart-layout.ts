@@ -6,8 +6,8 @@ import type {
   Oracle,
   Stamp,
   Takeover,
-} from '../../../../projections/figures/timestamps/oracle.ts';
-import type { TimestampsFacts } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+} from '../../../../projections/pictures/figures/timestamps/oracle.ts';
+import type { TimestampsFacts } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';

@@ -1,8 +1,8 @@
 // The labels of the chart of timestamps, in the order of their importance.
 
 import { t } from '../../../../language/translate.ts';
-import { nameOf } from '../../../../projections/figures/timestamps/lane-words.ts';
-import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
+import { nameOf } from '../../../../projections/pictures/figures/timestamps/lane-words.ts';
+import { hasJumped } from '../../../../projections/pictures/figures/timestamps/oracle.ts';
 import { commas, duration, nodeName } from '../../../../projections/state/format.ts';
 import { parseNodeId } from '../../../../tikv/ids.ts';
 import { along, around, type Box } from '../../../drawing/geometry.ts';

@@ -2,7 +2,7 @@
 
 import { area, line } from 'd3';
 import type { ReactNode } from 'react';
-import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
+import { hasJumped } from '../../../../projections/pictures/figures/timestamps/oracle.ts';
 import { commas } from '../../../../projections/state/format.ts';
 import type { Point } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';

@@ -4,7 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import {
   unsolved,
   type TimestampsFacts,
-} from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+} from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { grown } from '../../../drawing/geometry.ts';
 import { instantOf, type DrawingProps } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
@@ -13,7 +13,7 @@ import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { TimestampsChart } from './timestamps-chart.tsx';
 import { layOutTimestamps } from './timestamps-layout.ts';
-import { TIMESTAMPS } from '../../../../projections/figures/timestamps/timestamps-figure.ts';
+import { TIMESTAMPS } from '../../../../projections/pictures/figures/timestamps/timestamps-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
 function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): string {

@@ -1,7 +1,7 @@
 // The lanes of the figure Timestamps: its bars, badges and arrows, and their labels.
 
-import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Deed } from '../../../../projections/figures/timestamps/deeds.ts';
+import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
+import type { Deed } from '../../../../projections/pictures/figures/timestamps/deeds.ts';
 import {
   twoLineWords,
   deedHue,
@@ -12,13 +12,17 @@ import {
   ROLE_WORDS,
   spanWords,
   unseenEndWords,
-} from '../../../../projections/figures/timestamps/lane-words.ts';
-import type { Instant, Span, SpanKind } from '../../../../projections/figures/timestamps/spans.ts';
-import { overlapsOf } from '../../../../projections/figures/timestamps/store-spans.ts';
+} from '../../../../projections/pictures/figures/timestamps/lane-words.ts';
+import type {
+  Instant,
+  Span,
+  SpanKind,
+} from '../../../../projections/pictures/figures/timestamps/spans.ts';
+import { overlapsOf } from '../../../../projections/pictures/figures/timestamps/store-spans.ts';
 import type {
   Party,
   TimestampsFacts,
-} from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+} from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
 import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
 import { beside, either, inside } from '../../../drawing/placer.ts';

@@ -3,7 +3,7 @@
 import type {
   Party,
   TimestampsFacts,
-} from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+} from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { instantOf, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { axisEnd } from '../kit/lanes-layout.ts';

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { BUILT_IN } from '../lessons/catalogue.ts';
+import { revisionOf } from './challenge-revision.ts';
+import { LIBRARY } from '../lessons/library.ts';
+
+/** Every revision that a release has offered, oldest first. Add to these lists; never take anything out. */
+const RELEASED = {
+  'two-leaders': ['4dac55bd'],
+  'stop-writes': ['0726bfb5'],
+  'lose-a-write': ['c49219b2'],
+  'read-old': ['6c0d309c'],
+  'no-winner': ['28f0fe5b', 'ed4cf848'],
+  'force-snapshot': ['8cf07a83'],
+  'keep-the-promise': ['fc8becb7', '8c867713'],
+  'leave-a-lock': ['2dc63633'],
+  'wrong-total': ['fc53e966', '90e9e9c3'],
+  'rolling-restart': ['6436b0f5'],
+  'scale-in': ['110660c1'],
+  'replace-store': ['ed397d38'],
+  'slow-disk': ['db374414'],
+  'full-disk': ['9c12c7ee'],
+  'lose-a-zone': ['a0f29fa8'],
+  'empty-regions': ['de3470e3'],
+  'lost-majority': ['da498369'],
+};
+
+test('every released revision of a challenge is still there to grade by', () => {
+  const known = BUILT_IN.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
+    id,
+    LIBRARY.revisions(id).map(revisionOf),
+  ]);
+  expect(Object.fromEntries(known), 'See lessons/challenges/retired.ts.').toEqual(RELEASED);
+});

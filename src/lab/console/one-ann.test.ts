@@ -1,0 +1,136 @@
+// No control gives a key a twin, and a typed line that would gets a better one offered.
+
+import { expect, test } from 'vitest';
+import { orderedMap, rangeWords } from '../../projections/topics/pd/ordered-map.ts';
+import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
+import { clientCard } from '../../projections/pictures/cluster/client-card.ts';
+import { endsOf, tableOf } from '../../projections/pictures/cluster/rows.ts';
+import { activityLines } from '../../projections/explanations/events/activity-words.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { readLine } from './console.ts';
+import { meantBy, otherKindNote } from './meant-line.ts';
+import type { InMemory } from '../in-memory.ts';
+import type { Lab } from '../lab.ts';
+
+async function labAfter(lines: string, onRecords?: InMemory['onRecords']): Promise<Lab> {
+  const lab = await labOf(7, {}, onRecords);
+  await runAll(lab, ['wait 3s', 'try put ann 100', 'try put bob 70', 'wait 3s']);
+  for (const line of lines.split('; ')) await runAll(lab, [line, 'wait 2s']);
+  return lab;
+}
+
+const keysOf = (world: World): string[] =>
+  orderedMap(world).regions.flatMap(({ entries }) =>
+    entries.map(({ space, key, value }) => `${space} ${key}=${value}`),
+  );
+
+test('nothing changes in the picture during a conversion, or while a store catches up with it', async () => {
+  const world = newWorld();
+  const seen = new Set<string>();
+  const options = {
+    open: [''],
+    tiles: 9,
+    cells: 0,
+    chosen: [],
+    inUse: [],
+    detail: 'plain',
+  } as const;
+  const lab = await labAfter("wait 1s; kill {leader('r1')}", (records) => {
+    for (const record of records) {
+      foldRecord(world, record);
+      if (world.at < 8_000_000 || world.samples.converted.length === 1) continue;
+      for (const { parts } of openRowsOf(world, world.at, options).cards)
+        seen.add(
+          parts
+            .flatMap(({ tiles }) => tiles.map((it) => `${it.key}=${it.value} ${it.state}`))
+            .join(),
+        );
+      seen.add(`${tableOf(world).rows.length} row, ${keysOf(world).length} keys`);
+      seen.add(clientCard(world, 'c1', world.at).doing);
+    }
+  });
+  await runAll(lab, [
+    'try prepare',
+    'wait 1s',
+    'restart {stores().find(s => !s.up).id}',
+    'wait 3s',
+  ]);
+  expect(keysOf(world)).toEqual(['txn ann=100', 'txn bob=70']);
+  expect([...seen]).toEqual([
+    'ann=100 applied,bob=70 applied',
+    '1 row, 2 keys',
+    expect.stringMatching(/^wrote/),
+  ]);
+});
+
+test.each([
+  ['try put ann 1; try delete bob; try cas eve --absent 2', 'raw ann=1,raw eve=2'],
+  ['try cas eve --absent 2; try delete bob; try move 30 ann eve', 'txn ann=70,txn eve=32'],
+  ['try split; try put ann 1; try delete bob; try cas eve --absent 2', 'txn ann=1,txn eve=2'],
+  ['try begin; try put ann 1; commit', 'txn ann=1,txn bob=70'],
+  ['try prepare; put zoe 1; try put zoe 2', 'raw zoe=2,txn ann=100,txn bob=70'],
+  ['try prepare; put ann 1', 'raw ann=1,txn ann=100,txn bob=70'],
+])('%s leaves %s', async (lines, keys) => {
+  expect(keysOf((await labAfter(lines)).world).join()).toBe(keys);
+});
+
+test.each(['try get ann', 'try get ann --path lease', 'try scan a b'])(
+  '%s finds a transactional key, and its answer is the last word',
+  async (line) => {
+    const { world } = await labAfter(`try prepare; ${line}`);
+    expect(activityLines(world)[0]?.text).toContain('ann = 100');
+    expect(clientCard(world, 'c1', world.at).steps[0]?.words).toContain('100');
+  },
+);
+
+test.each([
+  ['begin', 'try put ann 1', 'ann is a raw key'],
+  ['try prepare', 'try cas ann 100 1', 'Only raw keys'],
+])('after %s, %s says why it cannot work', async (before, line, reason) => {
+  const lab = await labAfter(before);
+  expect(await lab.run(line)).toMatchObject({ reason: expect.stringContaining(reason) });
+});
+
+test('many keys overwrite nothing, also when they are written twice and beside other actions', async () => {
+  const { world } = await labAfter(
+    'try load; try write; try move 30 ann bob; wait 6s; try load; wait 9s',
+  );
+  const keys = keysOf(world);
+  expect(keys.length).toBeGreaterThan(150);
+  expect(keys).toEqual(expect.arrayContaining(['txn ann=70', 'txn bob=100', 'txn zoe=100']));
+  expect(orderedMap(world).spaces).toEqual(['txn']);
+  expect(orderedMap(world).regions.length).toBeGreaterThan(4);
+});
+
+test.each([
+  ['try prepare', 'put ann 5', 'try put ann 5', true],
+  ['try prepare', 'c2: get ann', 'c2: read ann', false],
+  ['try prepare', 'scan a z limit 5', 'try scan a z limit 5', false],
+  ['try prepare', 'split r', 'try split r', true],
+  ['try prepare; begin', 'put ann 5', undefined, false],
+  ['', 'put ann 5', undefined, false],
+  ['', 'read ann', 'get ann', false],
+  ['', 'move 30 ann bob', 'try move 30 ann bob', false],
+  ['', 'split bob --txn', 'try split bob', true],
+  ['', 'begin', 'try begin as A', false],
+  ['begin', 'put ann 5', null, true],
+])('after “%s”, %s probably means %s', async (before, line, meant, warns) => {
+  const lab = await labAfter(before);
+  const read = readLine(line, lab.names());
+  expect(meantBy(lab.world, read)?.line).toBe(meant);
+  expect(otherKindNote(lab.world, read) !== null).toBe(warns);
+  await runAll(lab, [meant ?? '']);
+});
+
+test('a raw border among transactional keys says that it is raw', async () => {
+  const { world } = await labAfter('try prepare; split r; get ann');
+  expect(orderedMap(world).regions.map(rangeWords)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
+  expect(endsOf(world, world.regions[1]!.region).from).toBe('raw r');
+  expect(
+    activityLines(world)
+      .map(({ text }) => text)
+      .join(),
+  ).toContain('To see it, type: read ann');
+});

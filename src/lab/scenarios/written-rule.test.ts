@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import { standingFaults } from '../../sim/standing-faults.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { replayProblem, withSaves } from '../../storm/run/replays.ts';
+import { culpritOf } from '../../projections/topics/rules/written-words.ts';
+import { RULE_IDS, RULES } from '../../tikv/raft/rules.ts';
+import { ENDLESS_TALK, stepOnWrittenRules } from '../../tikv/node/written-step.ts';
+import type { Node } from '../../tikv/node/node.ts';
+import { rulesWith } from '../../tikv/raft/mutations.ts';
+import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
+import { writtenEntry } from '../../tikv/written-rules.ts';
+
+test('a written rule decides, is explained, survives a restart and a checkpoint, and can be undone', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['rule commit {copies == voters}', 'set-timer s1 300ms']);
+  await runAll(lab, ["wait until {peer('s1').commit == 6}", 'kill s3', 'put ann 1', 'wait 500ms']);
+  expect(lab.evaluate('op(1).ended')).toMatchObject({ value: false });
+  expect(await lab.run('why s1')).toMatchObject({
+    text: expect.stringContaining(
+      'On S1, your rule said no, where TiKV says yes: “copies == voters” is “2 == 3” here.',
+    ),
+  });
+  expect(JSON.stringify(await lab.run('why entry 6'))).toMatch(/^[^`]*“copies == voters”[^`]*$/);
+  const recording = lab.conductor.recording();
+  expect(await replayProblem(recording, lab.hash())).toBeNull();
+  expect(await withSaves(recording, 1)).toBe(lab.hash());
+  const command = { type: 'write-rule', rule: 'commit', text: 'copies == voters' };
+  expect(await standingFaults(recording)).toContainEqual(command);
+  await runAll(lab, ['rule commit off', 'put bob 2', 'wait until {op(2).ok}']);
+  await runAll(lab, ['rule vote {true}', 'rule vote {false}', 'undo']);
+  expect(lab.world.written).toEqual({ vote: 'true' });
+});
+
+test('the console points at the mistake in a rule', async () => {
+  const lab = await labOf();
+  expect(await lab.run('rule vote {index >= myindex}')).toMatchObject({
+    ok: false,
+    from: 20,
+    to: 27,
+  });
+  expect(await lab.run('rule vot {true}')).toMatchObject({
+    reason: expect.stringContaining('`vote`?'),
+  });
+  expect(await lab.run('rule vote off')).toMatchObject({ ok: false });
+  expect(await lab.give({ type: 'write-rule', rule: 'vote', text: 'index' })).toMatchObject({
+    ok: false,
+  });
+  expect(lab.conductor.commands).toEqual([]);
+});
+
+test('a store that a written rule stops blames the rule, and its last answer is in the journal', async () => {
+  const lab = await labOf();
+  await runAll(lab, [
+    'rule fit {true}',
+    'set-timer s1 300ms',
+    "wait until {peer('s3').commit == 6}",
+  ]);
+  expect(culpritOf(lab.world)).toBe('a bug in Loom');
+  await runAll(lab, [
+    'hold MsgAppend to s3',
+    'put ann 1',
+    'wait until {op(1).ok}',
+    'discard MsgAppend to s3',
+    'release all',
+  ]);
+  await runAll(lab, ["wait until {seen('node/panicked')} within 2s"]);
+  expect(culpritOf(lab.world)).toBe('your rule');
+  const asked = "last('node/rule-asked', e => e.node == 's3').facts.myTermThere";
+  expect(lab.evaluate(asked)).toMatchObject({ ok: true, value: null });
+});
+
+test('a store stops after thousands of appends without a commit', () => {
+  const append = {
+    to: 's2',
+    message: { type: 'raft', regionId: 1, message: { msgType: 'MsgAppend' } },
+  };
+  const output = {
+    events: [],
+    messages: Array.from({ length: 100 }, () => append),
+    writes: [],
+    timers: [],
+  };
+  const node = { step: () => output } as unknown as Node;
+  const panicsAt = (every: number) => {
+    const talk = { since: 0, appends: {} };
+    const step = (i: number) =>
+      stepOnWrittenRules(node, { type: 'timer', name: '', now: i * every }, talk);
+    return Array.from({ length: 30 }, (_, i) => step(i).panic).indexOf(ENDLESS_TALK);
+  };
+  expect([panicsAt(1000), panicsAt(1_000_000)]).toEqual([20, -1]);
+});
+
+test('each named rule of Raft that can be written replaces its own function', () => {
+  for (const id of RULE_IDS.filter((each) => WRITABLE_RULES.has(each))) {
+    const rules = rulesWith([writtenEntry(id, 'false')]);
+    const changed = Object.entries(rules).filter(
+      ([name, rule]) => typeof rule === 'function' && rule !== RULES[name as keyof typeof RULES],
+    );
+    expect(changed.map(([, rule]) => rule({}))).toMatchObject([{ rule: id, holds: false }]);
+  }
+});

@@ -1,8 +1,0 @@
-// The words of the tour's first button. They need no world, so the build can write them into the HTML.
-
-import { t } from '../../language/translate.ts';
-
-export const killLeaderWords = (): { readonly label: string; readonly hint: string } => ({
-  label: t('Kill the leader'),
-  hint: t('See whether anything is lost'),
-});

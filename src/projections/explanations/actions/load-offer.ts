@@ -1,0 +1,44 @@
+// Write many keys: a load of names that no key has yet.
+
+import { t } from '../../../language/translate.ts';
+import { type Load, namesOfRound, ROUND_MAX } from '../../../tikv/client/load.ts';
+import type { World } from '../../state/world.ts';
+import { newKeyKind, takenNames, takesSamples } from './key-kinds.ts';
+import { freeClients, noFreeClient, withSetup } from './obstacles.ts';
+import { cannot, type Offer } from './offer.ts';
+
+const RATE = 10;
+/** The load ends before its round does, so that a few plain names are left for Write a key. */
+const SECONDS = { least: 5, most: 9 };
+
+/** The world forgets its oldest keys, so a round before the newest may only seem to be free. */
+const newestRound = (taken: ReadonlySet<string>): number =>
+  [...taken].reduce((most, key) => Math.max(most, Number(/^abe(\d{1,3})$/.exec(key)?.[1] ?? 1)), 1);
+
+export function loadOffer(world: World): Offer {
+  const [client] = freeClients(world);
+  if (client === undefined) return cannot(noFreeClient());
+  const taken = takenNames(world);
+  const secondsOf = (round: number): number =>
+    Math.floor(namesOfRound(round).filter((name) => !taken.has(name)).length / RATE);
+  let round = newestRound(taken);
+  while (secondsOf(round) < SECONDS.least && round < ROUND_MAX) round += 1;
+  const seconds = Math.min(SECONDS.most, secondsOf(round));
+  const except = namesOfRound(round).filter((name) => taken.has(name));
+  // Raw borders would outlast a conversion, so the keys are raw only among raw keys that stay so.
+  const isRaw =
+    newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0;
+  const load: Load = {
+    kind: 'names',
+    rate: RATE,
+    duration: seconds * 1_000_000,
+    ...(!isRaw && { space: 'txn' }),
+    ...(round > 1 && { round }),
+    ...(except.length > 0 && { except }),
+  };
+  const hint = t(
+    '{client} writes about {count} keys in {seconds} seconds. Regions that grow too large split.',
+    { client, count: seconds * RATE, seconds },
+  );
+  return withSetup(world, { hint, clients: [client], commands: [{ type: 'load', client, load }] });
+}

@@ -1,0 +1,161 @@
+// Move money, and Two at once: which accounts and clients they use.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { nextTransaction, openOperations } from '../../topics/cluster/questions.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { listed, shown } from '../../state/format.ts';
+import { isBalance } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { regionStatus } from '../../topics/status/region-status.ts';
+import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { heldLocks } from '../../topics/transactions/transaction.ts';
+import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
+import {
+  freeClients,
+  isIdle,
+  isInTransaction,
+  knowsLeader,
+  noFreeClient,
+  withSetup,
+  writeObstacle,
+} from './obstacles.ts';
+import { type ActionPlan, cannot, type Offer, type Payment } from './offer.ts';
+
+/** A button moves this much. */
+export const AMOUNT = 30;
+/** The second of two transfers has another amount, so that the balances show which one has happened. */
+const OTHER_AMOUNT = 20;
+
+interface Accounts {
+  readonly from: Bytes;
+  /** The best payee comes first. */
+  readonly payees: readonly Bytes[];
+  readonly create: readonly Bytes[];
+}
+
+/** The accounts are as far apart as can be, so that a transfer spans two Regions if there are two. */
+function accountsFor(world: World, amount: number): Accounts {
+  const all = keysAfterConversion(world)
+    .filter(({ space, value }) => space === 'txn' && isBalance(value))
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  const promised = (key: Bytes): number =>
+    openOperations(world).reduce(
+      (sum, { request }) =>
+        sum + (request.type === 'move' && request.from === key ? request.amount : 0),
+      0,
+    );
+  const payer = all.find(({ key, value }) => Number(value) - promised(key) >= amount)?.key;
+  const names = freeNames(world);
+  const from = payer ?? names.next().value;
+  const isNeighbor = (key: Bytes): number =>
+    Number(regionOfKey(world, key) === regionOfKey(world, from));
+  const others = all.map(({ key }) => key).filter((key) => key !== from);
+  const last = others.at(-1) ?? names.next().value;
+  const payees = [last, others[0] ?? last].toSorted((a, b) => isNeighbor(a) - isNeighbor(b));
+  return {
+    from,
+    payees,
+    create: [from, last].filter((key) => !all.some((each) => each.key === key)),
+  };
+}
+
+const move = (client: NodeId, payment: Payment, name: string): Command => ({
+  type: 'request',
+  client,
+  request: { type: 'move', ...payment, name },
+});
+
+const paymentWords = (client: NodeId, { amount, from, to }: Payment): string =>
+  t('{client} moves {amount} from {from} to {to}.', {
+    client,
+    amount,
+    from: shown(from),
+    to: shown(to),
+  });
+
+export function moveOffer(world: World): Offer {
+  const [client] = freeClients(world);
+  if (client === undefined) return cannot(noFreeClient());
+  const {
+    from,
+    payees: [to = from],
+    create,
+  } = accountsFor(world, AMOUNT);
+  const keys = [from, to];
+  const obstacle = writeObstacle(world, client, 'txn', keys);
+  if (obstacle !== null) return cannot(obstacle);
+  const locate = isAtRest(world)
+    ? keys.filter((key) => !knowsLeader(world, client, boundOf('txn', key)))
+    : [];
+  return withSetup(world, planOf(world, client, { amount: AMOUNT, from, to }), { create, locate });
+}
+
+/** An unseen read must not hide anything that is worth seeing, such as an election or how a lock is resolved. */
+const isAtRest = (world: World): boolean =>
+  openOperations(world).length === 0 &&
+  heldLocks(world).length === 0 &&
+  Object.values(world.clients).every(({ trap }) => trap === null) &&
+  mapRegions(world).every(({ id }) => regionStatus(world, id).kind === 'led');
+
+const planOf = (
+  world: World,
+  client: NodeId,
+  payment: Payment,
+): Pick<ActionPlan, 'hint' | 'clients' | 'commands'> => ({
+  hint: paymentWords(client, payment),
+  clients: [client],
+  commands: [move(client, payment, nextTransaction(world))],
+});
+
+/** Whoever names the accounts may want to see the transfer fail, so only its setup has to work. */
+export function paymentOffer(
+  world: World,
+  payment: Payment,
+  client = freeClients(world)[0],
+): Offer {
+  if (client === undefined) return cannot(noFreeClient());
+  const keys = [...new Set([payment.from, payment.to])];
+  const raw = keys.find(
+    (key) => kindOfKey(world, key) === 'raw' && !world.samples.raw.includes(key),
+  );
+  if (raw !== undefined)
+    return cannot(
+      t('{name} is a raw key, and a transfer sees only transactional keys.', { name: shown(raw) }),
+    );
+  if (isInTransaction(world, client))
+    return cannot(t('{client} has to commit or roll back its transaction first.', { client }));
+  const create = keys.filter((key) => kindOfKey(world, key) === null);
+  return withSetup(world, planOf(world, client, payment), { create });
+}
+
+export function conflictOffer(world: World): Offer {
+  const clients = freeClients(world).slice(0, 2).toSorted();
+  if (clients.length < 2) return cannot(noFreeClient());
+  const busy = clients.find((client) => !isIdle(world, client));
+  if (busy !== undefined)
+    return cannot(
+      t('{client} is still busy, so the two could not start together.', { client: busy }),
+    );
+  const { from, payees, create } = accountsFor(world, AMOUNT + OTHER_AMOUNT);
+  const [obstacle] = clients.flatMap(
+    (client) => writeObstacle(world, client, 'txn', [from, ...payees]) ?? [],
+  );
+  if (obstacle !== undefined) return cannot(obstacle);
+  const commands = clients.map((client, place) => {
+    const payment = {
+      amount: place === 0 ? AMOUNT : OTHER_AMOUNT,
+      from,
+      to: payees[place] ?? from,
+    };
+    return move(client, payment, nextTransaction(world, place));
+  });
+  const hint = t('{clients} take money from {from} at the same moment, so they conflict.', {
+    clients: listed(clients),
+    from: shown(from),
+  });
+  return withSetup(world, { hint, clients, commands }, { create });
+}

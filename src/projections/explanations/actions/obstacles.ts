@@ -1,0 +1,133 @@
+// Which clients can act, and what would keep an action from working. An election is no obstacle, because it ends by itself.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { t } from '../../../language/translate.ts';
+import { CLIENTS_MAX } from '../../../sim/cluster-config.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { pdLeader } from '../../topics/cluster/pd-group.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
+import { canTalk } from '../../topics/cluster/reach.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import { needsPdWords } from '../../topics/pd/pd-group-words.ts';
+import { nameIn } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { impairedSentence, missingVoters, troubleWords } from '../../topics/status/outage-words.ts';
+import { regionStatus } from '../../topics/status/region-status.ts';
+import { type ActionPlan, cannot, type Offer, type Setup } from './offer.ts';
+
+/** Whether the client's next request would become part of a transaction. */
+export function isInTransaction(world: World, client: NodeId): boolean {
+  const last = world.clients[client]?.open.findLast(({ request }) =>
+    ['begin', 'commit', 'rollback', 'move'].includes(request.type),
+  );
+  if (last !== undefined) return last.request.type === 'begin';
+  const txn = world.transactions.list.findLast((each) => each.client === client);
+  return txn?.phase === 'open' && txn.endedAt === null;
+}
+
+/** Idle clients come first, then busy ones, then those that have to be restarted or added. */
+export function freeClients(world: World): NodeId[] {
+  const all = Array.from({ length: CLIENTS_MAX }, (_, place) => `c${place + 1}`);
+  const are = (status?: string): NodeId[] =>
+    all.filter((client) => world.nodes[client]?.status === status);
+  const running = are('up').filter(
+    (client) => !isInTransaction(world, client) && world.clients[client]?.load === null,
+  );
+  const idle = running.filter((client) => isIdle(world, client));
+  return [...new Set([...idle, ...running, ...are('down'), ...are()])];
+}
+
+export const isIdle = (world: World, client: NodeId): boolean =>
+  (world.clients[client]?.open.length ?? 0) === 0;
+
+export const noFreeClient = (): string =>
+  t('Too few clients are free. Resume one, or end its transaction or load.');
+
+/** Why the Region of this encoded key cannot take a write, from `client` if one is named. */
+export function regionObstacle(world: World, bound: Bytes, client?: NodeId): string | null {
+  const region = regionAt(mapRegions(world), bound) ?? 0;
+  const status = regionStatus(world, region);
+  switch (status.kind) {
+    case 'no-majority':
+      return t('{trouble}, so Region {region} has no majority.', {
+        trouble: troubleWords(world, missingVoters(world, [status.availability])),
+        region,
+      });
+    case 'absent':
+    case 'forced':
+      return t('An unsafe recovery is under way.');
+    case 'impaired':
+      return ['paused', 'cut-off'].includes(status.impairment) ? null : impairedSentence(status);
+    case 'rivals':
+    case 'led':
+      return client === undefined ? null : cutObstacle(world, client, status.leader.store);
+    case 'starting':
+    case 'electing':
+    case 'leaderless':
+      return null;
+  }
+}
+
+export function pdObstacle(world: World, client?: NodeId): string | null {
+  const pd = pdLeader(world);
+  if (pd === null) return needsPdWords(world);
+  return client === undefined ? null : cutObstacle(world, client, pd);
+}
+
+const cutObstacle = (world: World, client: NodeId, node: NodeId): string | null =>
+  canTalk(world, client, node)
+    ? null
+    : t('{client} cannot reach {node}. Heal the network first.', {
+        client,
+        node: nameIn(world, node),
+      });
+
+/** A client needs PD for timestamps, and to find a Region that it does not know. */
+export function writeObstacle(
+  world: World,
+  client: NodeId,
+  space: KeySpace,
+  keys: readonly Bytes[],
+): string | null {
+  for (const key of keys) {
+    const bound = boundOf(space, key);
+    const needsPd = space === 'txn' || !knowsLeader(world, client, bound);
+    const obstacle =
+      regionObstacle(world, bound, client) ?? (needsPd ? pdObstacle(world, client) : null);
+    if (obstacle !== null) return obstacle;
+  }
+  return null;
+}
+
+export function knowsLeader(world: World, client: NodeId, bound: Bytes): boolean {
+  const id = regionAt(mapRegions(world), bound) ?? 0;
+  const cached = world.clients[client]?.cache[id];
+  return (
+    cached !== undefined &&
+    cached.region.epoch.version === world.regions[id]?.region.epoch.version &&
+    cached.leader === leaderOf(world, id)?.store
+  );
+}
+
+/** The plan with the setup that it needs, or why that setup cannot be written. */
+export function withSetup(
+  world: World,
+  plan: Pick<ActionPlan, 'hint' | 'clients' | 'commands'>,
+  needs: Partial<Setup> = {},
+): Offer {
+  const { convert = world.samples.raw, create = [], space = 'txn', locate = [] } = needs;
+  if (convert.length + create.length + locate.length === 0)
+    return { ...plan, ok: true, setup: null };
+  // A client that is to be killed in its next commit must not meet that fate in Loom's transaction.
+  const free = freeClients(world).filter((each) => !world.clients[each]?.trap);
+  const client = plan.clients.find((each) => free.includes(each)) ?? free[0];
+  if (client === undefined) return cannot(noFreeClient());
+  const obstacle =
+    writeObstacle(world, client, 'raw', convert) ??
+    writeObstacle(world, client, 'txn', convert) ??
+    writeObstacle(world, client, space, create);
+  if (obstacle !== null) return cannot(obstacle);
+  return { ...plan, ok: true, setup: { client, convert, create, space, locate } };
+}

@@ -1,0 +1,64 @@
+// What a visitor can wish for with one click, and what Loom offers to do about it.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+
+export interface Payment {
+  readonly amount: number;
+  readonly from: Bytes;
+  readonly to: Bytes;
+}
+
+/** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
+export type Wish =
+  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' }
+  | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  | { readonly type: 'write'; readonly restartsStores?: boolean }
+  | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
+  | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };
+
+/** A client does this unseen, before the action's own commands. */
+export interface Setup {
+  readonly client: NodeId;
+  readonly convert: readonly Bytes[];
+  /** These keys are new, and get `BALANCE`. */
+  readonly create: readonly Bytes[];
+  readonly space: KeySpace;
+  /** It reads these keys, so that the action does not begin with a search for their leaders. */
+  readonly locate: readonly Bytes[];
+}
+
+export const BALANCE = '100';
+
+export const switchStaleReads = (value: boolean): Command => ({
+  type: 'config-set',
+  name: 'resolved-ts.enable',
+  value,
+});
+
+export interface ActionPlan {
+  readonly ok: true;
+  readonly hint: string;
+  /** The action starts those of them that are not running. */
+  readonly clients: readonly NodeId[];
+  readonly setup: Setup | null;
+  readonly commands: readonly Command[];
+  /** Its raw write makes one more sample key. */
+  readonly isSample?: boolean;
+  /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */
+  readonly hidesTransaction?: boolean;
+}
+
+/** With `isBrief`, the reason goes away by itself. */
+export type Offer =
+  | ActionPlan
+  | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };
+
+export const cannot = (reason: string, { isBrief = false } = {}): Offer => ({
+  ok: false,
+  reason,
+  isBrief,
+});

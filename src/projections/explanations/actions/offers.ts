@@ -1,0 +1,149 @@
+// The six actions that work with one click in any cluster. Each chooses its arguments from the world, or says why it cannot work.
+
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { t } from '../../../language/translate.ts';
+import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts';
+import type { Command } from '../../../sim/command.ts';
+import { nextStore } from '../../../sim/commands/nodes.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { type NodeId, storeNode } from '../../../tikv/ids.ts';
+import {
+  leaderOf,
+  nextTransaction,
+  openOperations,
+  storesOf,
+} from '../../topics/cluster/questions.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { nodeName, shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { heldLocks } from '../../topics/transactions/transaction.ts';
+import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
+import { loadOffer } from './load-offer.ts';
+import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
+import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
+import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
+import { requestOffer } from './request-offer.ts';
+import { splitOffer } from './split-offer.ts';
+import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
+
+export function offerOf(world: World, wish: Wish): Offer {
+  switch (wish.type) {
+    case 'write':
+      return writeOffer(world, wish.restartsStores === true);
+    case 'split':
+      return splitOffer(world, wish);
+    case 'move':
+      return wish.payment ? paymentOffer(world, wish.payment, wish.client) : moveOffer(world);
+    case 'conflict':
+      return conflictOffer(world);
+    case 'kill':
+      return killOffer(world);
+    case 'store':
+      return storeOffer(world);
+    case 'load':
+      return loadOffer(world);
+    case 'request':
+      return requestOffer(world, wish.client, wish.request);
+    case 'prepare':
+      return withSetup(world, {
+        hint: t('The sample keys are transactional.'),
+        clients: [],
+        commands: [],
+      });
+  }
+}
+
+const plain = (hint: string, command: Command): Offer => ({
+  ok: true,
+  hint,
+  clients: [],
+  setup: null,
+  commands: [command],
+});
+
+function writeOffer(world: World, restartsStores: boolean): Offer {
+  const [client] = freeClients(world);
+  if (client === undefined) return cannot(noFreeClient());
+  const space = kindToCreate(world);
+  const pair = { key: freeNames(world).next().value, value: BALANCE };
+  const obstacle = writeObstacle(world, client, space, [pair.key]);
+  if (obstacle !== null) return cannot(obstacle);
+  const requests: ClientRequest[] =
+    space === 'raw'
+      ? [{ type: 'put', ...pair }]
+      : [
+          { type: 'begin', name: nextTransaction(world) },
+          { type: 'txn-put', ...pair },
+          { type: 'commit', name: null },
+        ];
+  const down = storesOf(world).filter(
+    (node) => restartsStores && world.nodes[node]?.status === 'down',
+  );
+  const plan = {
+    hint: t('{client} writes {key} = {value}.', { client, key: pair.key, value: pair.value }),
+    clients: [client],
+    commands: [
+      ...down.map((node): Command => ({ type: 'restart', node })),
+      ...requests.map((request): Command => ({ type: 'request', client, request })),
+    ],
+  };
+  // The tour draws no client yet, so its search for the new leader would look like a pause.
+  const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
+  const needs = {
+    space,
+    locate: isLost ? [pair.key] : [],
+    ...(space === 'raw' && { convert: [] }),
+  };
+  const offer = withSetup(world, plan, needs);
+  return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
+}
+
+/** During a transfer it is the payee's leader, and otherwise the store that leads the most Regions. */
+function killOffer(world: World): Offer {
+  const payees = openOperations(world).flatMap(({ request }) =>
+    request.type === 'move' ? request.to : [],
+  );
+  for (const key of [...payees, ...heldLocks(world).map((lock) => lock.key)]) {
+    const node = leaderOfKey(world, key);
+    if (node !== null)
+      return plain(
+        t('Kills {store}, which leads {key}’s Region.', { store: nodeName(node), key: shown(key) }),
+        { type: 'kill', node },
+      );
+  }
+  const leaders = mapRegions(world).flatMap(({ id }) => leaderOf(world, id)?.store ?? []);
+  const led = (store: NodeId): number => leaders.filter((each) => each === store).length;
+  const [node] = [...new Set(leaders)].toSorted((a, b) => led(b) - led(a));
+  if (node === undefined) return cannot(t('No store is a leader right now.'));
+  const hint = t('Kills {store}, which leads {count, plural, one {# Region} other {# Regions}}.', {
+    store: nodeName(node),
+    count: led(node),
+  });
+  return plain(hint, { type: 'kill', node });
+}
+
+function storeOffer(world: World): Offer {
+  const stores = storesOf(world);
+  if (stores.filter((store) => world.nodes[store]?.status !== 'destroyed').length >= STORES_AT_ONCE)
+    return cannot(
+      t('A cluster has at most {count} stores. To make room, retire one and then destroy it.', {
+        count: STORES_AT_ONCE,
+      }),
+    );
+  if (stores.includes(storeNode(STORE_NUMBER_MAX)))
+    return cannot(
+      t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
+    );
+  const node = nextStore(stores);
+  const working = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
+  const sizeOf = (zone: string): number =>
+    working.filter((store) => zoneOf(world, store.node) === zone).length;
+  const zones = world.geography.distances.length > 0 ? zoneNames(world) : [];
+  const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  return plain(t('Starts {store} with an empty disk.', { store: nodeName(node) }), {
+    type: 'join',
+    node,
+    labels: smallest === undefined ? [] : [{ key: 'zone', value: smallest }],
+  });
+}

@@ -1,0 +1,40 @@
+// The first thing that brings a store, PD or the network back.
+
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { hasCuts } from '../../topics/cluster/reach.ts';
+import { nameIn } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+
+export interface Repair {
+  readonly label: string;
+  readonly hint: string;
+  readonly command: Command;
+}
+
+/** It is null if nothing is broken that a command can repair. The actions restart clients by themselves. */
+export function firstRepair(world: World): Repair | null {
+  for (const { id: node, kind, status, diskFault } of Object.values(world.nodes)) {
+    const back = (hint: string, command: Command): Repair => ({
+      label: t('Bring {store} back', { store: nameIn(world, node) }),
+      hint,
+      command,
+    });
+    if (status === 'paused') return back(t('Let it run again'), { type: 'resume', node });
+    if (kind === 'client' || hasLeft(world, node)) continue;
+    if (status === 'down' && world.nodes[node]?.incarnation !== 0)
+      return back(t('It starts from its disk'), { type: 'restart', node });
+    if (status === 'up' && ['stuck', 'full', 'almost-full'].includes(diskFault.type))
+      return back(t('Repair its disk'), { type: 'disk', node, fault: { type: 'none' } });
+  }
+  if (!hasCuts(world)) return null;
+  return {
+    label: t('Heal the network'),
+    hint: t('Reconnect every link'),
+    command: { type: 'heal', node: null },
+  };
+}
+
+const hasLeft = ({ pd }: World, store: NodeId): boolean =>
+  Object.values(pd.stores).some(({ node, state }) => node === store && state === 'Tombstone');

@@ -1,0 +1,92 @@
+// A client's request, fitted to the kind of its key. A new key is of the kind that the cluster holds.
+
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientRequest, RawClientRequest } from '../../../tikv/client/request.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { requestWords } from '../../topics/clients/request-words.ts';
+import { nextTransaction } from '../../topics/cluster/questions.ts';
+import { shown } from '../../state/format.ts';
+import { SETUP_TXN } from '../../state/samples.ts';
+import type { World } from '../../state/world.ts';
+import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
+import { isInTransaction, withSetup } from './obstacles.ts';
+import { cannot, switchStaleReads, type ActionPlan, type Offer } from './offer.ts';
+import { isStaleRead } from '../../topics/transactions/staleness.ts';
+
+export const FITTED = ['put', 'get', 'read', 'delete', 'scan', 'cas', 'begin', 'lock'] as const;
+
+const COMMIT: ClientRequest = { type: 'commit', name: null };
+
+export function requestOffer(world: World, client: NodeId, request: ClientRequest): Offer {
+  const planOf = (...requests: ClientRequest[]): ActionPlan => ({
+    ok: true,
+    hint: t('{client} asked to {operation}.', { client, operation: requestWords(request) }),
+    clients: [],
+    setup: null,
+    commands: requests.map((each): Command => ({ type: 'request', client, request: each })),
+  });
+  if (isInTransaction(world, client) && !isStaleRead(request)) {
+    const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
+    const raw = keys.find((key) => kindOfKey(world, key) === 'raw');
+    if (raw === undefined) return planOf(request);
+    return cannot(
+      t('{name} is a raw key, which a transaction does not see. Commit or roll back first.', {
+        name: shown(raw),
+      }),
+    );
+  }
+  if (request.type === 'read') return readOffer(world, request, planOf(request));
+  if (request.type === 'begin') return withSetup(world, planOf(request));
+  if (!isOnKeys(request)) return planOf(request);
+  const known = 'key' in request ? kindOfKey(world, request.key) : null;
+  const creates = known === null && 'value' in request;
+  if ((known ?? (creates ? kindToCreate(world) : newKeyKind(world))) === 'raw')
+    return { ...planOf(request), isSample: creates && takesSamples(world) };
+  if (request.type === 'get' && request.read === undefined)
+    return planOf({ type: 'read', keys: [request.key], at: null });
+  if (request.type === 'get' || request.type === 'scan')
+    return {
+      ...planOf({ type: 'begin', name: SETUP_TXN }, request, COMMIT),
+      hidesTransaction: true,
+    };
+  const write = writeInTransaction(request);
+  if (write === null)
+    return cannot(
+      t(
+        'Only raw keys have compare and swap. For {name}, use a transaction: begin, get, put and commit.',
+        { name: shown(request.key) },
+      ),
+    );
+  return withSetup(world, planOf({ type: 'begin', name: nextTransaction(world) }, write, COMMIT));
+}
+
+/** `read` sees only transactional keys, and a stale one also needs resolved-ts. */
+function readOffer(
+  world: World,
+  request: ClientRequest & { type: 'read' },
+  plan: ActionPlan,
+): Offer {
+  const raw = request.keys.filter((key) => kindOfKey(world, key) === 'raw');
+  const own = raw.find((key) => !world.samples.raw.includes(key));
+  if (own !== undefined)
+    return cannot(t('{name} is a raw key, so it has no versions.', { name: shown(own) }));
+  const isOff = isStaleRead(request) && !world.settings['resolved-ts.enable'];
+  const commands = isOff ? [switchStaleReads(true), ...plan.commands] : plan.commands;
+  return withSetup(world, { ...plan, commands }, raw.length === 0 ? { convert: [] } : {});
+}
+
+type OnKeys = Extract<RawClientRequest, { type: (typeof FITTED)[number] }>;
+
+const isOnKeys = (request: ClientRequest): request is OnKeys =>
+  ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
+
+function writeInTransaction(
+  request: Exclude<OnKeys, { type: 'get' | 'scan' }>,
+): ClientRequest | null {
+  const { key } = request;
+  if (request.type === 'delete') return { type: 'txn-delete', key };
+  const { value } = request;
+  if (request.type === 'put') return { type: 'txn-put', key, value };
+  return request.previous === null ? { type: 'insert', key, value } : null;
+}

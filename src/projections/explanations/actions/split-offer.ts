@@ -1,0 +1,75 @@
+// Split a Region: at a named key, or in the middle of a named Region or of the fullest one.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import { shown } from '../../state/format.ts';
+import { operatorOn } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
+import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
+import { cannot, type Offer, type Setup, type Wish } from './offer.ts';
+
+type Named = Pick<KnownKey, 'space' | 'key'>;
+
+/** The middle one of the most keys of one kind that share a Region. It is undefined if no two do. */
+function middleOf(world: World, keys: readonly Named[], only?: RegionId): Named | undefined {
+  const regions = mapRegions(world);
+  const groups = new Map<string, Named[]>();
+  for (const each of keys) {
+    const region = regionAt(regions, boundOf(each.space, each.key));
+    if (only !== undefined && region !== only) continue;
+    const name = `${region}/${each.space}`;
+    if (!groups.has(name)) groups.set(name, []);
+    groups.get(name)?.push(each);
+  }
+  const [most = []] = [...groups.values()].toSorted((a, b) => b.length - a.length);
+  return most.length < 2
+    ? undefined
+    : most.toSorted((a, b) => (a.key < b.key ? -1 : 1))[most.length >> 1];
+}
+
+export function splitOffer(world: World, { key, region }: Wish & { type: 'split' }): Offer {
+  if (mapRegions(world).length === 0) return cannot(t('The cluster is starting.'));
+  const keys: Named[] = keysAfterConversion(world);
+  const isRaw = keys.length > 0 && world.samples.raw.length === 0 && newKeyKind(world) === 'raw';
+  const space = isRaw ? 'raw' : 'txn';
+  if (key !== undefined)
+    return splitAt(world, keys.findLast((each) => each.key === key) ?? { space, key });
+  const names = freeNames(world);
+  const create: Bytes[] = [];
+  for (;;) {
+    const middle = middleOf(world, keys, region);
+    if (middle !== undefined) return splitAt(world, middle, { create, space });
+    if (region !== undefined)
+      return cannot(t('Region {region} has fewer than two keys. Write some first.', { region }));
+    const name = names.next().value;
+    create.push(name);
+    keys.push({ space, key: name });
+  }
+}
+
+function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}): Offer {
+  const bound = boundOf(space, key);
+  const obstacle = pdObstacle(world) ?? regionObstacle(world, bound);
+  if (obstacle !== null) return cannot(obstacle);
+  const region = regionAt(mapRegions(world), bound) ?? 0;
+  if (operatorOn(world.pd, region)?.plan.kinds.includes('split'))
+    return cannot(t('Region {region} is still splitting.', { region }));
+  if (
+    world.pd.regions[region]?.region.epoch.version !== world.regions[region]?.region.epoch.version
+  )
+    return cannot(
+      t('PD has yet to hear from Region {region}. Let time run for a moment.', { region }),
+      { isBrief: true },
+    );
+  const command: Command = {
+    type: 'pd',
+    request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },
+  };
+  const hint = t('Splits Region {region} at {key}. No data moves.', { region, key: shown(key) });
+  return withSetup(world, { hint, clients: [], commands: [command] }, needs);
+}

@@ -1,0 +1,253 @@
+// The first screen's four acts, and the one step that comes next. Both follow from what has happened in the cluster, so
+// they fit after a detour, an Undo or a reload, and nothing about them is stored.
+
+import { must } from '../../../base/assert.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { pdLeader } from '../../topics/cluster/pd-group.ts';
+import {
+  hasManyRegions,
+  isAlive,
+  openOperations,
+  replicasOf,
+  storesOf,
+} from '../../topics/cluster/questions.ts';
+import { hasCuts } from '../../topics/cluster/reach.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { nodeNames, shown } from '../../state/format.ts';
+import { type Transaction, versionsOn } from '../../state/mvcc.ts';
+import { operatorOn } from '../../state/pd.ts';
+import { isSetupOp } from '../../state/samples.ts';
+import type { World } from '../../state/world.ts';
+import { shortfallsOf } from '../../topics/status/availability.ts';
+import { regionStatus } from '../../topics/status/region-status.ts';
+import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-home.ts';
+import { txnState } from '../../topics/transactions/transaction.ts';
+import { killLeaderWords } from './first-step.ts';
+import { regionObstacle } from './obstacles.ts';
+import type { Wish } from './offer.ts';
+import { offerOf } from './offers.ts';
+import { firstRepair } from './repair.ts';
+
+export const ACTS = ['elect', 'copy', 'split', 'lock'] as const;
+export type TourAct = (typeof ACTS)[number];
+
+interface Labeled {
+  readonly label: string;
+  readonly hint: string;
+}
+
+export type TourStep =
+  | (Labeled & { readonly type: 'command'; readonly command: Command })
+  | (Labeled & { readonly type: 'wish'; readonly wish: Wish })
+  /** The cluster is at work on the last step. */
+  | { readonly type: 'watch'; readonly label: string }
+  /** No step would work, and no command can repair that. */
+  | { readonly type: 'stuck'; readonly reason: string }
+  | { readonly type: 'end' };
+
+export interface Tour {
+  /** The act that is under way or has just ended. It is null before the first. */
+  readonly act: TourAct | null;
+  readonly step: TourStep;
+  /** A transfer has locked its keys, and nothing has disturbed it yet. */
+  readonly isLocked?: true;
+}
+
+/** `isSettled` is false while the narrator still follows an action. */
+export function tourOf(world: World, isSettled: boolean): Tour {
+  const transfers = world.transactions.list.filter(isTransfer);
+  if (transfers.some((txn) => txnState(txn) === 'done'))
+    return { act: 'lock', step: { type: 'end' } };
+  const transfer = transfers.at(-1);
+  if (transfer !== undefined || isAsked(world, 'move')) return lockAct(world, transfer, isSettled);
+  const killedAt = leaderKilledAt(world);
+  if (killedAt === null)
+    return { act: null, step: repair(world) ?? electing(world) ?? killLeader(world) };
+  const writes = world.timeline.writes.filter(
+    ({ op, startedAt }) => startedAt >= killedAt && !isSetupOp(world, op),
+  );
+  const isWriting = isAsked(world, 'put') || isAsked(world, 'commit');
+  if (!writes.some(({ outcome }) => outcome === 'ok'))
+    return isWriting
+      ? { act: 'copy', step: watch(world, t('Copying…')) }
+      : { act: 'elect', step: electing(world) ?? write(world) };
+  const isSplitting = hasManyRegions(world)
+    ? !isSettled && isJustSplit(world)
+    : operatorOn(world.pd, mapRegions(world)[0]?.id ?? 0)?.plan.kinds.includes('split');
+  if (isSplitting) return { act: 'split', step: watch(world, t('Splitting…')) };
+  // The last act kills a store, so the others have to be there.
+  const first = repair(world) ?? electing(world);
+  return hasManyRegions(world)
+    ? { act: 'split', step: first ?? move(world) }
+    : { act: 'copy', step: first ?? split(world) };
+}
+
+const isTransfer = ({ reads, buffer }: Transaction): boolean =>
+  reads.length > 0 && buffer.length === 2;
+
+const isAsked = (world: World, type: ClientRequest['type']): boolean =>
+  openOperations(world).some(
+    ({ op, request }) => request.type === type && !isSetupOp(world, op) && !isLoadOp(op),
+  );
+
+/** The tour waits no longer than this for PD to spread the leaders. */
+const SPLIT_SETTLES: Micros = 8_000_000;
+
+const isJustSplit = ({ at, timeline }: World): boolean =>
+  at < (timeline.splits.at(-1)?.at ?? 0) + SPLIT_SETTLES;
+
+function leaderKilledAt({ timeline }: World): Micros | null {
+  const spans = Object.values(timeline.terms).flat();
+  const kill = timeline.faults.find(
+    ({ at, command }) =>
+      command.type === 'kill' &&
+      spans.some(({ leader, leaderTo }) => leader === command.node && leaderTo === at),
+  );
+  return kill?.at ?? null;
+}
+
+const COMMIT_ARRIVES: Micros = 200_000;
+
+function lockAct(world: World, transfer: Transaction | undefined, isSettled: boolean): Tour {
+  const key = transfer?.buffer.find(([each]) => each !== transfer.primary)?.[0] ?? '';
+  const node = leaderOfKey(world, key);
+  if (transfer !== undefined && node !== null && isReadyForKill(world, transfer)) {
+    const label = t('Kill {key}’s leader', { key: shown(key) });
+    const hint = t('Or pick any store, or the client');
+    return {
+      act: 'lock',
+      step: { type: 'command', command: { type: 'kill', node }, label, hint },
+      isLocked: true,
+    };
+  }
+  const isCommitted = transfer !== undefined && txnState(transfer) === 'committed';
+  // The commit of a client that has just died may still get through.
+  const mayCommit =
+    transfer?.committedAt === null &&
+    world.at < (transfer.committingAt ?? -Infinity) + COMMIT_ARRIVES;
+  if (mayCommit || isAsked(world, 'move') || isAsked(world, 'read') || (isCommitted && !isSettled))
+    return { act: 'lock', step: watch(world, t('Moving the money…')) };
+  const step =
+    repair(world) ??
+    electing(world) ??
+    (isCommitted ? finish(world, transfer.client, key) : move(world));
+  return { act: 'lock', step };
+}
+
+/** A client that died after the commit point has left a lock, which the next read resolves. */
+function finish(world: World, client: NodeId, key: Bytes): TourStep {
+  if (!isAlive(world, client)) {
+    const label = t('Bring {store} back', { store: client });
+    return {
+      type: 'command',
+      command: { type: 'restart', node: client },
+      label,
+      hint: t('It has forgotten the transfer'),
+    };
+  }
+  return wishStep(world, { type: 'request', client, request: { type: 'get', key } }, () => ({
+    label: t('Read {name}', { name: shown(key) }),
+    hint: t('See whether the money arrived'),
+  }));
+}
+
+/** Followers apply a lock a moment after their leader, and the picture should show it on all of them. */
+function isReadyForKill(world: World, txn: Transaction): boolean {
+  const isUndisturbed = (world.timeline.faults.at(-1)?.at ?? 0) < txn.begunAt;
+  const isEverywhere = txn.keys.every(({ key, region }) =>
+    replicasOf(world, region).every(
+      ({ store }) => versionsOn(world.transactions, store, key)?.lock?.startTs === txn.startTs,
+    ),
+  );
+  const state = txnState(txn);
+  return isUndisturbed && (state === 'committing' || (state === 'locked' && isEverywhere));
+}
+
+function repair(world: World): TourStep | null {
+  const found = firstRepair(world);
+  return found && { type: 'command', ...found };
+}
+
+const blocked = (world: World, reason: string): TourStep =>
+  repair(world) ?? { type: 'stuck', reason };
+
+/** The cluster gets over a dead store by itself, but any other fault may keep it waiting for good. */
+function watch(world: World, label: string): TourStep {
+  const [stopped] = shortfallsOf(world).stopped;
+  const obstacle = stopped && regionObstacle(world, stopped.region.region.startKey);
+  if (obstacle) return blocked(world, obstacle);
+  const isHeldUp =
+    pdLeader(world) === null ||
+    hasCuts(world) ||
+    Object.values(world.nodes).some(
+      ({ status, diskFault }) => status === 'paused' || diskFault.type !== 'none',
+    );
+  return (isHeldUp ? repair(world) : null) ?? { type: 'watch', label };
+}
+
+function electing(world: World): TourStep | null {
+  const regions = mapRegions(world);
+  const areLed =
+    regions.length > 0 && regions.every(({ id }) => regionStatus(world, id).kind === 'led');
+  return areLed ? null : watch(world, t('Electing a leader…'));
+}
+
+function killLeader(world: World): TourStep {
+  const offer = offerOf(world, { type: 'kill' });
+  if (!offer.ok) return blocked(world, offer.reason);
+  return { type: 'command', command: must(offer.commands[0], 'a kill'), ...killLeaderWords() };
+}
+
+function wishStep(
+  world: World,
+  wish: Wish,
+  words: (requests: readonly ClientRequest[]) => Labeled,
+): TourStep {
+  const offer = offerOf(world, wish);
+  if (!offer.ok)
+    return offer.isBrief ? watch(world, t('Waiting for PD…')) : blocked(world, offer.reason);
+  const requests = offer.commands.flatMap((each) => (each.type === 'request' ? each.request : []));
+  return { type: 'wish', wish, ...words(requests) };
+}
+
+const write = (world: World): TourStep =>
+  wishStep(world, { type: 'write', restartsStores: true }, (requests) => {
+    const { key, value } = must(
+      requests.find((each) => 'value' in each),
+      'a write',
+    );
+    const down = storesOf(world).filter((store) => world.nodes[store]?.status === 'down');
+    return {
+      label: t('Write {key} = {value}', { key, value }),
+      hint:
+        down.length === 0
+          ? t('See how it is copied')
+          : t('And bring {stores} back', { stores: nodeNames(down) }),
+    };
+  });
+
+const split = (world: World): TourStep =>
+  wishStep(world, { type: 'split' }, () => ({
+    label: t('Split the data'),
+    hint: t('So the stores share the work'),
+  }));
+
+const move = (world: World): TourStep =>
+  wishStep(world, { type: 'move' }, (requests) => {
+    const { amount, from, to } = must(
+      requests.find((each) => each.type === 'move'),
+      'a transfer',
+    );
+    return {
+      label: t('Move {amount} from {from} to {to}', { amount, from: shown(from), to: shown(to) }),
+      hint:
+        regionOfKey(world, from) === regionOfKey(world, to)
+          ? t('One transaction, two keys')
+          : t('One transaction, two Regions'),
+    };
+  });

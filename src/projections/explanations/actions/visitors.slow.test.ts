@@ -1,0 +1,110 @@
+// Seeded visitors mix the tour and the six actions with faults, reloads and Undo at random moments. `LOOM_VISITORS` sets how
+// many, and `LOOM_SEED` the first one.
+
+import { expect, test } from 'vitest';
+import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
+import { narrate } from '../narrator/narrate.ts';
+import { actionAround, isSetup } from '../../../sim/mark.ts';
+import { NarrationOracle } from '../../../testing/harness/oracles/narration-oracle.ts';
+import {
+  drawnKeys,
+  firstVisit,
+  pressNext,
+  tourNow,
+  undoNewest,
+} from '../../../testing/harness/drivers/visitor.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+
+const VISITORS = Number(process.env['LOOM_VISITORS'] ?? 500);
+const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
+const PER_TEST = 25;
+const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'];
+
+/** A refused action has a reason and has changed nothing, and any other is one action. */
+async function attempt(lab: Lab, action: () => Promise<RunAnswer | null>) {
+  const from = lab.conductor.commands.length;
+  const answer = await action();
+  const { commands } = lab.conductor;
+  if (answer?.ok) expect(actionAround(commands, from)).toEqual({ from, to: commands.length });
+  if (answer?.ok !== false) return;
+  expect(answer.reason).toMatch(/\w.*\.$/);
+  expect(commands, answer.reason).toHaveLength(from);
+}
+
+function doSomething(lab: Lab, rng: Rng): Promise<unknown> {
+  const node = () => pick(rng, Object.keys(lab.world.nodes));
+  const roll = below(rng, 100);
+  if (roll < 40) return attempt(lab, () => pressNext(lab));
+  if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, SIX)}`));
+  if (roll < 78) return undoNewest(lab);
+  if (roll < 80) return lab.conductor.give({ type: 'power-cut', kept: [] });
+  return lab.run(
+    pick(rng, [
+      `kill ${node()}`,
+      `kill ${node()}`,
+      `cut ${node()} ${node()}`,
+      `isolate ${node()}`,
+      `pause ${node()}`,
+      'heal',
+    ]),
+  );
+}
+
+async function visit(seed: number) {
+  const rng = newRng(seed, 'visitor');
+  const oracle = new NarrationOracle();
+  const lab = await firstVisit(seed, (records) => oracle.take(records));
+  let seen = -1;
+  const look = () => {
+    if (lab.world.changes === seen) return false;
+    seen = lab.world.changes;
+    const { now } = lab.conductor;
+    const told = narrate(lab.world, now);
+    const [problem] = oracle.check(told, now);
+    if (problem !== undefined) throw new Error(`${told.what} ${told.then} ${problem}`);
+    const keys = drawnKeys(lab);
+    if (keys.some((key, place) => key <= (keys[place - 1] ?? '')))
+      throw new Error(`The picture has ${keys.join(' ')}.`);
+    return false;
+  };
+  const watch = (ms: number) => (
+    look(),
+    lab.conductor.advance(lab.conductor.now + ms * 1000, look, 'window')
+  );
+  try {
+    for (let turn = 0; turn < 12; turn++) {
+      await doSomething(lab, rng);
+      await watch(below(rng, pick(rng, [50, 400, 400, 2500])));
+    }
+    // Whatever has happened, the one button still leads to the end.
+    const limit = lab.now() + 90_000;
+    while (tourNow(lab).step.type !== 'end' && lab.now() < limit) {
+      await attempt(lab, () => pressNext(lab));
+      await watch(50);
+    }
+    expect(tourNow(lab).step).toEqual({ type: 'end' });
+  } catch (cause) {
+    const lines = lab.conductor.commands
+      .filter((each) => !isSetup(each))
+      .slice(3, 30)
+      .map(({ at, command }) => `${at / 1000} ${printCommand(command)}`);
+    throw new Error(`Visitor ${seed} at ${lab.now()}: ${String(cause)}\n${lines.join('; ')}`, {
+      cause,
+    });
+  }
+}
+
+test.each(
+  Array.from(
+    { length: Math.ceil(VISITORS / PER_TEST) },
+    (_, place) => FIRST_SEED + place * PER_TEST,
+  ),
+)(
+  'the visitors from %i on always have a next step, one key of each name, and true headlines',
+  { timeout: 300_000 },
+  async (first) => {
+    for (let seed = first; seed < first + PER_TEST; seed++) await visit(seed);
+  },
+);

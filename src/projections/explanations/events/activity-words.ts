@@ -1,0 +1,247 @@
+// "What happened" in words: a sentence for each item, and an explanation for the first item of each kind.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
+import { commandText } from '../../topics/commands/all.ts';
+import { journalWords } from '../../topics/journal/journal-sentences.ts';
+import { listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import type { ActivityItem, Single, Topic } from '../../state/activity.ts';
+import type { World } from '../../state/world.ts';
+import { brokenWords } from '../../topics/rules/broken-words.ts';
+import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
+import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { asSentence, withoutStop } from '../../topics/wording/line.ts';
+import { endedSentence } from '../../topics/clients/outcome-words.ts';
+import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
+
+/** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
+export interface BrokenInvariant {
+  readonly name: string;
+  readonly at: Micros;
+}
+
+export interface ActivityLine {
+  readonly at: Micros;
+  readonly text: string;
+  /** Null where an earlier line has explained it, or nothing needs explaining. */
+  readonly why: string | null;
+}
+
+/** Newest first. */
+export function activityLines(
+  world: World,
+  broken: readonly BrokenInvariant[] = [],
+  voiceAt: VoiceAt = () => OWN_VOICE,
+): ActivityLine[] {
+  const explained = new Set<string>();
+  const lines = world.history.map((item): ActivityLine => {
+    const isNew = !explained.has(kindOf(item));
+    explained.add(kindOf(item));
+    const why = isNew ? explanationOf(world, item) : null;
+    return { at: item.at, text: itemText(item, voiceAt(item.at)), why };
+  });
+  const violations = broken.map(({ name, at }) => ({
+    at,
+    text: asSentence(brokenWords(name)),
+    why: null,
+  }));
+  return [...lines, ...violations].toSorted((a, b) => a.at - b.at).toReversed();
+}
+
+export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
+  const { count } = item;
+  switch (item.type) {
+    case 'single': {
+      const sentence = byType(SINGLES, item.single, voice);
+      if (count === 1) return sentence;
+      return t('{what} ({count, number} times).', { what: withoutStop(sentence), count });
+    }
+    case 'elections':
+      return electionsText(item);
+    case 'splits': {
+      const { region, before, after } = item;
+      if (count === 1)
+        return t('Region {region} split at {keys}.', { region, keys: listed(item.keys) });
+      return before === 1 && item.bySize
+        ? t('Writes split 1 Region into {after, number}.', { after })
+        : t(
+            'Splits took the cluster from {before, plural, one {# Region} other {# Regions}} to {after, number}.',
+            { before, after },
+          );
+    }
+    case 'merges': {
+      const { source, target, after } = item;
+      return count === 1
+        ? t('Region {source} merged into Region {target}.', { source, target })
+        : t(
+            '{count, number} merges left {after, plural, one {# Region} other {# Regions}}. The last was Region {source} into Region {target}.',
+            { count, after, source, target },
+          );
+    }
+    case 'replica-moves':
+      if (item.each !== null)
+        return t(
+          'PD evened out the stores: {count, plural, one {# replica} other {# replicas}} each.',
+          { count: item.each },
+        );
+      return count === 1
+        ? moveText(item.plan)
+        : t('PD made {count, number} changes to replicas.', { count });
+    case 'leader-moves':
+      return count === 1 ? moveText(item.plan) : t('PD moved {count, number} leaders.', { count });
+    case 'load': {
+      const { client, failed } = item;
+      return failed === 0
+        ? t('{client} made {count, plural, one {# request} other {# requests}}.', { client, count })
+        : t(
+            '{client} made {count, plural, one {# request} other {# requests}}, and {failed, number} did not succeed.',
+            { client, count, failed },
+          );
+    }
+  }
+}
+
+const SINGLES: ByType<Single, string, [voice: Voice]> = {
+  command: commandSentence,
+  setup: ({ converted, written, started }) =>
+    paragraph([
+      started.length === 0 ? null : t('Loom started {clients}.', { clients: listed(started) }),
+      converted.length === 0
+        ? null
+        : t('Loom made {keys} transactional.', { keys: keysWord(converted) }),
+      written.length === 0 ? null : t('Loom wrote {keys}.', { keys: keysWord(written) }),
+    ]),
+  operation: ({ operation, conflict }) =>
+    paragraph([
+      endedSentence(operation.client, operation),
+      conflict === undefined
+        ? null
+        : t('It had to start over after a conflict on {keys}.', { keys: keysWord([conflict]) }),
+    ]),
+  'client-died': ({ client, step }) =>
+    t('{client} died {moment}.', { client, moment: commitMoment(step) }),
+  'merge-rolled-back': ({ region }) =>
+    t('The merge was rolled back. Region {region} is serving again.', { region }),
+  // Only a group changes its leader, so the first member is PD1 and not PD.
+  'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
+  'pd-refused': ({ reason }) =>
+    t('PD refused. {reason}.', { reason: withoutStop(journalWords(reason)) }),
+  'store-down': ({ store }) => t('PD marked {store} as down.', { store: nodeName(store) }),
+  'store-empty': ({ store }) =>
+    t('{store} is empty and has left the cluster.', { store: nodeName(store) }),
+};
+
+/** The commands that beginners give most have plainer sentences here than in the event list. */
+export function commandSentence(
+  { given, hitsLeader }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
+  voice: Voice,
+): string {
+  const { command } = given;
+  const actor = actorSubject(voice.actor);
+  const node = 'node' in command && command.node !== null ? nameIn(given, command.node) : '';
+  if (command.type === 'kill')
+    return hitsLeader
+      ? t('{actor} killed {node}, the leader.', { actor, node })
+      : t('{actor} killed {node}.', { actor, node });
+  if (command.type === 'pause')
+    return hitsLeader
+      ? t('{actor} paused {node}, the leader.', { actor, node })
+      : t('{actor} paused {node}.', { actor, node });
+  if (command.type === 'restart') return t('{actor} restarted {node}.', { actor, node });
+  if (command.type === 'join') return t('{actor} added {node}.', { actor, node });
+  if (command.type === 'pd' && command.request.type === 'delete-store') {
+    const store = nodeName(storeNode(command.request.store));
+    return t('{actor} asked PD to retire {store}.', { actor, store });
+  }
+  return asSentence(commandText(given, voice) ?? '');
+}
+
+function electionsText(item: ActivityItem & { readonly type: 'elections' }): string {
+  const { count, regions, stores, term, isOnlyRegion } = item;
+  const [region = 0] = regions;
+  const winner = nodeName(item.store);
+  if (regions.length > 1)
+    return t('{stores} took over {count, number} Regions.', {
+      stores: nodeNames(stores.toSorted()),
+      count: regions.length,
+    });
+  if (count > 1)
+    return t('Region {region} elected a leader {count, number} times, most recently {winner}.', {
+      region,
+      count,
+      winner,
+    });
+  return isOnlyRegion
+    ? t('{winner} was elected leader in term {term}.', { winner, term })
+    : t('{winner} took over Region {region}.', { winner, region });
+}
+
+function moveText({ regionId: region, steps }: OperatorPlan): string {
+  const names = (ids: readonly number[]) => nodeNames(ids.map(storeNode));
+  const to = names(steps.flatMap((step) => (step.type === 'AddLearner' ? step.toStore : [])));
+  const from = names(steps.flatMap((step) => (step.type === 'RemovePeer' ? step.fromStore : [])));
+  if (to !== '' && from !== '')
+    return t('PD moved Region {region} from {from} to {to}.', { region, from, to });
+  if (to !== '') return t('PD copied Region {region} to {to}.', { region, to });
+  if (from !== '') return t('PD removed Region {region} from {from}.', { region, from });
+  return t('PD gave Region {region} a new leader.', { region });
+}
+
+type Kind = Topic | Exclude<ActivityItem['type'], 'single'>;
+
+const kindOf = (item: ActivityItem): Kind => (item.type === 'single' ? item.topic : item.type);
+
+const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
+  kill: () => t('A killed node loses its memory and keeps its disk.'),
+  'kill-client': () =>
+    t('Any locks that a dead client holds stay until someone else resolves them.'),
+  pause: () => t('A paused node loses nothing, but the others can’t tell it from a dead one.'),
+  restart: () => t('A restarted node knows only what is on its disk.'),
+  join: () =>
+    t(
+      'A new store starts empty. PD moves replicas to it only if that evens out the data, which takes several Regions.',
+    ),
+  retire: () => t('A store can leave only after its replicas have moved to other stores.'),
+  command: null,
+  setup: null,
+  convert: () => t('They were raw keys, which transactions cannot see. Their values are the same.'),
+  write: () => t('A write is confirmed once a majority of the replicas have it on disk.'),
+  commit: () => t('All of a transaction’s writes take effect at one timestamp.'),
+  conflict: () =>
+    t('If two transactions change a key at the same time, only one of them can commit.'),
+  gc: () =>
+    t(
+      'Garbage collection keeps each key’s newest value at the safe point, and everything after it.',
+    ),
+  unknown: () => t('Without an answer, a client can’t tell whether its write happened.'),
+  answer: null,
+  refusal: null,
+  'pd-leader': () =>
+    t('A new leader of PD starts above every timestamp that the old one could have given out.'),
+  'store-down': () => t('PD waits before it gives up on a silent store, because most come back.'),
+  'store-empty': null,
+  elections: () => t('A leader’s heartbeats keep the others from starting an election.'),
+  splits: () => t('Each part is a Region with its own log and leader. No data is copied.'),
+  merges: () =>
+    t(
+      'Two Raft groups became one, which saves heartbeats and elections. The data stayed where it was.',
+    ),
+  'merge-rolled-back': () =>
+    t('A merge holds only for the target as it was when the source froze.'),
+  'replica-moves': () =>
+    t('A new replica catches up before it votes, so the Region keeps working.'),
+  'leader-moves': () => t('Moving a leader copies no data: another replica takes over.'),
+  load: null,
+};
+
+/** With a rule turned off, what a write or a commit normally promises may not hold. */
+export function explanationOf(world: World, item: ActivityItem): string | null {
+  const kind = kindOf(item);
+  // A replica that is only removed has no successor to catch up.
+  if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
+    return null;
+  const isPromise = kind === 'write' || kind === 'commit' || kind === 'gc';
+  return isPromise && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
+}

@@ -1,0 +1,103 @@
+// Admin commands that a leader proposes, and PD's orders. The journal abbreviates their details, as in `+s4 ~s1` or `r5`.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
+import { journalWords } from '../../topics/journal/journal-sentences.ts';
+import { listed, nodeName, series } from '../../state/format.ts';
+import { replicates, type LinesTable } from './table.ts';
+
+export const admin = {
+  'raftstore/admin-proposed': (event, site) =>
+    replicates(site, 'append', proposedParts(event, site.name), event.index),
+  'raftstore/admin-refused': ({ reason }, site) =>
+    replicates(
+      site,
+      'refused',
+      rich('{store} refused: {reason}', { store: site.name, reason: journalWords(reason) }),
+    ),
+  'raftstore/order-received': ({ order, detail, refused }, site) =>
+    refused === null
+      ? replicates(site, 'append', ORDERS[order](site.name, detail))
+      : replicates(
+          site,
+          'refused',
+          rich("{store} rejected PD's order: {reason}", {
+            store: site.name,
+            reason: journalWords(refused),
+          }),
+        ),
+} satisfies LinesTable<'raftstore'>;
+
+function proposedParts(
+  { command, detail, index }: Extract<LoomEvent, { type: 'raftstore/admin-proposed' }>,
+  store: string,
+): Part[] {
+  switch (command) {
+    case 'change-peer':
+      return rich('{store} proposed a membership change ({changes}) as entry {index}', {
+        store,
+        changes: changesIn(detail),
+        index,
+      });
+    case 'compute-hash':
+      return rich('{store} proposed that every replica hashes its state as entry {index}', {
+        store,
+        index,
+      });
+    case 'verify-hash':
+      return rich('{store} proposed its own hash, for the others to compare, as entry {index}', {
+        store,
+        index,
+      });
+    case 'compact-log':
+      return rich('{store} proposed to compact the log as entry {index}', { store, index });
+    case 'batch-split':
+      return rich('{store} proposed to split the Region as entry {index}', { store, index });
+    case 'prepare-merge':
+      return rich(
+        '{store} proposed to freeze the Region and merge it into Region {target} as entry {index}',
+        { store, target: regionIn(detail), index },
+      );
+    case 'commit-merge':
+      return rich('{store} proposed to take over Region {source} as entry {index}', {
+        store,
+        source: regionIn(detail),
+        index,
+      });
+    case 'rollback-merge':
+      return rich('{store} proposed to roll back the merge as entry {index}', { store, index });
+    default:
+      return rich('{store} proposed {command} as entry {index}', { store, command: detail, index });
+  }
+}
+
+const ORDERS = {
+  'change-peer': (store: string, detail: string) =>
+    rich("{store} accepted PD's order to change the members: {changes}", {
+      store,
+      changes: changesIn(detail),
+    }),
+  'transfer-leader': (store: string, detail: string) => {
+    const heirs = listed((detail.match(/s\d+/g) ?? []).map(nodeName), 'or');
+    return rich("{store} accepted PD's order to transfer leadership to {heirs}", { store, heirs });
+  },
+  split: (store: string) => rich("{store} accepted PD's order to split the Region", { store }),
+  merge: (store: string, detail: string) =>
+    rich("{store} accepted PD's order to merge the Region into Region {target}", {
+      store,
+      target: regionIn(detail),
+    }),
+};
+
+const regionIn = (detail: string): string => /\br(\d+)/.exec(detail)?.[1] ?? '';
+
+/** A change without any store leaves the joint configuration. */
+function changesIn(detail: string): string {
+  const changes = (detail.match(/[-+~]s\d+/g) ?? []).map((change) => {
+    const store = nodeName(change.slice(1));
+    if (change.startsWith('+')) return t('{store} becomes a voter', { store });
+    if (change.startsWith('~')) return t('{store} becomes a learner', { store });
+    return t('{store} leaves', { store });
+  });
+  return changes.length === 0 ? t('leave joint') : series(changes);
+}

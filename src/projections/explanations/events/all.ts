@@ -1,0 +1,69 @@
+// All events: the families joined.
+
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { isPdNode, PD_NODE } from '../../../tikv/ids.ts';
+import { commandLine } from '../../topics/commands/all.ts';
+import { givenIn } from '../../topics/commands/given.ts';
+import { nodeName } from '../../state/format.ts';
+import type { Line } from '../../topics/wording/line.ts';
+import type { Voice } from '../../topics/wording/voice.ts';
+import type { EventLine } from '../../topics/wording/event-line.ts';
+import type { World } from '../../state/world.ts';
+import { admin } from './admin.ts';
+import { clients } from './clients.ts';
+import { network } from './network.ts';
+import { nodes } from './nodes.ts';
+import { pd, planParts } from './pd.ts';
+import { raft } from './raft.ts';
+import { raftstore } from './raftstore.ts';
+import { recovery } from './recovery.ts';
+import type { SilentEvent } from './silent.ts';
+import { snapshots } from './snapshots.ts';
+import type { Site } from './table.ts';
+import { transactions } from './transactions.ts';
+import { isSetup } from '../../../sim/mark.ts';
+
+const EVENTS = new Map<string, unknown>(
+  Object.entries({
+    ...nodes,
+    ...network,
+    ...raft,
+    ...raftstore,
+    ...admin,
+    ...recovery,
+    ...snapshots,
+    ...pd,
+    ...clients,
+    ...transactions,
+  } satisfies Record<Exclude<LoomEvent['type'], SilentEvent | 'command/given'>, unknown>),
+);
+
+/** The line of a record; null where it has none. `world` is as it was before the record was folded. */
+export function explain(world: World, { event, id, at, mark }: JournalRecord): EventLine | null {
+  if (event.type === 'command/given')
+    return commandLine({
+      ...givenIn(world, event.command),
+      ...(isSetup({ mark }) && { isSetup: true }),
+    });
+  // An entry fits its own event, which the compiler cannot see in a look-up.
+  const line = EVENTS.get(event.type) as
+    | ((event: JournalRecord['event'], site: Site) => EventLine | null)
+    | undefined;
+  if (line === undefined) return null;
+  const region = 'region' in event ? event.region : null;
+  const number = typeof region === 'object' ? region?.id : region;
+  const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
+  const told = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
+  // What PD does is said of PD as a whole, but it belongs to the member that did it.
+  return told?.family === 'pd' && told.nodes[0] === PD_NODE && isPdNode(id.node)
+    ? { ...told, nodes: told.nodes.with(0, id.node) }
+    : told;
+}
+
+/** Writes a line again from its facts, if it says who acted. */
+export function lineInVoice(line: Line, voice: Voice): Line {
+  const { act } = line;
+  if (act === null) return line;
+  if (act.type === 'operator') return { ...line, parts: planParts(act.plan, voice.actor) };
+  return { ...line, parts: commandLine(act.given, voice)?.parts ?? line.parts };
+}

@@ -1,0 +1,107 @@
+// Clients and their operations.
+
+import { rich } from '../../../language/translate.ts';
+import { writesUnlocked } from '../../fold/fold-clients.ts';
+import { operation } from '../../topics/cluster/questions.ts';
+import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
+import { fault, type EventLine } from '../../topics/wording/event-line.ts';
+import { duration, nodeName } from '../../state/format.ts';
+import { setbackOf } from '../../topics/clients/setback.ts';
+import { callErrorWords } from '../../topics/clients/failure-words.ts';
+import { endedLine } from '../../topics/clients/outcome-words.ts';
+import { requestWords } from '../../topics/clients/request-words.ts';
+import { answerWords, subjectOf } from '../../topics/programs/wire-words.ts';
+import { endedBy, fateOf, type Ending } from '../../topics/programs/wire.ts';
+import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
+
+const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
+
+/** An outside request is not an operation, so its lines name none. */
+function outsideEnd(event: Ending, { world, node, at }: Site): EventLine | null {
+  const asked = world.program?.open.find(({ op }) => op === event.op);
+  if (asked === undefined) return null;
+  const ended = endedBy(asked, event, at);
+  const { rpc } = asked;
+  const to = nodeName(asked.to);
+  const answer = answerWords(world, ended);
+  const parts =
+    ended.answer === null
+      ? rich('Your program’s {rpc} to {to} failed: {answer}', { rpc, to, answer })
+      : rich('{to} answered your program’s {rpc}: {answer}', { to, rpc, answer });
+  const isUnknown = ended.silence === 'timed-out';
+  const glyph = fateOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
+  return { glyph, family: 'clients', nodes: [node, asked.to], parts };
+}
+
+export const clients = {
+  'client/outside-sent': ({ to, rpc, message }, { node }) => {
+    const request = `${rpc} ${subjectOf([message])}`.trim();
+    const parts = rich('Your program sent {request} to {to}', { request, to: nodeName(to) });
+    return { glyph: 'client', family: 'clients', nodes: [node, to], parts };
+  },
+  'client/outside-answered': outsideEnd,
+  'client/outside-unanswered': outsideEnd,
+  'client/op-started': ({ op, request }, site) =>
+    // A write that is buffered ends at once, and says so.
+    request.type === 'txn-put' || request.type === 'txn-delete'
+      ? null
+      : ofOperation(
+          site,
+          op,
+          'client',
+          rich('{client} asked to {operation}', {
+            client: site.name,
+            operation: requestWords(request),
+          }),
+        ),
+  'client/routed': ({ op, to, attempt }, site) => {
+    if (attempt === 1) return null;
+    const parts = rich('{client} sent another request to {store}', {
+      client: site.name,
+      store: nodeName(to),
+    });
+    return { ...ofOperation(site, op, 'client', parts), nodes: [site.node, to] };
+  },
+  'client/backed-off': ({ op, waitMs, error }, site) =>
+    ofOperation(
+      site,
+      op,
+      'refused',
+      rich('{client} will retry in {wait}: {reason}', {
+        client: site.name,
+        wait: duration(waitMs * 1000),
+        reason: callErrorWords(error),
+      }),
+    ),
+  'client/op-ended': ({ op, request, outcome }, site) => {
+    const { world, node } = site;
+    const result = outcome.status === 'ok' ? outcome.result : null;
+    // The transaction's own event has told it, with its timestamp.
+    if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
+      return null;
+    const isUnlocked = writesUnlocked(world, { client: node, request });
+    const open = operation(world, op);
+    const setback = open && setbackOf(world, open, outcome);
+    const ended = { unseen: [], ...open, request, outcome, isUnlocked, setback };
+    return ofOperation(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
+  },
+  'client/trap-met': ({ op, step }, { node, name: client }) => ({
+    op,
+    ...fault(
+      [node],
+      rich('<strong>{client} lost its power</strong> {moment}', {
+        client,
+        moment: commitMoment(step),
+      }),
+    ),
+  }),
+  'client/load-ended': ({ operations }, site) =>
+    serves(
+      site,
+      'client',
+      rich(
+        '{client} ended its load after {operations, plural, one {# operation} other {# operations}}',
+        { client: site.name, operations },
+      ),
+    ),
+} satisfies LinesTable<'client'>;

@@ -1,0 +1,212 @@
+// The event list: lines in journal order. Heartbeats are counted in one line, and a missing one has its own line. Messages
+// that one step sent to several stores are one line.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { heartbeatDue, storesOf } from '../../topics/cluster/questions.ts';
+import { linkKey, newLink, type World } from '../../state/world.ts';
+import type { EventLine, Sending } from '../../topics/wording/event-line.ts';
+import { explain } from './all.ts';
+import { sendingParts } from './network.ts';
+import { nodeNames } from '../../state/format.ts';
+import type { Line } from '../../topics/wording/line.ts';
+
+/** Lines kept: the oldest go first. */
+const LINES_KEPT = 20_000;
+/** A replica that has begun to expect something is looked at after this at the latest. */
+const LOOK_AGAIN: Micros = 100_000;
+
+interface Beats {
+  count: number;
+  lost: number;
+  late: number;
+}
+
+export interface EventList {
+  lines: Line[];
+  /** Lines that have gone, so that a line's place can be told from its number. */
+  dropped: number;
+  /** The key of the newest line, if that line tells of sent messages. */
+  sending: string | null;
+  /** The running count of heartbeats; null after any other line. */
+  beats: Beats | null;
+  /** For each follower whose overdue heartbeat already has a line, when it last heard from its leader. */
+  overdue: Record<string, number>;
+  /** Until this instant, no further heartbeat can become overdue. */
+  lookAgain: Micros;
+}
+
+export const newEventList = (): EventList => ({
+  lines: [],
+  dropped: 0,
+  sending: null,
+  beats: null,
+  overdue: {},
+  lookAgain: -1,
+});
+
+/** Takes in one record. Call it before `foldRecord`: `world` is as it was before the record. */
+export function listRecord(list: EventList, world: World, record: JournalRecord): void {
+  if (record.at > world.at) listOverdue(list, world, record);
+  if (isBeat(record)) return listBeat(list, world, record);
+  const told = explain(world, record);
+  if (told !== null) add(list, record, told);
+}
+
+/**
+ * The list for another history that goes on from `world`, and shares the first `shared` records with this one. `kept`
+ * are the newest of those records.
+ */
+export function rewoundList(
+  list: EventList,
+  world: World,
+  { shared, kept }: { readonly shared: number; readonly kept: readonly JournalRecord[] },
+): EventList {
+  const lines = list.lines.filter(({ n }) => n < shared);
+  const rewound = { ...newEventList(), lines, dropped: list.dropped };
+  const last = lines.at(-1);
+  if (last?.glyph === 'heartbeats') {
+    lines.pop();
+    for (const record of kept.slice(Math.max(0, last.n - (kept[0]?.n ?? 0))))
+      if (isBeat(record)) listBeat(rewound, world, record);
+  }
+  // Heartbeats that are overdue by now have their line.
+  for (const store of storesOf(world))
+    for (const replica of Object.values(world.replicas[store] ?? {}))
+      if ((heartbeatDue(world, replica) ?? Infinity) < world.at)
+        rewound.overdue[`${store} ${replica.region}`] = replica.heardAt ?? 0;
+  return rewound;
+}
+
+function push(list: EventList, line: Line): void {
+  list.lines.push(line);
+  // Cut in pieces: taking one from the front each time would move all the others.
+  const tooMany = list.lines.length - LINES_KEPT;
+  if (tooMany <= LINES_KEPT / 4) return;
+  list.lines = list.lines.slice(tooMany);
+  list.dropped += tooMany;
+}
+
+function lineOf(record: JournalRecord, told: EventLine): Line {
+  return {
+    n: record.n,
+    lastN: record.n,
+    at: record.at,
+    glyph: told.glyph,
+    family: told.family,
+    parts: told.parts,
+    nodes: told.nodes,
+    region: told.region ?? null,
+    namesRegion: told.namesRegion ?? false,
+    index: told.index ?? null,
+    op: told.op ?? null,
+    act: told.act ?? null,
+  };
+}
+
+function add(list: EventList, record: JournalRecord, told: EventLine): void {
+  list.beats = null;
+  const { sending } = told;
+  const key = sending === undefined ? null : sendingKey(record, sending);
+  const last = list.lines.at(-1);
+  if (sending === undefined || last === undefined || key !== list.sending)
+    push(list, lineOf(record, told));
+  else {
+    const nodes = [...last.nodes, ...told.nodes.slice(1)];
+    const parts = sendingParts(sending, nodes.slice(1));
+    list.lines[list.lines.length - 1] = { ...last, nodes, lastN: record.n, parts };
+  }
+  list.sending = key;
+}
+
+/** Messages that one step of one node sent have the same key if they differ only in their receivers. */
+const sendingKey = ({ at, cause }: JournalRecord, { from, entries }: Sending): string =>
+  [at, from, cause?.node, cause?.n, entries].join(' ');
+
+function isBeat({ event }: JournalRecord): boolean {
+  return (
+    event.type === 'network/sent' &&
+    event.message.type === 'raft' &&
+    event.message.message.msgType === 'MsgHeartbeat'
+  );
+}
+
+/** True where a link takes longer than the cluster's settings and zones say: one that is only quicker is not slow. */
+function isSlow(world: World, key: string): boolean {
+  const link = world.links[key];
+  if (link?.changed !== true) return false;
+  const usual = newLink(world, link.from, link.to);
+  return link.latency + link.jitter > usual.latency + usual.jitter;
+}
+
+function listBeat(list: EventList, world: World, record: JournalRecord): void {
+  const { event } = record;
+  if (event.type !== 'network/sent') return;
+  const beats = list.beats ?? { count: 0, lost: 0, late: 0 };
+  beats.count += 1;
+  if (event.arrivesAt === null && event.lostAt !== null) beats.lost += 1;
+  if (isSlow(world, linkKey(event.from, event.to))) beats.late += 1;
+  const line = lineOf(record, {
+    glyph: 'heartbeats',
+    family: 'replication',
+    nodes: [],
+    parts: beatsParts(beats),
+  });
+  const last = list.lines.at(-1);
+  if (list.beats !== null && last !== undefined)
+    list.lines[list.lines.length - 1] = { ...line, n: last.n };
+  else push(list, line);
+  list.beats = beats;
+}
+
+function beatsParts({ count, lost, late }: Beats): Part[] {
+  const heartbeats = t('{count, plural, one {# heartbeat} other {# heartbeats}}', { count });
+  if (lost === 0)
+    return late === 0
+      ? rich('{heartbeats}, all on time', { heartbeats })
+      : rich('{heartbeats}, {late} on a slow link', { heartbeats, late });
+  return late === 0
+    ? rich('{heartbeats}, {lost} lost', { heartbeats, lost })
+    : rich('{heartbeats}, {lost} lost, {late} on a slow link', { heartbeats, lost, late });
+}
+
+/**
+ * Heartbeats that were due before this record and have not come. All replicas are looked at again no sooner than the
+ * first of them can be due, because a message that has arrived since only postpones that.
+ */
+function listOverdue(list: EventList, world: World, record: JournalRecord): void {
+  if (record.at <= list.lookAgain) return;
+  const late: { store: NodeId; due: number }[] = [];
+  let next = record.at + LOOK_AGAIN;
+  for (const store of storesOf(world)) {
+    for (const replica of Object.values(world.replicas[store] ?? {})) {
+      const due = heartbeatDue(world, replica);
+      if (due === null) continue;
+      if (due >= record.at) {
+        next = Math.min(next, due);
+        continue;
+      }
+      const key = `${store} ${replica.region}`;
+      if (list.overdue[key] === replica.heardAt) continue;
+      list.overdue[key] = replica.heardAt ?? 0;
+      late.push({ store, due });
+    }
+  }
+  list.lookAgain = next;
+  const first = late[0];
+  if (first === undefined) return;
+  const due = Math.min(...late.map((each) => each.due));
+  const stores = [...new Set(late.map(({ store }) => store))];
+  list.beats = null;
+  list.sending = null;
+  push(list, {
+    ...lineOf(record, {
+      glyph: 'overdue',
+      family: 'replication',
+      nodes: stores,
+      parts: rich('{stores} missed a heartbeat', { stores: nodeNames(stores) }),
+    }),
+    at: due,
+  });
+}

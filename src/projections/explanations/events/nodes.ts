@@ -1,0 +1,37 @@
+// Nodes, beside what was done to them.
+
+import { rich } from '../../../language/translate.ts';
+import { fault, mending } from '../../topics/wording/event-line.ts';
+import { nameIn } from '../../state/format.ts';
+import { answerWords, culpritOf, yesOrNo } from '../../topics/rules/written-words.ts';
+import type { LinesTable } from './table.ts';
+
+export const nodes = {
+  'node/panicked': ({ node, message }, { world }) => ({
+    glyph: 'bug',
+    family: 'faults',
+    nodes: [node],
+    parts: rich('<strong>{node} stopped because of {culprit}</strong>: {error}', {
+      node: nameIn(world, node),
+      culprit: culpritOf(world),
+      error: message,
+    }),
+  }),
+  // It is asked on every append, so only the answers that change something get a line.
+  'node/rule-asked': (answer, { node, name }) =>
+    answer.said === answer.tikvSays
+      ? null
+      : fault(
+          [node],
+          rich('<strong>Your rule said {answer} on {store}</strong>: {consequence}', {
+            answer: yesOrNo(answer.said),
+            store: name,
+            consequence: answerWords(answer),
+          }),
+        ),
+  // A store says it itself, with what its disk had.
+  'node/booted': ({ node, incarnation }, { world }) =>
+    incarnation === 1 || world.nodes[node]?.kind === 'store'
+      ? null
+      : mending('start', [node], rich('{node} restarted', { node: nameIn(world, node) })),
+} satisfies LinesTable<'node'>;

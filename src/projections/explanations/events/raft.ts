@@ -1,0 +1,212 @@
+// Elections and logs.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
+import { type PeerId } from '../../../tikv/ids.ts';
+import { peerName } from '../../topics/cluster/region.ts';
+import { votersFor } from '../../topics/raft/vote.ts';
+import { duration, entriesWord, nodeNames } from '../../state/format.ts';
+import { verdictWords } from '../../topics/rules/rule-words.ts';
+import { elects, replicates, serves, type LinesTable, type Site } from './table.ts';
+
+export const raft = {
+  'raft/became-pre-candidate': (_, site) => elects(site, 'timer', preVoteParts(site)),
+  'raft/became-candidate': ({ term }, site) =>
+    elects(
+      site,
+      'candidate',
+      rich('{store} became a candidate for term {term}', { store: site.name, term }),
+    ),
+  'raft/became-leader': ({ term }, site) => {
+    const { name: store } = site;
+    const voters = votersFor(site.replica?.campaign);
+    const parts =
+      voters.length < 2
+        ? rich('<strong>{store} became the leader of term {term}</strong>', { store, term })
+        : rich('<strong>{store} became the leader of term {term}</strong>, elected by {voters}', {
+            store,
+            term,
+            voters: nodeNames(voters),
+          });
+    return elects(site, 'leader', parts);
+  },
+  'raft/became-follower': (event, site) => {
+    const parts = followerParts(event, site);
+    return parts && elects(site, 'follower', parts);
+  },
+  'raft/voted': ({ candidate: id, term, pre, granted, verdicts }, site) => {
+    const { name: store } = site;
+    const candidate = peer(site, id);
+    if (granted) {
+      const parts = pre
+        ? rich('{store} granted {candidate} a pre-vote', { store, candidate })
+        : rich('{store} voted for {candidate} in term {term}', { store, candidate, term });
+      return elects(site, 'vote-yes', parts);
+    }
+    const refusal = pre
+      ? rich('{store} refused {candidate} a pre-vote', { store, candidate })
+      : rich('{store} refused to vote for {candidate} in term {term}', { store, candidate, term });
+    const against = verdicts.find(({ holds }) => !holds);
+    if (against === undefined) return elects(site, 'vote-no', refusal);
+    return elects(
+      site,
+      'vote-no',
+      rich('{refusal}: {reason}', { refusal, reason: verdictWords(against) }),
+    );
+  },
+  'raft/vote-ignored': ({ candidate, verdict }, site) =>
+    elects(
+      site,
+      'vote-no',
+      rich("{store} ignored {candidate}'s vote request: {reason}", {
+        store: site.name,
+        candidate: peer(site, candidate),
+        reason: verdictWords(verdict),
+      }),
+    ),
+  'raft/vote-received': ({ from, pre, granted }, site) => {
+    if (granted) return null;
+    const { name: store } = site;
+    const voter = peer(site, from);
+    const parts = pre
+      ? rich('{store} got a refusal from {voter}<muted> (pre-vote)</muted>', { store, voter })
+      : rich('{store} got a refusal from {voter}', { store, voter });
+    return elects(site, 'vote-no', parts);
+  },
+  'raft/campaign-refused': ({ verdict }, site) =>
+    elects(
+      site,
+      'refused',
+      rich('{store} cannot start an election: {reason}', {
+        store: site.name,
+        reason: verdictWords(verdict),
+      }),
+    ),
+  'raft/stale-ignored': ({ from, messageTerm: term, answered }, site) => {
+    const { name: store } = site;
+    const sender = peer(site, from);
+    const parts = answered
+      ? rich(
+          '{store} ignored {sender}, which is still in term {term}, and told it the newer term',
+          { store, sender, term },
+        )
+      : rich('{store} ignored {sender}, which is still in term {term}', { store, sender, term });
+    return elects(site, 'refused', parts);
+  },
+
+  'raft/appended': ({ from, entries }, site) => {
+    // A leader's own entries have their line as its proposals.
+    if (site.replica?.role === 'leader') return null;
+    const index = entries.at(-1)?.index ?? from;
+    const parts = rich('{store} appended {entries} to its log', {
+      store: site.name,
+      entries: entriesWord(from, index),
+    });
+    return replicates(site, 'append', parts, index);
+  },
+  'raft/truncated': ({ from }, site) => {
+    const entries = entriesWord(from, Math.max(site.replica?.log.lastIndex ?? from, from));
+    return replicates(
+      site,
+      'conflict',
+      rich('{store} deleted {entries}: the leader has others there', { store: site.name, entries }),
+    );
+  },
+  'raft/append-rejected': ({ verdict }, site) =>
+    replicates(
+      site,
+      'conflict',
+      rich('{store} rejected an append: {reason}', {
+        store: site.name,
+        reason: verdictWords(verdict),
+      }),
+    ),
+  'raft/committed': ({ by, index }, site) => {
+    if (by !== 'quorum') return null;
+    const entries = entriesWord((site.replica?.commit ?? index - 1) + 1, index);
+    const parts = rich('{store} committed {entries}', { store: site.name, entries });
+    return replicates(site, 'commit', parts, index);
+  },
+  'raft/commit-held': ({ index, verdict }, site) =>
+    replicates(
+      site,
+      'conflict',
+      rich('{store} cannot commit entry {index} yet: {reason}', {
+        store: site.name,
+        index,
+        reason: verdictWords(verdict),
+      }),
+    ),
+  'raft/proposal-dropped': ({ reason }, site) =>
+    serves(
+      site,
+      'refused',
+      rich('{store} rejected the proposal: {reason}', {
+        store: site.name,
+        reason: PROPOSAL_DROPPED[reason](),
+      }),
+    ),
+  'raft/read-index-dropped': ({ reason }, site) =>
+    serves(
+      site,
+      'refused',
+      rich('{store} rejected the read: {reason}', {
+        store: site.name,
+        reason: READ_DROPPED[reason](),
+      }),
+    ),
+} satisfies LinesTable<'raft'>;
+
+const PROPOSAL_DROPPED = {
+  'no-leader': () => t('it knows no leader'),
+  candidate: () => t('it is a candidate'),
+  removed: () => t('it is no longer a member'),
+  transferring: () => t('it is transferring leadership'),
+  'uncommitted-limit': () => t('too many entries are uncommitted'),
+  'forwarding-disabled': () => t('it is not the leader'),
+  malformed: () => t('it is malformed'),
+};
+
+const READ_DROPPED = {
+  'no-leader': () => t('it knows no leader'),
+  'not-leader': () => t('it is not the leader'),
+  'own-term': () => t('it has not committed an entry of its own term yet'),
+  'role-changed': () => t('its role has changed'),
+};
+
+const peer = ({ world, replica }: Site, id: PeerId): string =>
+  peerName(world, replica?.region ?? 1, id);
+
+/** The silence is told only if the timer ran out just now, and not if the store was told to campaign. */
+function preVoteParts({ name: store, replica, at }: Site): Part[] {
+  if (replica?.timer?.setAt !== at || replica.timer.before >= at)
+    return rich('{store} started a pre-vote', { store });
+  const silence = duration(at - replica.timer.before);
+  return rich('{store} heard no leader for {silence} and started a pre-vote', { store, silence });
+}
+
+function followerParts(
+  { term, leader }: Extract<LoomEvent, { type: 'raft/became-follower' }>,
+  site: Site,
+): Part[] | null {
+  const { name: store, replica } = site;
+  if (replica === undefined) return null;
+  const isNewer = term > replica.term;
+  if (replica.role === 'leader') {
+    if (isNewer)
+      return rich('<strong>{store} stepped down</strong>: term {term} has begun', { store, term });
+    return replica.forcedTerm === term
+      ? rich('<strong>{store} stepped down</strong>: its forced leadership is over', { store })
+      : rich('<strong>{store} stepped down</strong>: no majority answers it', { store });
+  }
+  if (leader !== 0 && leader !== replica.leaderId)
+    return rich('{store} recognized {leader} as the leader of term {term}', {
+      store,
+      leader: peer(site, leader),
+      term,
+    });
+  if (replica.campaign === null || leader !== 0) return null;
+  return isNewer
+    ? rich('{store} gave up its election: term {term} has begun', { store, term })
+    : rich('{store} gave up its election', { store });
+}

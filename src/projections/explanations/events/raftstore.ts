@@ -1,0 +1,256 @@
+// Regions on their stores: proposals, reads, members, splits, merges, sleep.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import { storeNode, type RegionId } from '../../../tikv/ids.ts';
+import { journalWords } from '../../topics/journal/journal-sentences.ts';
+import { listed, nodeName, series } from '../../state/format.ts';
+import type { EventLine } from '../../topics/wording/event-line.ts';
+import type { Glyph } from '../../topics/wording/line.ts';
+import { regionErrorWords } from '../../topics/clients/region-error-words.ts';
+import {
+  elects,
+  lineOf,
+  namingRegion,
+  replicates,
+  serves,
+  type LinesTable,
+  type Site,
+} from './table.ts';
+
+const ofRegion = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
+  namingRegion(replicates(site, glyph, parts));
+
+export const raftstore = {
+  'raftstore/peer-started': ({ term, lastIndex }, site) => {
+    if ((site.world.nodes[site.node]?.incarnation ?? 1) < 2) return null;
+    const parts = rich(
+      '{store} restarted from its disk: term {term}, log up to entry {lastIndex}',
+      { store: site.name, term, lastIndex },
+    );
+    return lineOf(site, 'start', 'faults', parts);
+  },
+  'raftstore/start-refused': ({ reason }, site) =>
+    lineOf(
+      site,
+      'bug',
+      'faults',
+      rich('<strong>{store} refused to start</strong>: {reason}', {
+        store: site.name,
+        reason: journalWords(reason),
+      }),
+    ),
+  'raftstore/hibernated': ({ region }, site) => {
+    const parts = rich('{store} hibernated Region {region}: it is idle', {
+      store: site.name,
+      region,
+    });
+    return namingRegion(elects(site, 'timer', parts));
+  },
+  'raftstore/woken': ({ region, why }, site) => {
+    const parts = rich('{store} woke Region {region}: {reason}', {
+      store: site.name,
+      region,
+      reason: WAKES[why](),
+    });
+    return namingRegion(elects(site, 'timer', parts));
+  },
+
+  'raftstore/proposed': ({ client, index }, site) => {
+    const parts = rich("{store} proposed {client}'s command as entry {index}", {
+      store: site.name,
+      client: nodeName(client),
+      index,
+    });
+    return replicates(site, 'append', parts, index);
+  },
+  'raftstore/read-served': ({ client, path, readIndex }, site) =>
+    serves(site, 'read', READS[path](site.name, nodeName(client), readIndex)),
+  'raftstore/request-refused': ({ client, error }, site) =>
+    serves(
+      site,
+      'refused',
+      rich("{store} rejected {client}'s request: {reason}", {
+        store: site.name,
+        client: nodeName(client),
+        reason: regionErrorWords(error),
+      }),
+    ),
+
+  'raftstore/log-compacted': ({ index }, site) =>
+    replicates(
+      site,
+      'append',
+      rich('{store} compacted its log up to entry {index}', { store: site.name, index }),
+    ),
+  'raftstore/slow-leader-resigning': (_, site) =>
+    replicates(
+      site,
+      'append',
+      rich('{store} began to hand over its leadership, because PD has found it slow', {
+        store: site.name,
+      }),
+    ),
+
+  'raftstore/region-changed': ({ to }, site) => {
+    const members = series(
+      to.peers.map(({ storeId, role }) => ROLES[role](nodeName(storeNode(storeId)))),
+    );
+    return replicates(
+      site,
+      'commit',
+      rich('{store} applied the new members: {members}', { store: site.name, members }),
+    );
+  },
+  'raftstore/peer-created': ({ region }, site) =>
+    ofRegion(
+      site,
+      'start',
+      rich('{store} created an empty replica of Region {region}', { store: site.name, region }),
+    ),
+  'raftstore/peer-destroyed': ({ region, reason }, site) =>
+    ofRegion(
+      site,
+      'refused',
+      rich('{store} deleted its replica of Region {region}: {reason}', {
+        store: site.name,
+        region,
+        reason: DESTROYED[reason](),
+      }),
+    ),
+  'raftstore/leader-missing': ({ region, state, asked }, site) => {
+    const { name: store } = site;
+    const peers = asked.map((id) => nodeName(storeNode(id)));
+    const others = state === 'ToValidate' ? [...peers, 'PD'] : peers;
+    const parts =
+      others.length === 0
+        ? rich('{store} has not heard from a leader of Region {region} for a long time', {
+            store,
+            region,
+          })
+        : rich(
+            '{store} has not heard from a leader of Region {region} for a long time, so it asked {others} whether it is still a member',
+            { store, region, others: listed(others) },
+          );
+    return ofRegion(site, 'overdue', parts);
+  },
+
+  'raftstore/split-asked': ({ region, why }, site) =>
+    ofRegion(site, 'append', SPLITS[why](site.name, region)),
+  'raftstore/region-split': ({ region, regions }, site) => {
+    const parts = listed(regions.map(({ id }) => String(id)));
+    return ofRegion(
+      site,
+      'commit',
+      rich('{store} split Region {region} into Regions {parts}', {
+        store: site.name,
+        region,
+        parts,
+      }),
+    );
+  },
+  'raftstore/merge-prepared': ({ region, target }, site) =>
+    ofRegion(
+      site,
+      'commit',
+      rich('{store} froze Region {region} to merge it into Region {target}', {
+        store: site.name,
+        region,
+        target: target.id,
+      }),
+    ),
+  'raftstore/merge-catching-up': ({ region, target, missing, commit }, site) => {
+    const { name: store } = site;
+    const parts =
+      missing === 0
+        ? rich(
+            '{store} learned from Region {target} that entry {commit} of Region {region} is committed',
+            { store, target, commit, region },
+          )
+        : rich(
+            '{store} took {missing, plural, one {# missing entry} other {# missing entries}} of Region {region} from the log of Region {target}',
+            { store, missing, region, target },
+          );
+    return ofRegion(site, 'append', parts);
+  },
+  'raftstore/region-merged': ({ region, source }, site) =>
+    ofRegion(
+      site,
+      'commit',
+      rich('{store} merged Region {source} into Region {region}', {
+        store: site.name,
+        source: source.id,
+        region,
+      }),
+    ),
+  'raftstore/merge-doubted': ({ region, target }, site) =>
+    ofRegion(
+      site,
+      'refused',
+      rich('{store} asked to roll back the merge of Region {region}: Region {target} has changed', {
+        store: site.name,
+        region,
+        target,
+      }),
+    ),
+  'raftstore/merge-rolled-back': ({ region }, site) =>
+    ofRegion(
+      site,
+      'commit',
+      rich('{store} rolled back the merge: Region {region} is serving again', {
+        store: site.name,
+        region,
+      }),
+    ),
+} satisfies LinesTable<'raftstore'>;
+
+const WAKES = {
+  message: () => t('a message arrived for it'),
+  request: () => t('a client needs it'),
+  doubt: () => t('it has not heard from its leader'),
+};
+
+const READS = {
+  stale: (store: string, client: string) =>
+    rich("{store} answered {client}'s stale read from its own data", { store, client }),
+  'read-index': (store, client, index) =>
+    rich(
+      '{store} read for {client} as of entry {index}, after a majority confirmed its leadership',
+      { store, client, index },
+    ),
+  local: (store, client, index) =>
+    rich('{store} read for {client} as of entry {index}, from its lease', { store, client, index }),
+  replica: (store, client, index) =>
+    rich('{store} read for {client} as of entry {index}, as a follower', { store, client, index }),
+} satisfies Record<string, (store: string, client: string, index: number) => Part[]>;
+
+const SPLITS = {
+  size: (store, region) =>
+    rich('{store} asked PD for ids to split Region {region}: it is too large', { store, region }),
+  keys: (store, region) =>
+    rich('{store} asked PD for ids to split Region {region}: it has too many keys', {
+      store,
+      region,
+    }),
+  half: (store, region) =>
+    rich('{store} asked PD for ids to split Region {region} in the middle', { store, region }),
+  command: (store, region) =>
+    rich('{store} asked PD for ids to split Region {region}', { store, region }),
+} satisfies Record<string, (store: string, region: RegionId) => Part[]>;
+
+const ROLES = {
+  Voter: (store: string) => store,
+  Learner: (store: string) => t('{store} (learner)', { store }),
+  IncomingVoter: (store: string) => t('{store} (joining)', { store }),
+  DemotingVoter: (store: string) => t('{store} (leaving)', { store }),
+};
+
+const DESTROYED = {
+  removed: () => t('it is no longer a member'),
+  replaced: () => t('a newer replica takes its place'),
+  outdated: () => t('unsafe recovery found a newer Region with its keys'),
+  told: () => t('the other members say that it was removed'),
+  forgotten: () => t('PD says that it was removed'),
+  merged: () => t('the Region was merged into another'),
+  leftover: () => t('PD says that the Region no longer exists, and that newer ones hold its keys'),
+  unused: () => t('it never got any data, and PD does not list it'),
+};

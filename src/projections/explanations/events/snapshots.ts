@@ -1,0 +1,68 @@
+// Snapshots, from the leader that generates one to the store that installs it.
+
+import { rich } from '../../../language/translate.ts';
+import { journalWords } from '../../topics/journal/journal-sentences.ts';
+import { verdictWords } from '../../topics/rules/rule-words.ts';
+import { replicates, type LinesTable } from './table.ts';
+
+export const snapshots = {
+  'raftstore/snapshot-generated': ({ index }, site) =>
+    replicates(
+      site,
+      'append',
+      rich('{store} generated a snapshot up to entry {index}', { store: site.name, index }),
+    ),
+  'raftstore/snapshot-sending': ({ chunks }, site) =>
+    replicates(
+      site,
+      'append',
+      rich(
+        '{store} started to send the snapshot in {chunks, plural, one {# chunk} other {# chunks}}',
+        { store: site.name, chunks },
+      ),
+    ),
+  'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
+    // The chunks between the first and the last are seen as messages.
+    if (chunk > 0 && chunk < chunks) return null;
+    const { name: store } = site;
+    const parts =
+      chunk === 0
+        ? rich('{store} started to receive a snapshot up to entry {index}', { store, index })
+        : rich('{store} received the whole snapshot', { store });
+    return replicates(site, 'append', parts);
+  },
+  'raftstore/snapshot-broken': ({ side, why }, site) => {
+    const { name: store } = site;
+    const reason = journalWords(why);
+    const parts =
+      side === 'sender'
+        ? rich('{store} could not send its snapshot: {reason}', { store, reason })
+        : rich('{store} discarded an incomplete snapshot: {reason}', { store, reason });
+    return replicates(site, 'refused', parts);
+  },
+  'raftstore/snapshot-refused': ({ index, verdict }, site) =>
+    replicates(
+      site,
+      'refused',
+      rich('{store} rejected the snapshot up to entry {index}: {reason}', {
+        store: site.name,
+        index,
+        reason: verdictWords(verdict),
+      }),
+    ),
+  'raftstore/snapshot-installing': ({ stage }, site) =>
+    replicates(site, 'append', STAGES[stage](site.name)),
+  'raftstore/snapshot-installed': ({ index }, site) =>
+    replicates(
+      site,
+      'commit',
+      rich('{store} installed the snapshot up to entry {index}', { store: site.name, index }),
+    ),
+} satisfies LinesTable<'raftstore'>;
+
+const STAGES = {
+  kv: (store: string) => rich('{store} marked its replica as installing a snapshot', { store }),
+  raft: (store: string) =>
+    rich('{store} deleted its old log to make way for the snapshot', { store }),
+  data: (store: string) => rich('{store} started to replace its data with the snapshot', { store }),
+};

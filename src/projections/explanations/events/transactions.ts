@@ -1,0 +1,304 @@
+// Transactions: what clients do for them, and what stores do with their locks. Lines of stores come from leaders: a
+// rejection at once, all else once it is applied.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
+import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
+import { keyRangeWords } from '../../topics/clients/request-words.ts';
+import { asksPrimary } from '../../topics/transactions/read-at.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
+import type { World } from '../../state/world.ts';
+import type { EventLine } from '../../topics/wording/event-line.ts';
+import { shown } from '../../state/format.ts';
+import { keysWord, tsWord, txnName } from '../../topics/transactions/txn-words.ts';
+import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
+import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
+
+export const transactions = {
+  'client/txn-begun': ({ op, name: txn, startTs }, site) =>
+    ofOperation(
+      site,
+      op,
+      'answer',
+      rich('{client} began {txn} at timestamp {ts}', {
+        client: site.name,
+        txn,
+        ts: tsWord(site.world, startTs),
+      }),
+    ),
+  'client/txn-prewriting': (event, site) => {
+    const txn = txnName(site.world, event.startTs);
+    const keys = keysWord(event.keys);
+    const parts =
+      event.path === '1pc'
+        ? rich('{txn} sent prewrites for {keys}, to commit in one phase', { txn, keys })
+        : rich('{txn} sent prewrites for {keys}; the primary is {primary}', {
+            txn,
+            keys,
+            primary: shown(event.primary),
+          });
+    return ofOperation(site, event.op, 'client', parts);
+  },
+  'raftstore/range-destroyed': ({ from, to }, site) => {
+    const parts = rich('{store} destroyed its own copy of {keys}, without Raft', {
+      store: site.name,
+      keys: keyRangeWords({ from, to, space: 'txn' }),
+    });
+    return serves(site, 'commit', parts);
+  },
+  'client/txn-fell-back': ({ op, startTs, to, why }, site) => {
+    const txn = txnName(site.world, startTs);
+    const reason =
+      why === 'store' ? t('a store could not date the commit') : t('one request is not enough');
+    const parts =
+      to === 'async'
+        ? rich('{txn} will commit with an async commit: {reason}', { txn, reason })
+        : rich('{txn} will commit in two phases: {reason}', { txn, reason });
+    return ofOperation(site, op, 'client', parts);
+  },
+  'client/txn-locking': ({ op, startTs, keys }, site) =>
+    ofOperation(
+      site,
+      op,
+      'client',
+      rich('{txn} asked for the lock on {keys}', {
+        txn: txnName(site.world, startTs),
+        keys: keysWord(keys),
+      }),
+    ),
+  'client/txn-committing': ({ op, startTs, commitTs, primary }, site) =>
+    ofOperation(
+      site,
+      op,
+      'commit',
+      rich('{txn} sent the commit of its primary {primary} at timestamp {ts}', {
+        txn: txnName(site.world, startTs),
+        primary: shown(primary),
+        ts: tsWord(site.world, commitTs),
+      }),
+    ),
+  'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, site) => {
+    const txn = txnName(site.world, startTs);
+    const keys = keysWord(all);
+    return commitTs === null
+      ? ofOperation(
+          site,
+          op,
+          'client',
+          rich('{txn} started to remove its locks: {keys}', { txn, keys }),
+        )
+      : ofOperation(
+          site,
+          op,
+          'commit',
+          rich('{txn} started to commit {keys} in the background', { txn, keys }),
+        );
+  },
+  'client/txn-ended': ({ op, name: txn, status, commitTs }, site) => {
+    if (status !== 'committed' || commitTs === null) return null;
+    const ts = tsWord(site.world, commitTs);
+    return ofOperation(
+      site,
+      op,
+      'answer',
+      rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts }),
+    );
+  },
+  'client/lock-met': (event, site) => {
+    const finder = finderName(site, event.startTs);
+    const holder = txnName(site.world, event.lockTs);
+    const key = shown(event.key);
+    const parts = asksPrimary(site.world)
+      ? rich("{finder} found {key} locked by {holder}, and asked {holder}'s primary, {primary}", {
+          finder,
+          key,
+          holder,
+          primary: shown(event.primary),
+        })
+      : rich('{finder} found {key} locked by {holder}', { finder, key, holder });
+    return ofOperation(site, event.op, 'refused', parts);
+  },
+  'client/lock-settled': (event, site) =>
+    ofOperation(site, event.op, 'client', settledParts(site, event)),
+
+  'txn/prewritten': (event, site) => {
+    const { name: store } = site;
+    const txn = txnName(site.world, event.startTs);
+    const keys = keysWord(event.keys);
+    const parts =
+      event.onePcCommitTs === 0
+        ? rich('{store} locked {keys} for {txn}', { store, keys, txn })
+        : rich('{store} committed {keys} of {txn} in one phase, without locks', {
+            store,
+            keys,
+            txn,
+          });
+    return serves(site, 'commit', parts);
+  },
+  'txn/committed': ({ startTs, keys, commitTs }, site) =>
+    serves(
+      site,
+      'commit',
+      rich('{store} committed {keys} of {txn} at timestamp {ts}', {
+        store: site.name,
+        keys: keysWord(keys),
+        txn: txnName(site.world, startTs),
+        ts: tsWord(site.world, commitTs),
+      }),
+    ),
+  'txn/rolled-back': ({ startTs, keys }, site) =>
+    serves(
+      site,
+      'conflict',
+      rich('{store} rolled back {keys} of {txn}', {
+        store: site.name,
+        keys: keysWord(keys),
+        txn: txnName(site.world, startTs),
+      }),
+    ),
+  'txn/prewrite-rejected': rejected((txn) => t('the prewrite of {txn}', { txn })),
+  'txn/commit-rejected': rejected((txn) => t('the commit of {txn}', { txn })),
+  'txn/rollback-rejected': rejected((txn) => t('the rollback of {txn}', { txn })),
+  'txn/resolve-rejected': rejected((txn) => t('the lock resolution of {txn}', { txn })),
+  'txn/status-check-rejected': rejected((txn) => t('the status check of {txn}', { txn })),
+  'txn/status-checked': ({ startTs, action, primary }, site) => {
+    if (action !== 'TTLExpireRollback' && action !== 'LockNotExistRollback') return null;
+    const reason =
+      action === 'TTLExpireRollback' ? t('its lock has expired') : t('it holds no lock');
+    const parts = rich('{store} rolled back {txn} at its primary {primary}: {reason}', {
+      store: site.name,
+      txn: txnName(site.world, startTs),
+      primary: shown(primary),
+      reason,
+    });
+    return serves(site, 'conflict', parts);
+  },
+  'txn/locks-resolved': (event, site) => {
+    if (event.keys.length === 0) return null;
+    const { name: store } = site;
+    const keys = keysWord(event.keys);
+    const commits = Number(event.commitTs) > 0;
+    const reason = whyResolved(site.world, event.startTs, commits);
+    const parts = commits
+      ? rich('{store} committed {keys}: {reason}', { store, keys, reason })
+      : rich('{store} rolled back {keys}: {reason}', { store, keys, reason });
+    return serves(site, 'commit', parts);
+  },
+  'txn/secondaries-checked': ({ startTs, keys, status }, site) =>
+    serves(
+      site,
+      'client',
+      rich(
+        '{store} checked {keys} for {txn}’s async commit: {status, select, Locked {still locked} Committed {committed} other {not locked}}',
+        { store: site.name, keys: keysWord(keys), txn: txnName(site.world, startTs), status },
+      ),
+    ),
+  'txn/lock-wait-started': ({ startTs, key, lockTs }, site) =>
+    serves(
+      site,
+      'refused',
+      rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
+        store: site.name,
+        txn: txnName(site.world, startTs),
+        holder: txnName(site.world, lockTs),
+        key: shown(key),
+      }),
+    ),
+  'txn/deadlock-found': ({ startTs, lockTs, key }, site) =>
+    serves(
+      site,
+      'conflict',
+      rich(
+        '{store} found a deadlock and refused the lock to {txn}: {holder} holds {key} and waits for {txn}',
+        {
+          store: site.name,
+          txn: txnName(site.world, startTs),
+          holder: txnName(site.world, lockTs),
+          key: shown(key),
+        },
+      ),
+    ),
+  'mvcc/read-blocked': ({ readTs, lockTs, key }, site) =>
+    serves(
+      site,
+      'refused',
+      rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
+        store: site.name,
+        ts: tsWord(site.world, readTs),
+        key: shown(key),
+        holder: txnName(site.world, lockTs),
+      }),
+    ),
+} satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
+
+/** The evidence on which a client resolved a lock. */
+function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {
+  const known = txnOf(world, startTs);
+  const txn = txnName(world, startTs);
+  if (known?.checked === 'locked' && commits) return t('every key of {txn} was locked', { txn });
+  if (known?.checked === 'committed') return t('another key of {txn} is committed', { txn });
+  if (known?.checked === 'missing') return t('a key of {txn} was not locked', { txn });
+  if (commits) return t('the primary of {txn} is committed', { txn });
+  const primary = known?.keys.find(({ key }) => key === known.primary);
+  const isUnasked = primary !== undefined && primary.end !== 'rolled-back';
+  return isUnasked && !asksPrimary(world)
+    ? t('{txn}’s lock had expired, and nobody asked its primary', { txn })
+    : t('the primary of {txn} is rolled back', { txn });
+}
+
+type Rejected = Extract<
+  LoomEvent,
+  { type: `txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected` }
+>;
+
+function rejected(requestOf: (txn: string) => string) {
+  return ({ startTs, errors }: Rejected, site: Site): EventLine => {
+    const [first = '', ...more] = errors.map((error) => txnErrorWords(site.world, error));
+    const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
+    const request = requestOf(txnName(site.world, startTs));
+    return serves(
+      site,
+      'refused',
+      rich('{store} rejected {request}: {reasons}', { store: site.name, request, reasons }),
+    );
+  };
+}
+
+/** A read of the newest value and a garbage collection have no transaction, so the client is named. */
+const finderName = ({ world, name }: Site, startTs: number): string =>
+  startTs === 0 ? name : txnName(world, startTs);
+
+function settledParts(
+  site: Site,
+  event: Extract<LoomEvent, { type: 'client/lock-settled' }>,
+): Part[] {
+  const { world } = site;
+  const finder = finderName(site, event.startTs);
+  const holder = txnName(world, event.lockTs);
+  const key = shown(event.key);
+  switch (event.status) {
+    case 'committed':
+      return rich(
+        "{finder} resolved {holder}'s lock on {key}: {holder} committed at timestamp {ts}",
+        { finder, holder, key, ts: tsWord(world, event.commitTs ?? 0) },
+      );
+    case 'rolled-back':
+      return rich("{finder} resolved {holder}'s lock on {key}: {holder} is rolled back", {
+        finder,
+        holder,
+        key,
+      });
+    case 'pushed':
+      return rich('{holder} is undecided, and can now only commit after timestamp {ts}', {
+        holder,
+        ts: tsWord(world, event.startTs),
+      });
+    case 'unlocked':
+      return rich("{finder} removed {holder}'s lock on {key}: it expired", { finder, holder, key });
+    case 'alive':
+      return rich(
+        "{holder} is still running, so {finder} has to wait for {holder}'s lock on {key}",
+        { holder, finder, key },
+      );
+  }
+}

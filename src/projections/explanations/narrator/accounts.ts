@@ -1,0 +1,61 @@
+// The narrator while keys are pinned as accounts.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { transferInFocus } from '../../topics/bank/account-words.ts';
+import { bankOf, type Bank } from '../../topics/bank/bank.ts';
+import { capital, counted } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { keysWord } from '../../topics/transactions/txn-words.ts';
+import type { Kind, Words } from './told.ts';
+import { txnStory } from './transactions.ts';
+import { stopped } from './troubles.ts';
+import { isStaleRead } from '../../topics/transactions/staleness.ts';
+
+/** A lesson gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
+export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words {
+  const bank = bankOf(world, at, keys);
+  const focus = transferInFocus(bank);
+  if (focus === null) return { what: resting(bank), then: null };
+  const waiter =
+    focus.phase === 'abandoned' ? undefined : bank.transfers.find(({ waits }) => waits !== null);
+  return stopped(world) ?? txnStory(world, at, waiter ?? focus).told;
+}
+
+function resting({ accounts, stored, isMoney }: Bank): string {
+  const empty = accounts.filter((account) => account.stored === null).map(({ key }) => key);
+  if (empty.length > 0)
+    return t('{keys} {count, plural, one {has} other {have}} no value yet.', {
+      keys: keysWord(empty),
+      count: empty.length,
+    });
+  return isMoney
+    ? t('No transfer is under way, and the total is {total}.', { total: stored ?? 0 })
+    : t('No transaction is using {keys}.', { keys: keysWord(accounts.map(({ key }) => key)) });
+}
+
+/** Until money has moved, it takes the place of a headline of this kind, if that only tells how the accounts were opened. */
+export function invitation(
+  world: World,
+  at: Micros,
+  keys: readonly Bytes[],
+  kind: Kind,
+): string | null {
+  const last = world.deeds.list.at(-1)?.command;
+  const isOpened =
+    last?.type === 'request'
+      ? last.request.type === 'read' && !isStaleRead(last.request)
+      : last?.type === 'admin' || last?.type === 'pd';
+  const isIdle = kind === 'calm' || (isOpened && (kind === 'answered' || kind === 'news'));
+  if (keys.length === 0 || !isIdle) return null;
+  const { accounts, transfers, stored } = bankOf(world, at, keys);
+  if (transfers.length > 0 || stored === null) return null;
+  if (accounts.length < 2) return t('One account. Pin another key to move money between them.');
+  return capital(
+    t('{count} accounts, {total} in all. Move some money.', {
+      count: counted(accounts.length),
+      total: stored,
+    }),
+  );
+}

@@ -1,0 +1,148 @@
+// What a dead client has left of its transaction, and what a reader concludes from those locks.
+
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { letterOf, movesMoney, primaryOf } from '../../topics/bank/account-words.ts';
+import { isAlive } from '../../topics/cluster/questions.ts';
+import { capital, shown } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import {
+  asksPrimary,
+  ignoresLocks,
+  missesCommit,
+  skipsPrimary,
+} from '../../topics/transactions/read-at.ts';
+import { keysEnded, lockedKeys, overAt } from '../../topics/transactions/transaction.ts';
+import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { telling, type Told } from './told.ts';
+
+export const asyncReason = (): string =>
+  t(
+    'With async commit, a transaction is committed once all its keys are locked. A reader that finds an expired lock checks the others.',
+  );
+
+/** Its client lost power before the last lock was gone, perhaps after it had its answer. */
+export function isLeft(world: World, txn: Transaction): boolean {
+  const { since = 0, bootedAt = 0 } = world.nodes[txn.client] ?? {};
+  const lostAt = isAlive(world, txn.client) ? bootedAt : since;
+  return txn.phase === 'abandoned' || (lostAt > txn.begunAt && lostAt < (overAt(txn) ?? Infinity));
+}
+
+/** The beginning of a sentence. A reload cuts the power, and the client is running again by the time that anyone reads this. */
+export const clientDied = (world: World, client: NodeId, since: Micros): string =>
+  world.deeds.list.some(({ at, command }) => at >= since && command.type === 'power-cut')
+    ? t('{client} lost power', { client })
+    : t('{client} died', { client });
+
+export function leftBehind(world: World, at: Micros, txn: Transaction): Told {
+  const { client, begunAt } = txn;
+  const name = movesMoney(world, txn) ? t('the transfer') : t('the transaction');
+  const tell = telling('abandoned', 'rest', [{ type: 'died', node: client, since: begunAt }]);
+  return tell(
+    leftHeadline(txn, name, clientDied(world, client, begunAt)),
+    leftReason(world, at, txn, name),
+  );
+}
+
+export function leftLocksWords(world: World): string | null {
+  const txn = world.transactions.list.findLast(
+    (each) => lockedKeys(each).length > 0 && isLeft(world, each),
+  );
+  if (txn === undefined) return null;
+  return t('{client} left {keys} locked when it went down.', {
+    client: txn.client,
+    keys: keysWord(lockedKeys(txn).toSorted()),
+  });
+}
+
+function leftHeadline(txn: Transaction, name: string, death: string): string {
+  const locked = lockedKeys(txn).toSorted();
+  if (txn.committedAt !== null) {
+    if (locked.length > 0) return t('{death} after the commit point.', { death });
+    const reader = txn.met.findLast(({ status }) => status === 'committed')?.client;
+    if (reader === undefined) return t('{death}, but {txn} is complete.', { death, txn: name });
+    return reader === txn.client
+      ? t('A read finished {txn}.', { txn: name })
+      : t('{reader} finished {txn} in {client}’s place.', {
+          reader,
+          txn: name,
+          client: txn.client,
+        });
+  }
+  if (txn.keys.length === 0) return t('{death} before anything was locked.', { death });
+  return locked.length === 0 || keysEnded(txn, 'rolled-back').length > 0
+    ? t('{txn} is undone.', { txn: capital(name) })
+    : t('{death} and left {keys} locked.', { death, keys: keysWord(locked) });
+}
+
+function leftReason(world: World, at: Micros, txn: Transaction, name: string): string {
+  const { client, path } = txn;
+  const primary = primaryOf(txn);
+  const [left] = lockedKeys(txn);
+  const isCommitted = txn.committedAt !== null;
+  if (txn.keys.length === 0)
+    return txn.asked.length === 0 || txn.killedAt === 'before-locks'
+      ? t('No store has locked anything, so there is nothing to undo.')
+      : t('A request that has reached the leader may still take effect.');
+  if (left !== undefined && ignoresLocks(world, left))
+    return t('Reads ignore locks now, so no reader will clean up after {client}.', { client });
+  if (path === '1pc' && isCommitted)
+    return t('One log entry committed all its keys, so nothing is left to clean up.');
+  if (path === 'async' && left !== undefined)
+    return asksPrimary(world)
+      ? asyncReason()
+      : t(
+          'Readers no longer ask the primary, so the result depends on which lock they find expired first.',
+        );
+  if (path === 'async')
+    return isCommitted
+      ? t('Every key was locked, so {txn} was committed.', { txn: name })
+      : t('With async commit, every key has to be locked. One was not, so {txn} never happened.', {
+          txn: name,
+        });
+  if (isCommitted)
+    return left === undefined
+      ? t('{primary} was committed, so the rest had to follow.', { primary })
+      : t('{primary} is committed, so {key} must follow: the next reader finishes {txn}.', {
+          primary,
+          key: shown(left),
+          txn: name,
+        });
+  if (left === undefined || keysEnded(txn, 'rolled-back').length > 0)
+    return t('{primary} was never committed, so {txn} never happened.', { primary, txn: name });
+  if (txn.committingAt !== null && txn.killedAt === null)
+    return t(
+      '{client} had already sent the commit of {primary}. Unless that gets through, a reader undoes {txn} once the lock expires.',
+      { client, primary, txn: name },
+    );
+  return txn.keys.every(({ expiresAt }) => at >= (expiresAt ?? 0))
+    ? t('{primary} was never committed, and the lock has expired. The next reader undoes {txn}.', {
+        primary,
+        txn: name,
+      })
+    : t(
+        '{primary} is not committed, so nothing has changed. Once the lock expires, a reader undoes {txn}.',
+        { primary, txn: name },
+      );
+}
+
+/** A rule is off, so a read would miss a part of this committed transaction. */
+export function misreadReason(world: World, txn: Transaction): string | null {
+  for (const locked of lockedKeys(txn)) {
+    const versions = versionsOfKey(world, locked);
+    if (!versions?.lock || !missesCommit(world, versions, Number.MAX_SAFE_INTEGER)) continue;
+    const key = shown(locked);
+    return skipsPrimary(world, locked, versions.lock)
+      ? t(
+          'Readers no longer ask the primary. The next one rolls back {key}, although {txn} is committed.',
+          { key, txn: letterOf(txn) },
+        )
+      : t(
+          'Reads ignore locks now. A read takes the old value of {key}, although {txn} is committed.',
+          { key, txn: letterOf(txn) },
+        );
+  }
+  return null;
+}

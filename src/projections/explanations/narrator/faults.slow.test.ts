@@ -1,0 +1,113 @@
+// Kills each node at each step of a transfer over two Regions, and mixes faults at random. LOOM_NARRATOR_RUNS sets the number of mixes.
+
+import { expect, test } from 'vitest';
+import { below, newRng } from '../../../base/rng.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import {
+  listener,
+  textOf,
+  type Heard,
+  type Listener,
+} from '../../../testing/harness/drivers/listener.ts';
+import { nodeName } from '../../state/format.ts';
+import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { lockedKeys } from '../../topics/transactions/transaction.ts';
+
+/** S1 leads ann's Region, and S3 leads nothing. */
+async function twoRegions(joesLeader: string): Promise<Listener> {
+  const visit = await listener(2);
+  const { lab } = visit;
+  await runAll(lab, ['config set schedule.leader-schedule-limit 0', 'try split joe', 'wait 1s']);
+  await lab.run('transfer-leader r1001 s1');
+  await lab.run(`transfer-leader r1 ${joesLeader}`);
+  await runAll(lab, ['wait 1s', 'read ann joe', 'wait 1s']);
+  expect(['ann', 'joe'].map((key) => leaderOfKey(lab.world, key))).toEqual(['s1', joesLeader]);
+  return visit;
+}
+
+/** Each step is cut short at its start, and again when its messages are halfway. */
+const STEPS = ['reading', 'locking', 'locked', 'committed'].flatMap((step) =>
+  [0, 80].map((ms) => ({ step, ms })),
+);
+const CASES = ['s1', 's2'].flatMap((leader) =>
+  ['s1', 's2', 's3', 'pd1', 'c1'].flatMap((victim) =>
+    [...STEPS, { step: 'locked', ms: 160 }].map((step) => ({ leader, victim, ...step })),
+  ),
+);
+
+test.each(CASES)(
+  '$leader leads joe, and $victim dies $ms ms into $step',
+  async ({ leader, victim, step, ms }) => {
+    const { lab, hear, problems } = await twoRegions(leader);
+    await hear(['move 30 ann joe'], ({ kind }) => kind === step);
+    await lab.pass(ms * 1000);
+    const isHonest = ({ then, pace }: Heard): boolean => {
+      const txn = lab.world.transactions.list.at(-1);
+      const orphans = ['ann', 'joe'].filter((key) => leaderOfKey(lab.world, key) === null);
+      if (then?.includes('in the log, so'))
+        expect(txn && lockedKeys(txn)).toEqual(expect.arrayContaining(orphans));
+      return pace === 'rest';
+    };
+    const heard = await hear([`kill ${victim}`], isHonest);
+    const ending = (await hear(['wait 1s'])).at(-1);
+    expect(problems).toEqual([]);
+    expect(textOf(heard[0])).toMatch(
+      RegExp(`${nodeName(victim)}|’s leader died|lost their leader`),
+    );
+    expect(
+      heard[0]?.claims.some((claim) =>
+        'node' in claim ? claim.node === victim : claim.type === 'pd-out',
+      ),
+    ).toBe(true);
+    if (victim === 'c1') expect(ending?.kind).toBe('abandoned');
+    else if (victim === 'pd1')
+      expect(textOf(ending)).toMatch(/^(Both changed|c1 could not move).*PD/);
+    else expect(textOf(ending)).toMatch(/^Both changed\. No money is lost\. \/ .*S\d/);
+  },
+);
+
+const ACTIONS = ['write', 'split', 'move', 'move', 'conflict', 'kill', 'store'].map(
+  (wish) => `try ${wish}`,
+);
+const TYPED = [
+  'begin',
+  'begin pessimistic',
+  'lock ann',
+  'put ann 50',
+  'get bob',
+  'commit',
+  'commit',
+  'rollback',
+  'read ann bob',
+];
+const MODES = ['async', '1pc', 'pessimistic'].map((mode) => `move 1 bob ann ${mode}`);
+const FAULTS = ['kill', 'kill', 'pause', 'isolate'];
+const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
+const SEEDS = Array.from(
+  { length: Number(process.env['LOOM_NARRATOR_RUNS'] ?? 10) },
+  (_, i) => i + 1,
+);
+
+test.each(SEEDS)('every claim holds in random mix %i', async (seed) => {
+  const { lab, hear, problems } = await listener(seed);
+  const rng = newRng(seed, 'mix');
+  const one = <T>(list: readonly T[]): T => list[below(rng, list.length)] as T;
+  const repairs = ['heal', ...NODES.flatMap((node) => [`restart ${node}`, `resume ${node}`])];
+  for (let turn = 0; turn < 30; turn++) {
+    const fault = `${one(FAULTS)} ${one(NODES)}`;
+    const lines = one([
+      [one(ACTIONS)],
+      [one(ACTIONS)],
+      [one([...TYPED, ...MODES])],
+      [fault],
+      repairs,
+    ]);
+    for (const line of lines) await lab.run(line);
+    if (below(rng, 30) === 0) await lab.give({ type: 'power-cut', kept: [] });
+    const end = lab.conductor.now + below(rng, one([300_000, 800_000, 4_000_000]));
+    await hear([], ({ at }) => at >= end);
+  }
+  for (const line of repairs) await lab.run(line);
+  await hear([]);
+  expect(problems.slice(0, 3)).toEqual([]);
+});

@@ -1,0 +1,322 @@
+// The story of a fault or a repair while nothing else is under way, and the cluster at rest.
+
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { pdNode } from '../../topics/cluster/pd-group.ts';
+import {
+  hasManyRegions,
+  isAlive,
+  leaderOf,
+  replicasOf,
+  storesOf,
+  termSpans,
+} from '../../topics/cluster/questions.ts';
+import { canTalk, hasCuts } from '../../topics/cluster/reach.ts';
+import {
+  mapRegions,
+  passes,
+  reachesMajority,
+  type MappedRegion,
+} from '../../topics/cluster/region-map.ts';
+import { canElect } from '../../topics/pd/pd-group-words.ts';
+import type { Deed } from '../../state/deeds.ts';
+import { capital, counted, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { availabilityOf, type Availability } from '../../topics/status/availability.ts';
+import { troubleSentence, troubleWords } from '../../topics/status/outage-words.ts';
+import { lastLeadership } from '../../topics/status/region-status.ts';
+import { headed } from './news.ts';
+import { sameDataHeadline } from './same-data.ts';
+import { claiming, telling, type Claim, type Story, type Told, type Words } from './told.ts';
+import {
+  isSound,
+  missingStores,
+  outClaims,
+  pdOut,
+  regionClaims,
+  regionsName,
+  troublesOf,
+} from './troubles.ts';
+
+type Types = readonly Command['type'][];
+const STOPS: Types = ['kill', 'crash', 'destroy', 'pause', 'disk', 'power-cut'];
+const CUTS: Types = ['isolate', 'partition', 'cut'];
+const REPAIRS: Types = ['restart', 'resume', 'heal', 'mend'];
+const LINKS: Types = ['latency', 'lag', 'loss', 'link', 'hold-kind', 'release-kind', 'drop-kind'];
+const NUDGES: Types = ['drop', 'duplicate', 'delay', 'deliver', 'hold', 'release', 'kill-at'];
+const OUTAGES: Types = [...STOPS, ...CUTS, ...REPAIRS];
+
+export const isFault = ({ command }: Deed): boolean =>
+  [OUTAGES, LINKS, NUDGES].some((types) => types.includes(command.type));
+
+export function starting(world: World): Told {
+  const claims: Claim[] = [{ type: 'regions', count: 0 }];
+  return (world.nodes[PD_NODE]?.incarnation ?? 0) > 0 && !canElect(world)
+    ? telling(
+        'starting',
+        'rest',
+        claims,
+      )(t('The cluster can’t start without PD.'), t('Each store has to register with PD first.'))
+    : telling(
+        'starting',
+        'wait',
+        claims,
+      )(t('The cluster is starting.'), t('Each store reads its disk and registers with PD.'));
+}
+
+export const replicaCount = (world: World, store: NodeId): number =>
+  mapRegions(world).filter(({ stores }) => stores.includes(store)).length;
+
+export function calm(world: World): Told {
+  const regions = mapRegions(world).length;
+  const stores = storesOf(world).map(
+    (store) => ({ type: 'replicas', store, count: replicaCount(world, store) }) as const,
+  );
+  const count = stores.filter((each) => each.count > 0).length;
+  const number = capital(counted(count));
+  const tell = telling('calm', 'rest', [{ type: 'regions', count: regions }, ...stores]);
+  if (regions > 1)
+    return tell(
+      t(
+        '{count, plural, one {One computer keeps {regions} Regions.} other {{number} computers share {regions} Regions.}}',
+        { count, number, regions: counted(regions) },
+      ),
+      t('Each Region is a range of keys.'),
+    );
+  if (count === stores.length) return tell(sameDataHeadline(count));
+  return tell(
+    t(
+      '{count, plural, one {One of {stores} computers keeps all the data.} other {{number} of {stores} computers keep the same data.}}',
+      { count, number, stores: counted(stores.length) },
+    ),
+  );
+}
+
+export function faultStory(world: World, deed: Deed): Story | null {
+  const told = OUTAGES.includes(deed.command.type) ? afterFault(world, deed) : null;
+  return told && { told, until: deed.at };
+}
+
+function afterFault(world: World, deed: Deed): Told | null {
+  const { command } = deed;
+  const node = 'node' in command ? command.node : null;
+  if (node !== null && world.nodes[node]?.kind !== 'store')
+    return isPdNode(node) ? pdOut(world) : null;
+  const missing = missingStores(world);
+  const election = elections(world, deed);
+  if (election !== null) return election;
+  if (REPAIRS.includes(command.type)) return repaired(world, node);
+  if (missing.length === 0) return command.type === 'power-cut' ? calm(world) : pdOut(world);
+  if (node !== null && !missing.includes(node)) return null;
+  return takenOver(world, deed.at) ?? storesOut(world);
+}
+
+export function needLeaders(world: World): string {
+  const ids = troublesOf(world).vacant.map(({ id }) => id);
+  return t('{regions} {count, plural, one {needs} other {need}} a leader.', {
+    regions: regionsName(ids),
+    count: ids.length,
+  });
+}
+
+/** The words name no candidate and count no Regions, because those change faster than anyone can read. */
+export function elections(world: World, deed: Deed | undefined): Told | null {
+  const { vacant } = troublesOf(world);
+  const [first] = vacant;
+  if (first === undefined) return null;
+  const since = deed?.at ?? 0;
+  const missing = missingStores(world);
+  const claims = regionClaims(
+    vacant.map(({ id }) => id),
+    'vacant',
+  );
+  const pace = vacant.some(({ status }) => status.kind === 'electing') ? 'watch' : 'wait';
+  if (world.timeline.campaigns.some(({ at, store }) => at >= since && !missing.includes(store)))
+    return telling('electing', pace, [...claims, { type: 'campaigned', since }])(
+      t('The stores vote for a leader.'),
+      isSound(world)
+        ? t('The winner needs a majority, and only a store with every confirmed write can get one.')
+        : null,
+    );
+  const tell = telling('leader-out', pace, claims);
+  if (deed?.command.type === 'power-cut')
+    return claiming(
+      tell(
+        t('Every computer lost power.'),
+        t('Each store starts again from its disk. Then they elect a leader.'),
+      ),
+      [{ type: 'given', command: 'power-cut', at: since }],
+    );
+  const old = lastLeadership(world, first.id)?.store;
+  if (old === undefined || !missing.includes(old))
+    return tell(
+      needLeaders(world),
+      t('The first store whose election timer runs out will ask for votes.'),
+    );
+  const { what, then } = lostLeaderWords(world, first.id, old);
+  return claiming(tell(what, then), [
+    ...outClaims(world, [old]),
+    { type: 'led', store: old, region: first.id },
+  ]);
+}
+
+function lostLeaderWords(world: World, region: RegionId, old: NodeId): Words {
+  const isMany = hasManyRegions(world);
+  const running = replicasOf(world, region)
+    .map(({ store }) => store)
+    .filter((store) => world.nodes[store]?.status === 'up');
+  const hearing = running.filter((store) => store !== old && passes(world, old, store));
+  if (
+    !isMany &&
+    running.includes(old) &&
+    hearing.length > 0 &&
+    !reachesMajority(world, region, old)
+  )
+    return {
+      what: t('{store} is cut off from the majority.', { store: nodeName(old) }),
+      then: t('{stores} can still hear it, but a leader needs answers from a majority.', {
+        stores: nodeNames(hearing),
+      }),
+    };
+  return {
+    what: isAlive(world, old)
+      ? troubleSentence(world, [old])
+      : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
+          store: nodeName(old),
+          isMany,
+        }),
+    then: isMany
+      ? t('Each Region that it led has to elect a new leader. Only those Regions have to wait.')
+      : t(
+          'The other computers, or stores, no longer hear from it. The first whose timer runs out will ask for votes.',
+        ),
+  };
+}
+
+/** The last store to be elected by that instant. */
+const leaderAt = (world: World, region: RegionId, at: Micros): NodeId | null =>
+  termSpans(world, region).findLast(({ leaderFrom }) => leaderFrom !== null && leaderFrom <= at)
+    ?.leader ?? null;
+
+function takenOver(world: World, since: Micros): Told | null {
+  const missing = missingStores(world);
+  const changes = mapRegions(world).flatMap((region) => {
+    const from = leaderAt(world, region.id, since);
+    const store = leaderOf(world, region.id)?.store;
+    return from !== null && missing.includes(from) && store !== undefined && store !== from
+      ? { region, from, store }
+      : [];
+  });
+  const [first] = changes;
+  if (first === undefined) return null;
+  const heirs = [...new Set(changes.map(({ store }) => store))].toSorted();
+  const claims = changes.map(({ region, store }): Claim => ({
+    type: 'leads',
+    store,
+    region: region.id,
+  }));
+  const tell = telling('taken-over', 'rest', [...claims, ...outClaims(world, missing)]);
+  if (!isSound(world))
+    return tell(t('A new leader has taken over.'), troubleSentence(world, missing));
+  const { region, from } = first;
+  const known = world.replicas[from]?.[region.id]?.commit ?? Infinity;
+  const keepers = availabilityOf(world, region).working.filter(
+    (store) => (world.replicas[store]?.[region.id]?.persistedIndex ?? 0) >= known,
+  );
+  if (hasManyRegions(world) || keepers.length < 2)
+    return claiming(
+      tell(
+        t('Nothing is lost.'),
+        t(
+          '{trouble}, but {stores} {count, plural, one {has} other {have}} taken over, with every confirmed write.',
+          {
+            trouble: troubleWords(world, missing),
+            stores: nodeNames(heirs),
+            count: heirs.length,
+          },
+        ),
+      ),
+      changes.map((change) => ({ type: 'inherited', ...change, region: change.region.id })),
+    );
+  return claiming(
+    tell(
+      t('Nothing is lost.'),
+      t('{stores} still have everything, and {leader} has taken over.', {
+        stores: nodeNames(keepers),
+        leader: nodeNames(heirs),
+      }),
+    ),
+    keepers.map((store) => ({ type: 'inherited', region: region.id, store, from })),
+  );
+}
+
+function enoughSentence(world: World, only: Availability): string | null {
+  const leader = leaderOf(world, only.region.id)?.store ?? '';
+  // A leader with a bad disk is missing, and yet nobody replaces it.
+  if (!only.working.includes(leader)) return null;
+  const working = counted(only.working.length);
+  const voters = counted(only.voters.length);
+  for (const node of [leader, pdNode(world)]) {
+    const cut = Object.values(world.nodes).filter(
+      ({ id, kind }) => kind === 'client' && !canTalk(world, id, node),
+    );
+    if (cut.length > 0)
+      return t('{working} of {voters} are enough, but {clients} can’t reach {node}.', {
+        working: capital(working),
+        voters,
+        clients: nodeNames(cut.map(({ id }) => id)),
+        node: nameIn(world, node),
+      });
+  }
+  return t('Nobody has to wait: {working} of {voters} are enough.', { working, voters });
+}
+
+function storesOut(world: World): Told {
+  const missing = missingStores(world);
+  const regions = mapRegions(world);
+  const only = regions.length === 1 && regions[0] ? availabilityOf(world, regions[0]) : null;
+  const { what, then } = headed(
+    troubleSentence(world, missing),
+    t('Several stores are out.'),
+    (only && enoughSentence(world, only)) ?? t('Every Region still has a majority.'),
+  );
+  const working = regionClaims(
+    regions.map(({ id }) => id),
+    'working',
+  );
+  return telling('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
+}
+
+function repaired(world: World, node: NodeId | null): Told | null {
+  const regions = mapRegions(world);
+  const missing = missingStores(world);
+  if (missing.length > 0 && (node === null || missing.includes(node))) return storesOut(world);
+  const servers = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
+  const up = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const claims = up.map((id): Claim => ({ type: 'node', node: id, is: 'up' }));
+  const isWhole = up.length === servers.length && !hasCuts(world);
+  if (node === null ? !isWhole : !up.includes(node) || world.nodes[node]?.generation !== 1)
+    return null;
+  const what =
+    node === null
+      ? t('The network is whole again.')
+      : t('{store} is back.', { store: nodeName(node) });
+  const lags = ({ id, voters }: MappedRegion): boolean =>
+    voters.some(
+      (store) =>
+        !missing.includes(store) &&
+        world.replicas[store]?.[id]?.leader !== leaderOf(world, id)?.store,
+    );
+  const catchUp = t(
+    'A store that was away keeps what is on its disk, and its leader sends it the rest.',
+  );
+  if (regions.some(lags)) return telling('returning', 'wait', claims)(what, catchUp);
+  const leader = regions.length === 1 ? leaderOf(world, regions[0]?.id ?? 0) : null;
+  if (!isWhole || leader === null) return telling('back', 'rest', claims)(what, catchUp);
+  const { store, region } = leader;
+  return telling('back', 'rest', [...claims, { type: 'leads', store, region }])(
+    t('All computers are back.'),
+    t('They follow {leader} now.', { leader: nodeName(store) }),
+  );
+}

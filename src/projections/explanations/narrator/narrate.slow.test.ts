@@ -1,0 +1,190 @@
+// The narrator over a first visit's cluster. The oracle checks every moment that a test listens to.
+
+import { expect, test } from 'vitest';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import {
+  listener,
+  textOf,
+  type Heard,
+  type Listener,
+} from '../../../testing/harness/drivers/listener.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
+import { activityLines } from '../events/activity-words.ts';
+import { regionWords } from '../../pictures/cluster/region-words.ts';
+import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { narrate } from './narrate.ts';
+import type { Claim } from './told.ts';
+
+const isLocked = ({ kind }: Heard): boolean => kind === 'locked';
+
+/** Each sentence lasts for a network hop, and none comes twice. Returns the last one. */
+function expectStory({ lab, problems }: Listener, heard: readonly Heard[], kinds: string): string {
+  const { settings } = lab.world;
+  const hop = microsOf(settings['network.latency'] - settings['network.jitter']);
+  expect(heard.map(({ kind }) => kind).join(' ')).toMatch(RegExp(`^${kinds}$`));
+  expect(
+    heard.filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at < hop).map(textOf),
+  ).toEqual([]);
+  expect(heard.filter(({ then }) => (then?.length ?? 0) > 130)).toEqual([]);
+  expect(problems).toEqual([]);
+  return textOf(heard.at(-1));
+}
+
+test.each([1, 2, 3])(
+  'the tour is told in few sentences, whose endings last (seed %i)',
+  async (seed) => {
+    const visit = await listener(seed);
+    const { lab, hear } = visit;
+    const story = async (lines: string[], kinds: string): Promise<string> => {
+      const ending = expectStory(visit, await hear(lines), kinds);
+      expect(textOf((await hear(['wait 20s']))[0])).toBe(ending);
+      return ending;
+    };
+    expect(await story([], 'calm')).toBe('Three computers keep the same data. / null');
+    const first = leaderOf(lab.world, 1)?.store ?? '';
+    expect(await story(['try kill'], 'leader-out electing taken-over')).toMatch(
+      /^Nothing is lost\. \/ S\d and S\d still have everything, and S\d has taken over\.$/,
+    );
+    await runAll(lab, [`restart ${first}`, 'config set schedule.leader-schedule-limit 0']);
+    const request = { type: 'put', key: 'zoe', value: '100' } as const;
+    await lab.give(
+      { type: 'request', client: 'c1', request },
+      { mark: { continues: true, role: 'sample' } },
+    );
+    expect(await story([], 'sending copying written')).toMatch(
+      /^A write counts once most disks have it\. \/ c1 wrote zoe = 100\. S.* had saved it/,
+    );
+    expect(await story(['try split joe'], 'split-asked splitting moving split')).toMatch(
+      /^Two Regions, both led by S\d\. \/ A Region is a range of keys/,
+    );
+    const order = { type: 'transfer-leader', region: 1001, store: Number(first.slice(1)) } as const;
+    await lab.give({ type: 'pd', request: order }, { mark: { continues: true } });
+    expect(await story([], 'moving split')).toMatch(/^Two Regions, each with its own leader\./);
+    expect(
+      expectStory(visit, await hear(['try move 30 ann zoe'], isLocked), 'reading locking locked'),
+    ).toMatch(/^Both keys are locked\. .* beside its key/);
+    const [death] = await hear([`kill ${leaderOfKey(lab.world, 'zoe')}`], () => true);
+    expect(textOf(death)).toBe(
+      'zoe’s leader died. / The lock is in the log, so the next leader has it.',
+    );
+    expect(await story([], 'key-leader-out safe resumed finished')).toMatch(
+      /^Both changed\. No money is lost\. \/ S\d had the lock too/,
+    );
+  },
+);
+
+test('each of the other actions is followed to its end', async () => {
+  const visit = await listener(2);
+  const story = async (line: string, kinds: string): Promise<string> =>
+    expectStory(visit, await visit.hear([line]), kinds);
+  expect(await story('try store', 'joined joined')).toMatch(/^S4 stays empty .* more Regions/);
+  expect(await story('try conflict', 'racing lock-wait starting-over both-finished')).toMatch(
+    /^Both transfers went through\. \/ They had a conflict over \w+, so c\d started over/,
+  );
+  expect(activityLines(visit.lab.world)[0]?.text).toMatch(/start over after a conflict on \w+\.$/);
+  await story('try write', 'reading locking locked finished');
+  await runAll(visit.lab, ['load append 10/s for 10s', 'wait 25s']);
+  expect(await story('try store', 'joined moving filled')).toMatch(/^S5 now keeps/);
+  await story('kill s1', 'leader-out electing taken-over');
+  await story('restart s1', 'returning');
+});
+
+test('the ending of a second split stays while PD moves a leader', async () => {
+  const visit = await listener(2);
+  await runAll(visit.lab, ['try write', 'wait 1s', 'try split', 'wait 8s']);
+  const end = visit.lab.conductor.now + 4e6;
+  const heard = await visit.hear(['try split'], ({ at }) => at > end);
+  expectStory(visit, heard, 'split-asked splitting moving split');
+  expect(visit.lab.world.history.at(-1)?.type).toBe('leader-moves');
+});
+
+test('a reload in the middle of a transfer leaves its locks to the next reader', async () => {
+  const { lab, hear, problems } = await listener(2);
+  await hear(['try move 30 ann bob'], isLocked);
+  await lab.give({ type: 'power-cut', kept: [] });
+  expect((await hear(['wait 5s']))[0]?.what).toBe('c1 lost power and left ann and bob locked.');
+  expect((await hear(['put eve 1']))[0]?.aside).toMatch(/^c1 left ann and bob locked/);
+  expect((await hear(['read ann bob'])).at(-1)?.what).toBe('The transfer is undone.');
+  expect(problems).toEqual([]);
+});
+
+const MOVED = ['join s4', 'wait 1s', 'operator add transfer-peer 1 1 4', 'wait 3s'];
+const SPLIT = ['split m', 'wait 2s', ...MOVED];
+
+test.each([
+  [MOVED, 'Three of four computers keep the same data.'],
+  [SPLIT, 'Four computers share two Regions.'],
+])('after %j and a reload: %s', async (lines, headline) => {
+  const { lab, hear } = await listener(2);
+  await runAll(lab, lines);
+  await lab.give({ type: 'power-cut', kept: [] });
+  expect((await hear([])).at(-1)?.what).toBe(headline);
+});
+
+test.each([
+  [[...SPLIT, 'kill s2', 'kill s3'], /^(Region 1 has|Two Regions have) stopped\./],
+  [['pause s1', 'pause s2'], /S1 and S2 are paused/],
+  [['isolate s1', 'wait 4s'], /^S1 is cut off/],
+  [['kill s2', 'isolate s1'], /S1 is cut off and S2 is down/],
+  [['destroy s1', 'destroy s2'], /^Two of three are down/],
+  [['mutate M20 on', 'try kill'], /^A new leader has taken over/],
+  [['kill s1', 'wait 1s', 'restart s1'], /^All computers are back/],
+])('%j ends in %s', async (lines, ending) => {
+  const { hear, problems } = await listener(2);
+  expect(textOf((await hear(lines)).at(-1))).toMatch(ending);
+  expect(problems).toEqual([]);
+});
+
+test('a fresh cluster has no new write to point out, not even when it compacts its log', async () => {
+  const { lab } = await listener(2);
+  for (; lab.conductor.now < 7e6; await lab.pass(20_000))
+    expect(
+      regionWords(lab.world, lab.world.at, 1, 'usual').sentences.join(),
+      `${lab.world.at}`,
+    ).not.toContain('new write');
+});
+
+test('the oracle catches false claims, and sentences that have outlived their facts', async () => {
+  const { lab, hear, oracle } = await listener(2);
+  await hear(['try move 30 ann bob'], ({ kind }) => kind === 'locking');
+  const { at, transactions } = lab.world;
+  const told = narrate(lab.world, at);
+  const startTs = transactions.list.at(-1)?.startTs ?? 0;
+  const lies: Claim[] = [
+    { type: 'key', startTs, key: 'ann', is: 'locked' },
+    { type: 'txn', startTs, is: 'committed' },
+    { type: 'txn', startTs, is: 'balanced' },
+    { type: 'met', startTs, key: 'ann', holder: 1 },
+    { type: 'node', node: 's1', is: 'out' },
+    { type: 'died', node: 'c1', since: 0 },
+    { type: 'leads', store: 's3', region: 1 },
+    { type: 'region', region: 1, is: 'vacant' },
+    { type: 'regions', count: 2 },
+    { type: 'entry', region: 1, index: 99, savedBy: ['s1'] },
+    { type: 'inherited', region: 1, store: 's4', from: 's2' },
+    { type: 'event', event: 'splits', at },
+    { type: 'pd-out' },
+  ];
+  expect(oracle.check(told, at)).toEqual([]);
+  expect(oracle.check({ ...told, claims: lies }, at)).toHaveLength(lies.length);
+  expect(oracle.check({ ...told, claims: [] }, at)).toHaveLength(1);
+  expect(oracle.check({ ...told, kind: 'locked' }, at)).toHaveLength(1);
+  await hear([]);
+  expect(oracle.check(told, lab.world.at)).not.toEqual([]);
+});
+
+test('data that a recovery has lost comes before the last action', async () => {
+  const { hear } = await listener(1);
+  const lost = [
+    'isolate s3',
+    'wait 4s',
+    'put ann 1',
+    'wait 8s',
+    'destroy s1',
+    'destroy s2',
+    'heal',
+  ];
+  const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
+  expect(heard.at(-1)?.kind).toBe('data-lost');
+});

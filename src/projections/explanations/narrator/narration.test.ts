@@ -1,0 +1,170 @@
+// The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
+// projections/testdata, and ui/panels/now/now.test.ts checks them in free play.
+
+import { expect, test } from 'vitest';
+import { narrate } from './narrate.ts';
+import { costOfLosing, shortfallsOf } from '../../topics/status/availability.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
+import { costWords } from '../../topics/status/cost-words.ts';
+import { activityLines } from '../events/activity-words.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import type { Lab } from '../../../lab/lab.ts';
+
+async function ready(): Promise<Lab> {
+  const lab = await labOf(7, { clients: 1 });
+  await runAll(lab, ["wait until {leader('r1')}", 'wait 300ms']);
+  return lab;
+}
+
+const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
+const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
+
+test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
+  const lab = await labOf(2, { clients: 1 });
+  await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
+  expect(listed(lab)).toContain('Writes split 1 Region into 10.');
+  await runAll(lab, ['kill s4', 'wait 5s']);
+  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(told(lab).aside).toMatch(
+    /^S4 is down, so 6 Regions have 2 of their 3 replicas\. In about 10\ss, PD starts/,
+  );
+  expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 4 of 10 Regions stop.');
+  const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
+  await lab.run('kill s5');
+  expect(told(lab).what).toBe('Four Regions have stopped.');
+  expect(shortfallsOf(lab.world).stopped.map(({ region }) => region.id)).toEqual(
+    doomed.map(({ id }) => id),
+  );
+  const { at } = lab.world;
+  const broken = [{ name: 'election-safety', at }];
+  expect(narrate(lab.world, at, broken)).toMatchObject({
+    what: 'One term has two leaders.',
+    aside: 'Four Regions have stopped.',
+  });
+  expect(narrate(lab.world, at - 1, broken).what).toBe('Four Regions have stopped.');
+});
+
+test('the activity has each event once, at its own time, however late it is read', async () => {
+  const lab = await ready();
+  const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom;
+  await runAll(lab, ['put a 1', 'wait 1s', 'put a 1', 'wait 1s', 'put b 2', 'wait 10s']);
+  const times = lab.world.timeline.writes.map(({ endedAt }) => endedAt);
+  expect(activityLines(lab.world)).toEqual([
+    { at: times[2], text: 'c1 wrote b = 2.', why: null },
+    { at: times[1], text: 'c1 wrote a = 1 (2 times).', why: expect.stringContaining('majority') },
+    {
+      at: elected,
+      text: expect.stringMatching(/^S\d was elected/),
+      why: expect.stringContaining('heartbeats'),
+    },
+  ]);
+});
+
+test('no step of a transaction is explained with heartbeats', async () => {
+  const lab = await ready();
+  for (const line of ['begin', 'put ann 1', 'commit'])
+    for (const step of [line, 'wait 1s']) {
+      await lab.run(step);
+      expect(Object.values(told(lab)).join(' '), line).not.toMatch(/heartbeat/);
+    }
+});
+
+test('a leader that is cut off is said to commit nothing, and a follower is not', async () => {
+  const lab = await ready();
+  const leader = leaderOf(lab.world, 1)?.store ?? '';
+  await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
+  expect(told(lab).then).toBe('Nobody has to wait: two of three are enough.');
+  await runAll(lab, ['heal', `isolate ${leader}`]);
+  expect(told(lab).aside).toMatch(
+    RegExp(`^${leader.toUpperCase()} still thinks .* commit nothing`),
+  );
+});
+
+test('a refusal of PD is told with its reason', async () => {
+  const lab = await ready();
+  await lab.run('store delete s3');
+  expect(told(lab)).toMatchObject({
+    what: 'PD refused.',
+    then: expect.stringMatching(/^S3 .{20,}/),
+  });
+});
+
+test('what is too long for a headline leads the explanation', async () => {
+  const lab = await ready();
+  await runAll(lab, [`put ${'k'.repeat(40)} ${'v'.repeat(40)}`, 'wait 1s']);
+  await runAll(lab, [`get ${'k'.repeat(40)}`, 'wait 1s']);
+  expect(told(lab).what).toBe('c1’s request worked.');
+  expect(told(lab).then).toMatch(/^c1 read k+… = v+…\. A read goes/);
+  await runAll(lab, ['move 5 ann bob', 'wait 2s']);
+  expect(told(lab).what).toMatch(/^c1 could not move 5 from ann to bob\.$/);
+  expect(told(lab).then).toMatch(/^That is because .*ann/);
+});
+
+test('a Region with no replica to spare is said to work only while it has a leader', async () => {
+  const lab = await ready();
+  await lab.run('kill leader');
+  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
+  await lab.run('wait 4s');
+  expect(told(lab).what).toBe('Nothing is lost.');
+  expect(told(lab).aside).toMatch(
+    /^S\d is down, so Region 1 has 2 of its 3 replicas\. One more failure stops it\.$/,
+  );
+});
+
+test('a paused leader that was replaced long ago does not decide who the voters are', async () => {
+  const lab = await ready();
+  const old = leaderOf(lab.world, 1)?.store ?? '';
+  await runAll(lab, ['join s4', `pause ${old}`, 'wait 20s']);
+  expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
+  const { store } = leaderOf(lab.world, 1) ?? {};
+  await lab.run(`kill ${store}`);
+  expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
+});
+
+test('a dead leader is not called harmless before its successor is elected', async () => {
+  const lab = await ready();
+  await runAll(lab, [
+    `kill ${leaderOf(lab.world, 1)?.store}`,
+    'begin',
+    'put a 1',
+    'commit',
+    'wait 10ms',
+  ]);
+  expect(JSON.stringify(told(lab))).not.toContain('needs only a majority');
+});
+
+async function fiveLedByS1(): Promise<Lab> {
+  const lab = await labOf(7, {
+    stores: 5,
+    clients: 1,
+    settings: { 'replication.max-replicas': 5 },
+  });
+  await runAll(lab, ['wait 4s', 'transfer-leader r1 s1', 'wait 1s', 'put ann 1', 'wait 1s']);
+  return lab;
+}
+
+test('a store on the side of a cut-off leader still hears it', async () => {
+  const lab = await fiveLedByS1();
+  await lab.run('partition s1,s2,c1|s3,s4,s5');
+  expect(told(lab).what).toBe('S1 is cut off from the majority.');
+  expect(told(lab).then).toMatch(/^S2 can still hear it/);
+  await lab.run('kill s2');
+  expect(told(lab).then).toMatch(/no longer hear from it/);
+});
+
+test('a write in the log of a cut-off leader waits for a majority', async () => {
+  const lab = await fiveLedByS1();
+  await runAll(lab, ['partition s1,s2,c1|s3,s4,s5', 'put ann 2', 'wait 300ms']);
+  expect(told(lab).what).toBe('The write waits for a majority.');
+  await lab.run('kill s1');
+  expect(told(lab).what).toBe('The write waits for a leader.');
+});
+
+test.each([
+  ['s4,s5,c1|s1,s2,s3', 'S1'],
+  ['s4,s5,pd1|s1,s2,s3,c1', 'PD'],
+])('a client may have to wait although the leader has a majority: %s', async (sides, node) => {
+  const lab = await fiveLedByS1();
+  await lab.run(`partition ${sides}`);
+  expect(told(lab).then).toBe(`Three of five are enough, but c1 can’t reach ${node}.`);
+});

@@ -1,0 +1,217 @@
+// What a fault means for a request, a split or a transaction that is under way.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { isAlive, isPaused, leaderOf, termSpans } from '../../topics/cluster/questions.ts';
+import { pdNode } from '../../topics/cluster/pd-group.ts';
+import { canTalk } from '../../topics/cluster/reach.ts';
+import { nodeName, nodeNames } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { troubleSentence, troubleWords } from '../../topics/status/outage-words.ts';
+import { lastLeadership } from '../../topics/status/region-status.ts';
+import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { lockedKeys } from '../../topics/transactions/transaction.ts';
+import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { isFault } from './faults.ts';
+import { claiming, telling, type Claim, type Told } from './told.ts';
+import {
+  isSound,
+  isVacant,
+  missingStores,
+  outClaims,
+  regionClaims,
+  troublesOf,
+} from './troubles.ts';
+
+export function leaderAwaited(world: World, region: RegionId, what: string): Told {
+  const old = missingStores(world).filter(
+    (store) => store === lastLeadership(world, region)?.store,
+  );
+  return telling('unled', 'wait', [...regionClaims([region], 'vacant'), ...outClaims(world, old)])(
+    what,
+    old.length === 0
+      ? t('Every request needs a leader, so the stores have to elect one first.')
+      : t('{trouble}. Every request needs a leader, so the others have to elect a new one first.', {
+          trouble: troubleWords(world, old),
+        }),
+  );
+}
+
+/** The client is paused, or cannot reach the leader of one of these Regions. */
+export function clientBlocked(
+  world: World,
+  client: NodeId,
+  regions: readonly (RegionId | null)[],
+): Told | null {
+  const claims = outClaims(world, [client]);
+  if (isPaused(world, client))
+    return telling(
+      'blocked',
+      'rest',
+      claims,
+    )(troubleSentence(world, [client]), t('Its request goes on when it runs again.'));
+  const leader = regions
+    .flatMap((id) => leaderOf(world, id ?? 0) ?? [])
+    .find(({ store, region }) => !isVacant(world, region) && !canTalk(world, client, store));
+  if (leader === undefined) return null;
+  const { store, region } = leader;
+  return telling('blocked', 'wait', [...claims, { type: 'leads', store, region }])(
+    t('{client} can’t reach {store}, the leader.', { client, store: nodeName(store) }),
+    t('The link between them is cut. A client keeps trying for a while, and then gives up.'),
+  );
+}
+
+export const pdCutOff = (world: World, client: NodeId): Told | null =>
+  canTalk(world, client, pdNode(world))
+    ? null
+    : telling(
+        'blocked',
+        'wait',
+        outClaims(world, [client]),
+      )(t('{client} can’t reach PD.', { client }));
+
+/** Names the stores that the visitor has taken out since then, and says so if they do not matter. */
+export function despite(world: World, since: Micros, told: Told): Told {
+  const faults = world.deeds.list.filter((deed) => deed.at >= since && isFault(deed));
+  const out = missingStores(world).filter((store) =>
+    faults.some(({ command }) => !('node' in command) || command.node === store),
+  );
+  if (out.length === 0) return told;
+  // A majority is not enough for a Region that has lost its leader.
+  const then =
+    troublesOf(world).vacant.length > 0
+      ? troubleSentence(world, out)
+      : t('{trouble}, but each step needs only a majority of the stores.', {
+          trouble: troubleWords(world, out),
+        });
+  return claiming({ ...told, then }, outClaims(world, out));
+}
+
+/** A key whose leader failed before the transaction was done with it. */
+export interface Orphan {
+  readonly key: Bytes;
+  readonly hasDied: boolean;
+  readonly old: NodeId;
+  /** The store that was elected next, and when. It is null until then. */
+  readonly heir: { readonly store: NodeId; readonly at: Micros } | null;
+  /** The lock was committed before the heir was elected. */
+  readonly wasLocked: boolean;
+  readonly claims: readonly Claim[];
+}
+
+/** A transaction, or a request that is about to begin one. */
+export interface Work {
+  readonly client: NodeId;
+  readonly since: Micros;
+  readonly keys: readonly Bytes[];
+  readonly isTransfer: boolean;
+  readonly txn: Transaction | null;
+}
+
+export function orphansOf(world: World, { keys, since, txn }: Work): Orphan[] {
+  return keys.flatMap((key) => {
+    const region = regionOfKey(world, key) ?? 0;
+    const row = txn?.keys.find((each) => each.key === key);
+    const end = row?.endedAt ?? Infinity;
+    const spans = termSpans(world, region).filter(
+      ({ leaderFrom }) => (leaderFrom ?? Infinity) < end,
+    );
+    const next = end === Infinity && isVacant(world, region) ? undefined : spans.pop();
+    const { leader: old = null, leaderTo = null } = spans.at(-1) ?? {};
+    const heir = next?.leader ? { store: next.leader, at: next.leaderFrom ?? 0 } : null;
+    if (old === null || (heir !== null && heir.at <= since)) return [];
+    const hasDied =
+      world.deeds.list.some(
+        ({ at, command }) => at === leaderTo && command.type === 'kill' && command.node === old,
+      ) || !isAlive(world, old);
+    if (!hasDied && !missingStores(world).includes(old)) return [];
+    const claims: Claim[] = [
+      { type: 'led', store: old, region, key },
+      hasDied
+        ? { type: 'died', node: old, since: leaderTo ?? 0 }
+        : { type: 'node', node: old, is: 'out' },
+      heir === null
+        ? { type: 'region', region, is: 'vacant' }
+        : { type: 'led', store: heir.store, region },
+    ];
+    const wasLocked = isSound(world) && (row?.lockedAt ?? Infinity) < (heir?.at ?? Infinity);
+    return { key, old, hasDied, heir, wasLocked, claims };
+  });
+}
+
+export const heirsOf = (orphans: readonly Orphan[]): NodeId[] =>
+  [...new Set(orphans.flatMap(({ heir }) => heir?.store ?? []))].toSorted();
+
+/** Follows a transaction from the loss of a leader until it takes its next step. */
+export function leaderLost(world: World, work: Work): Told | null {
+  const { client, txn, isTransfer } = work;
+  const isDecided = txn !== null && txn.committedAt !== null;
+  const orphans = orphansOf(world, work).filter(
+    ({ key }) => !isDecided || lockedKeys(txn).includes(key),
+  );
+  const steps =
+    txn === null
+      ? []
+      : [txn.committedAt, txn.asked.at(-1)?.at, ...txn.keys.map(({ lockedAt }) => lockedAt)];
+  const steppedAt = Math.max(0, ...steps.map((at) => at ?? 0));
+  if (orphans.every(({ heir }) => heir !== null && heir.at < steppedAt)) return null;
+  const claims = orphans.flatMap((each) => each.claims);
+  const keys = keysWord(orphans.map(({ key }) => key));
+  const count = orphans.length;
+  const old = nodeNames([...new Set(orphans.map((each) => each.old))]);
+  const areLocked = orphans.every(({ wasLocked }) => wasLocked);
+  if (orphans.every(({ heir }) => heir !== null))
+    return telling(
+      'resumed',
+      'wait',
+      claims,
+    )(
+      orphans.some((each) => each.heir?.store === each.old)
+        ? t('{keys} {count, plural, one {has} other {have}} a leader again.', { keys, count })
+        : t('{stores} took over from {old}.', { stores: nodeNames(heirsOf(orphans)), old }),
+      areLocked
+        ? t(
+            'The {count, plural, one {lock on {keys} is} other {locks on {keys} are}} still there. {client} only has to find the new leader.',
+            { count, keys, client },
+          )
+        : t('{client} has to find the new leader, and ask again.', { client }),
+    );
+  if (isDecided && isSound(world))
+    return telling(
+      'safe',
+      'wait',
+      claims,
+    )(
+      t(
+        'The {isTransfer, select, true {transfer} other {commit}} is safe. {keys} {count, plural, one {waits} other {wait}} for a leader.',
+        { isTransfer, keys, count },
+      ),
+      t(
+        'It is committed, and losing {old} can’t undo that. The next leader finds the new value in the lock.',
+        { old },
+      ),
+    );
+  return telling(
+    'key-leader-out',
+    isDecided || orphans.some(({ key }) => key === txn?.primary) || !areLocked ? 'wait' : 'watch',
+    claims,
+  )(
+    count > 1
+      ? t('{keys} lost their leader.', { keys })
+      : t('{keys}’s leader {hasDied, select, true {died} other {is out of reach}}.', {
+          keys,
+          hasDied: orphans.every(({ hasDied }) => hasDied),
+        }),
+    areLocked
+      ? t(
+          '{count, plural, one {The lock is in the log, so the next leader has it.} other {The locks are in the log, so the next leader has them.}}',
+          { count },
+        )
+      : t(
+          'Nothing has changed yet. {client} will ask the next leader for whatever {old} has not confirmed.',
+          { client, old },
+        ),
+  );
+}

@@ -1,0 +1,231 @@
+// The stories of a split and of a new store.
+
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { t } from '../../../language/translate.ts';
+import { storeNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
+import { leaderOf, storesOf, termSpans } from '../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import type { Deed } from '../../state/deeds.ts';
+import { counted, nodeName } from '../../state/format.ts';
+import { isPaused, type OperatorState } from '../../state/pd.ts';
+import type { SplitMark } from '../../state/timeline.ts';
+import type { World } from '../../state/world.ts';
+import { replicaCount } from './faults.ts';
+import { operatorsOf } from './news.ts';
+import { despite, leaderAwaited } from './obstacles.ts';
+import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
+import { isVacant, missingStores, outClaims, pdOut, regionClaims } from './troubles.ts';
+
+/** PD and the leaders act within this time, if they act at all. */
+const PATIENCE: Micros = 3_000_000;
+
+/** PD's balancer looks less often while it has found nothing to do. */
+const SPREADS_WITHIN: Micros = 6_000_000;
+
+export const isSplit = ({ command }: Deed): boolean =>
+  (command.type === 'pd' && command.request.type === 'split-region') ||
+  (command.type === 'admin' && command.request.type === 'split');
+
+const inLog = (region: RegionId, index: number): Told =>
+  telling('splitting', 'watch', [{ type: 'entry', region, index, savedBy: [] }])(
+    t('The split is an entry in the log.'),
+    t('It is copied like any write. Each store then divides its keys at the same place.'),
+  );
+
+/** A PD that has restarted has forgotten its order, but the command still says where the split was to be. */
+function regionNamed(world: World, { at, command }: Deed): RegionId | undefined {
+  if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
+  const {
+    keys: [key],
+    space,
+  } = command.request;
+  const isRefused = world.history.some(
+    (each) => each.at === at && each.type === 'single' && each.topic === 'refusal',
+  );
+  if (key === undefined || isRefused) return undefined;
+  return regionAt(mapRegions(world), boundOf(space ?? 'raw', key)) ?? undefined;
+}
+
+export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
+  const { command } = deed;
+  const { pd } = world;
+  const order = [...pd.ended, ...operatorsOf(world)].find(
+    ({ createdAt, plan }) => createdAt >= deed.at && plan.kinds.includes('split'),
+  );
+  const region =
+    command.type === 'admin' ? command.region : (order?.plan.regionId ?? regionNamed(world, deed));
+  if (region === undefined) return null;
+  const mark = world.timeline.splits.find((each) => each.at > deed.at && each.region === region);
+  if (mark !== undefined) return afterSplit(world, deed, mark);
+  const asked: Claim[] = [{ type: 'given', command: command.type, at: deed.at }];
+  if (isVacant(world, region))
+    return going(leaderAwaited(world, region, t('The split waits for a leader.')));
+  const leader = leaderOf(world, region);
+  const earlier = world.timeline.splits.findLast((each) => each.region === region)?.index ?? 0;
+  // A store reports the split a little after it has applied the entry.
+  const entry = leader?.log.entries
+    .filter(({ index }) => index >= leader.applied && index > earlier)
+    .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
+  if (entry !== undefined) return going(despite(world, deed.at, inLog(region, entry.index)));
+  const cut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
+  if (cut !== undefined && cut.action > deed.action) {
+    const told = telling('undone', 'rest', [
+      ...asked,
+      { type: 'given', command: 'power-cut', at: cut.at },
+    ])(
+      t('The split did not happen.'),
+      t('The power failed before it was safe in the log. You can ask for it again.'),
+    );
+    return { told, until: cut.at + 1 };
+  }
+  const isFresh = at - deed.at < PATIENCE;
+  if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')
+    return null;
+  const told = telling(
+    'split-asked',
+    isFresh ? 'watch' : 'wait',
+    asked,
+  )(
+    t('The leader is asked to split its keys.'),
+    t('It first needs a number for the new part from PD, the cluster’s planner.'),
+  );
+  return going(despite(world, deed.at, told));
+}
+
+function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Story | null {
+  const parts = [made, region];
+  if (parts.some((id) => world.regions[id] === undefined)) return null;
+  const until =
+    termSpans(world, made).find(({ leader }) => leader !== null)?.leaderFrom ?? Infinity;
+  const count = mapRegions(world).length;
+  const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
+  const counting = t('Now there are {number} Regions.', { number: counted(count) });
+  const done = (what: string): Told =>
+    telling(
+      'split',
+      'rest',
+      claims,
+    )(what, t('A Region is a range of keys with its own log and elections. No key had to move.'));
+  if (count > 2 && until !== Infinity) return { told: done(counting), until };
+  const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
+  const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
+  const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
+  // One sentence lasts from the split until PD has spread the two leaders, or has had the time to.
+  const spreading = telling(
+    'moving',
+    'wait',
+    claims,
+  )(
+    counting,
+    t('Each needs a leader. PD, the planner, tries to spread the leaders over the stores.'),
+  );
+  if (move !== undefined) return { told: spreading, until };
+  const vacant = parts.find((id) => isVacant(world, id));
+  if (vacant !== undefined)
+    return {
+      told: leaderAwaited(world, vacant, t('The split is done, but a leader is missing.')),
+      until,
+    };
+  const maySpread =
+    left === right && storesOf(world).length > 1 && world.at - until < SPREADS_WITHIN;
+  if (left === undefined || right === undefined || maySpread)
+    return { told: despite(world, deed.at, spreading), until };
+  const what =
+    left === right
+      ? t('Two Regions, both led by {store}.', { store: nodeName(left) })
+      : t('Two Regions, each with its own leader.');
+  const told = claiming(done(what), [
+    { type: 'leads', store: left, region: made },
+    { type: 'leads', store: right, region },
+  ]);
+  return { told, until };
+}
+
+export function joinStory(world: World, at: Micros, { command, at: since }: Deed): Story | null {
+  if (command.type !== 'join' || world.nodes[command.node]?.kind !== 'store') return null;
+  const { node } = command;
+  const store = nodeName(node);
+  const count = replicaCount(world, node);
+  const claims: Claim[] = [{ type: 'replicas', store: node, count }];
+  const fills = ({ plan }: OperatorState): boolean =>
+    plan.steps.some((step) => step.type === 'AddLearner' && storeNode(step.toStore) === node);
+  const isFilling = operatorsOf(world).some(fills);
+  const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + PATIENCE;
+  if (isFilling || (count > 0 && at < until))
+    return going(
+      telling(
+        'moving',
+        isFilling ? 'watch' : 'wait',
+        claims,
+      )(
+        t('PD gives {store} a share of the data.', { store }),
+        t('A new replica catches up before it votes, so the Region keeps working.'),
+      ),
+    );
+  if (count > 0) {
+    const told = telling(
+      'filled',
+      'rest',
+      claims,
+    )(
+      t('{store} now keeps {number} {count, plural, one {Region} other {Regions}}.', {
+        store,
+        count,
+        number: counted(count),
+      }),
+      t('A cluster grows this way: PD moves copies of whole Regions to the new store.'),
+    );
+    return { told, until };
+  }
+  const tell = telling('joined', at < until ? 'wait' : 'rest', claims);
+  const outage = pdOut(world);
+  if (outage !== null)
+    return going(
+      claiming(
+        tell(t('{store} waits for PD.', { store }), t('Each store has to register with PD first.')),
+        outage.claims,
+      ),
+    );
+  const told =
+    at < until
+      ? tell(
+          t('{store} starts out empty.', { store }),
+          t('It reports to PD, the cluster’s planner, which decides whether to move data there.'),
+        )
+      : tell(t('{store} stays empty for now.', { store }), emptyReason(world, at));
+  return { told, until };
+}
+
+/** PD replaces a few replicas at a time. One sentence lasts through the gaps between them. */
+export function repairs(world: World, at: Micros, since: Micros): Told | null {
+  const recent = world.pd.ended.filter(
+    ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < PATIENCE,
+  );
+  const node = [...operatorsOf(world), ...recent]
+    .flatMap(({ createdAt, plan: { reason } }) =>
+      createdAt > since && reason.type === 'store-down' ? storeNode(reason.store) : [],
+    )
+    .find((store) => missingStores(world).includes(store));
+  if (node === undefined) return null;
+  return telling(
+    'moving',
+    'wait',
+    outClaims(world, [node]),
+  )(
+    t('PD has given up on {store}.', { store: nodeName(node) }),
+    t('It was silent for too long, so other stores get new copies of its Regions.'),
+  );
+}
+
+function emptyReason(world: World, at: Micros): string {
+  if (missingStores(world).length > 0)
+    return t('PD waits before it gives up on a silent store, because most come back.');
+  const balances = world.pd.schedulers.some(
+    (each) => each.name === 'balance-region-scheduler' && !isPaused(each, at),
+  );
+  return balances && world.settings['schedule.region-schedule-limit'] > 0
+    ? t(
+        'PD moves whole Regions, and only if that evens out the data. That takes more Regions or more data.',
+      )
+    : t('PD’s balancing of Regions is turned off.');
+}

@@ -1,0 +1,10 @@
+// The first screen's headline. It needs no world, so the build can write it into the HTML before the narrator is loaded.
+
+import { t } from '../../../language/translate.ts';
+import { capital, counted } from '../../state/format.ts';
+
+export const sameDataHeadline = (count: number): string =>
+  t(
+    '{count, plural, one {One computer keeps all the data.} other {{number} computers keep the same data.}}',
+    { count, number: capital(counted(count)) },
+  );

@@ -1,0 +1,72 @@
+// The story of a stale read: a replica answers alone, or is not ready, and the answer may be out of date.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { endedSentence } from '../../topics/clients/outcome-words.ts';
+import { silentNode } from '../../pictures/cluster/client-waits.ts';
+import type { Operation } from '../../state/clients.ts';
+import { duration, nodeName, nodeNames, shown } from '../../state/format.ts';
+import { isVersion } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
+import { going, telling, type Story, type Told } from './told.ts';
+
+/** Null leaves a failure or a long wait to the story that every request has. */
+export function staleReadStory(world: World, asked: Operation): Story | null {
+  const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = asked;
+  if (!isStaleRead(request)) return null;
+  if (endedAt === null) {
+    const told = underWay(world, asked);
+    return told && going(told);
+  }
+  if (outcome?.status !== 'ok') return null;
+  const alone = servedAloneBy(asked);
+  const time = duration(endedAt - startedAt);
+  const changed = request.keys.find(
+    (key) => Number(versionsOfKey(world, key)?.writes.find(isVersion)?.commitTs) > readTs,
+  );
+  const lookedUpAt = world.clients[client]?.askedPdAt ?? -Infinity;
+  const hasLookedUp = lookedUpAt > startedAt && lookedUpAt < endedAt;
+  const told = telling('answered', 'rest')(
+    alone.length > 0
+      ? t('{stores} answered alone, in {time}.', { stores: nodeNames(alone), time })
+      : t('The stale read fell back, and took {time}.', { time }),
+    paragraph([
+      endedSentence(client, { ...asked, outcome }),
+      changed === undefined
+        ? null
+        : t('{key} was written after that moment, so the read misses that write.', {
+            key: shown(changed),
+          }),
+      hasLookedUp
+        ? t('In that time, {client} also asked PD for a Region that its cache lacked.', { client })
+        : null,
+      alone.length > 0 && !hasLookedUp && world.broken.length === 0 ? safeTsReason() : null,
+    ]),
+  );
+  return { told, until: endedAt };
+}
+
+const safeTsReason = (): string =>
+  t('A replica has every commit up to its safe-ts, so it can read that far without asking anyone.');
+
+function underWay(world: World, asked: Operation): Told | null {
+  const { client, waiting, tries = [] } = asked;
+  const last = tries.at(-1);
+  if (last === undefined || waiting !== null || silentNode(world, asked) !== null) return null;
+  const tell = telling('asking', 'watch');
+  const refusing = notReadyStore(asked);
+  if (refusing !== undefined)
+    return tell(
+      t('{store} is not ready for this read.', { store: nodeName(refusing) }),
+      t('Its safe-ts has not reached that moment, so {client} falls back to an ordinary read.', {
+        client,
+      }),
+    );
+  const store = nodeName(last.store);
+  if (last.type === 'get-store-safe-ts')
+    return tell(t('{client} asks {store} for its safe-ts.', { client, store }), safeTsReason());
+  return last.isStaleRead
+    ? tell(t('{client} asks {store} to answer alone.', { client, store }), safeTsReason())
+    : null;
+}

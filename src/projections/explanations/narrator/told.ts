@@ -1,0 +1,100 @@
+// What the narrator says, and the same facts as data, so that no code has to read a sentence.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientOutcome } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { ActivityItem, Single } from '../../state/activity.ts';
+
+type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
+type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
+type RequestKind =
+  | 'sending'
+  | 'copying'
+  | 'written'
+  | 'asking'
+  | 'blocked'
+  | 'unled'
+  | 'answered'
+  | 'load';
+type RegionKind = 'split-asked' | 'splitting' | 'split' | 'moving' | 'joined' | 'filled' | 'news';
+type TxnKind = 'reading' | 'open' | 'locking' | 'locked' | 'committed' | 'finished' | 'undone';
+type TxnFaultKind = 'key-leader-out' | 'safe' | 'resumed' | 'abandoned' | 'unknown' | 'torn';
+type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'both-finished';
+
+export type Kind =
+  | ClusterKind
+  | FaultKind
+  | RequestKind
+  | RegionKind
+  | TxnKind
+  | TxnFaultKind
+  | ConflictKind;
+
+/** The action makes progress (`watch`), waits for a timer (`wait`), or is over or needs the visitor (`rest`). */
+export type Pace = 'watch' | 'wait' | 'rest';
+
+export type KeyStage = 'untouched' | 'locked' | 'committed' | 'rolled-back' | 'unlocked';
+
+export type Claim = Readonly<
+  /** A node that is `out` is down, paused, cut off from another node or unable to write. */
+  | { type: 'node'; node: NodeId; is: 'up' | 'down' | 'paused' | 'out' }
+  | { type: 'died'; node: NodeId; since: Micros }
+  | { type: 'pd-out' }
+  | { type: 'regions'; count: number }
+  | { type: 'replicas'; store: NodeId; count: number }
+  | {
+      type: 'region';
+      region: RegionId;
+      is: 'working' | 'stopped' | 'vacant' | 'forced' | 'split-off';
+    }
+  /** With a transactional `key`, the Region also holds that key. */
+  | { type: 'leads' | 'led'; store: NodeId; region: RegionId; key?: Bytes }
+  | { type: 'campaigned' | 'recovered'; since: Micros }
+  /** The entry is or was in a log, and these stores have saved it. */
+  | { type: 'entry'; region: RegionId; index: number; savedBy: readonly NodeId[] }
+  /** The store's disk has all that `from` knew to be committed. */
+  | { type: 'inherited'; region: RegionId; store: NodeId; from: NodeId }
+  | { type: 'op'; op: number; is: 'open' | 'abandoned' | ClientOutcome['status'] }
+  /** The writes of a `balanced` transaction leave the sum of its keys as it was. */
+  | { type: 'txn'; startTs: number; is: 'undecided' | 'committed' | 'balanced' }
+  /** A `locked` key's lock is in a committed entry. */
+  | { type: 'key'; startTs: number; key: Bytes; is: KeyStage }
+  | { type: 'met'; startTs: number; key: Bytes; holder: number }
+  | { type: 'operator'; id: number }
+  | { type: 'load'; client: NodeId }
+  | { type: 'given'; command: Command['type']; at: Micros }
+  | { type: 'event'; event: Exclude<ActivityItem['type'], 'single'> | Single['type']; at: Micros }
+  /** The checks run beside the journal, which therefore has no record of this. */
+  | { type: 'violation'; at: Micros }
+>;
+
+export interface Words {
+  readonly what: string;
+  /** Why it is so, or what follows. Null if there is nothing to add. */
+  readonly then: string | null;
+}
+
+export interface Told extends Words {
+  readonly kind: Kind;
+  readonly pace: Pace;
+  readonly claims: readonly Claim[];
+}
+
+export interface Story {
+  readonly told: Told;
+  /** A fault before this instant is part of the story. It is infinite while the story goes on. */
+  readonly until: Micros;
+}
+
+export const going = (told: Told): Story => ({ told, until: Infinity });
+
+/** The facts come first, so that several wordings can share them. */
+export const telling =
+  (kind: Kind, pace: Pace, claims: readonly Claim[] = []) =>
+  (what: string, then: string | null = null): Told => ({ what, then, kind, pace, claims });
+
+export const claiming = (told: Told, claims: readonly Claim[]): Told => ({
+  ...told,
+  claims: [...told.claims, ...claims],
+});

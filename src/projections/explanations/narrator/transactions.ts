@@ -1,0 +1,364 @@
+// The story of one transaction, from its first timestamp until its last lock is gone.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { letterOf, movesMoney, primaryOf, stateFor } from '../../topics/bank/account-words.ts';
+import { moveOf } from '../../topics/bank/transfer.ts';
+import type { Operation } from '../../state/clients.ts';
+import { nodeNames, shown } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import {
+  isTorn,
+  keysEnded,
+  lockedKeys,
+  overAt,
+  txnOf,
+} from '../../topics/transactions/transaction.ts';
+import { keysWord, tsWord } from '../../topics/transactions/txn-words.ts';
+import { asyncReason, isLeft, leftBehind, misreadReason } from './dead-clients.ts';
+import { headed } from './news.ts';
+import {
+  clientBlocked,
+  despite,
+  heirsOf,
+  leaderLost,
+  orphansOf,
+  pdCutOff,
+  type Work,
+} from './obstacles.ts';
+import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
+import { isSound, pdOut } from './troubles.ts';
+
+interface Begun extends Work {
+  readonly txn: Transaction;
+  /** The client has a request open, so the transaction is not waiting for the visitor. */
+  readonly asked: Operation | undefined;
+}
+
+/** A client removes its last locks in the background, and leaves no record if it gives up. It has by this time. */
+const CLEANUP: Micros = 20_000_000;
+
+export function txnStory(world: World, at: Micros, txn: Transaction): Story {
+  const { client, startTs, begunAt, endedAt } = txn;
+  const { open = [], ended = [] } = world.clients[client] ?? {};
+  const move = moveOf(world, txn);
+  const keys = move
+    ? [move.from, move.to]
+    : [...new Set([...txn.buffer.map(([key]) => key), ...txn.keys.map(({ key }) => key)])];
+  const asked = open.findLast(({ request }) =>
+    move === null ? endedAt === null : request === move,
+  );
+  const since = [...ended, ...open].find(({ request }) => request === move)?.startedAt ?? begunAt;
+  const work: Begun = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
+  const isCleaning =
+    endedAt !== null &&
+    txn.phase !== 'undetermined' &&
+    overAt(txn) === null &&
+    at < endedAt + CLEANUP;
+  const isDead = isLeft(world, txn);
+  const isBusy = !isDead && (asked !== undefined || isCleaning);
+  let told = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
+  if (!isBusy) told = { ...told, pace: 'rest' };
+  else if (told.pace === 'rest') told = { ...told, pace: 'watch' };
+  else told = hindered(world, work, asked?.waiting ? { ...told, pace: 'wait' } : told);
+  const claims = keys.map((key): Claim => {
+    const row = txn.keys.find((each) => each.key === key);
+    return {
+      type: 'key',
+      startTs,
+      key,
+      is: row === undefined ? 'untouched' : (row.end ?? 'locked'),
+    };
+  });
+  claims.push({ type: 'txn', startTs, is: txn.committedAt === null ? 'undecided' : 'committed' });
+  const words = headed(
+    told.what,
+    t('{client} ran a transaction.', { client }),
+    misreadReason(world, txn) ?? told.then,
+  );
+  const idleSince = isDead
+    ? (world.nodes[client]?.since ?? 0) + 1
+    : (overAt(txn) ?? ended.at(-1)?.endedAt ?? begunAt);
+  return { told: claiming({ ...told, ...words }, claims), until: isBusy ? Infinity : idleSince };
+}
+
+/** The request has no timestamp yet. */
+export function beginning(world: World, { client, request, startedAt }: Operation): Told {
+  const isTransfer = request.type === 'move';
+  const work: Work = {
+    client,
+    since: startedAt,
+    keys: isTransfer ? [request.from, request.to] : [],
+    isTransfer,
+    txn: null,
+  };
+  return hindered(world, work, reading(work));
+}
+
+const reading = ({ client, keys, isTransfer }: Work): Told =>
+  isTransfer
+    ? telling('reading', 'watch')(
+        t('First, {client} reads both balances.', { client }),
+        t('A transfer is one transaction: {keys} must change together or not at all.', {
+          keys: keysWord(keys),
+        }),
+      )
+    : telling('reading', 'watch')(
+        t('{client} begins a transaction.', { client }),
+        t('It asks PD for a timestamp, which fixes its place among all the others.'),
+      );
+
+function hindered(world: World, work: Work, told: Told): Told {
+  const { client, keys, txn, since } = work;
+  const outage = pdOut(world) ?? pdCutOff(world, client);
+  if (
+    outage !== null &&
+    (txn === null || txn.phase === 'open' || (txn.path === '2pc' && txn.commitTs === null))
+  ) {
+    const then = t('Nothing has changed yet. {client} can’t commit without a timestamp from PD.', {
+      client,
+    });
+    return { ...outage, then, pace: 'wait' };
+  }
+  const pending = keys.filter(
+    (key) => !txn?.keys.some((row) => row.key === key && row.end !== null),
+  );
+  const obstacle =
+    clientBlocked(
+      world,
+      client,
+      pending.map((key) => regionOfKey(world, key)),
+    ) ?? leaderLost(world, work);
+  return obstacle ?? unhindered(world, since, told);
+}
+
+function unhindered(world: World, since: Micros, told: Told): Told {
+  const outage = pdOut(world);
+  if (outage === null) return despite(world, since, told);
+  const then = paragraph([outage.what, t('The transaction got its timestamp before that.')]);
+  return claiming({ ...told, then }, outage.claims);
+}
+
+function torn(txn: Transaction): Told {
+  const committed = keysEnded(txn, 'committed');
+  return telling('torn', 'rest')(
+    t('Only part of {txn} took effect.', { txn: letterOf(txn) }),
+    t(
+      '{keys} {count, plural, one {is} other {are}} committed without the rest of {txn}. With every rule on, all its keys would end the same way.',
+      { keys: keysWord(committed), count: committed.length, txn: letterOf(txn) },
+    ),
+  );
+}
+
+function step(world: World, work: Begun): Told {
+  const { txn, client, isTransfer } = work;
+  const name = letterOf(txn);
+  const primary = primaryOf(txn);
+  const locked = lockedKeys(txn);
+  const keys = keysWord(locked.toSorted());
+  const count = locked.length;
+  const ifAsync = txn.path === 'async' ? asyncReason() : null;
+  switch (stateFor(txn)) {
+    case 'open':
+      return moveOf(world, txn) === null ? opened(world, txn) : reading(work);
+    case 'locking':
+      return locking(work);
+    case 'locked':
+    case 'committing':
+      return telling('locked', 'watch')(
+        count === 2
+          ? t('Both keys are locked.')
+          : t('{keys} {count, plural, one {is} other {are}} locked.', { keys, count }),
+        ifAsync ??
+          t(
+            '{count, plural, one {The new value waits behind the lock. The} other {The new values wait behind the locks. Each}} lock is saved beside its key, through its Region’s log, on most stores.',
+            { count },
+          ),
+      );
+    case 'waiting':
+      return waiting(world, txn);
+    case 'committed':
+      return telling('committed', 'watch')(
+        t('It is committed. {keys} {count, plural, one {is} other {are}} still locked.', {
+          keys,
+          count,
+        }),
+        ifAsync ??
+          t(
+            'Committing {primary} decided it all. A read that finds {keys} locked asks {primary}, and gets the new value.',
+            { primary, keys },
+          ),
+      );
+    case 'done':
+      return finished(world, work);
+    case 'deadlocked':
+      return telling('deadlock', 'rest')(
+        t('It is a deadlock, so {txn} has to give way.', { txn: name }),
+        t('Each holds the lock that the other needs. Neither can proceed, so one is aborted.'),
+      );
+    case 'undetermined':
+      return telling('unknown', 'rest')(
+        t('{client} cannot know whether {txn} is committed.', { client, txn: name }),
+        ifAsync ??
+          t(
+            'The answer was lost. Only {primary} knows: if it is committed, so is the {isTransfer, select, true {transfer} other {transaction}}.',
+            { primary, isTransfer },
+          ),
+      );
+    case 'failed':
+    case 'rolled-back':
+    case 'abandoned':
+      return undone(work);
+  }
+}
+
+function opened(world: World, txn: Transaction): Told {
+  const tell = telling('open', 'watch');
+  const name = letterOf(txn);
+  if (txn.buffer.length > 0)
+    return tell(
+      t('{txn} will write {keys} when it commits.', {
+        txn: name,
+        keys: keysWord(txn.buffer.map(([key]) => key)),
+      }),
+      t('Until then, only {client} knows the new values.', { client: txn.client }),
+    );
+  if (lockedKeys(txn).length > 0)
+    return tell(
+      t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
+      t('Other writers have to wait until it ends.'),
+    );
+  const read = [...new Set(txn.reads.map(({ key }) => key))];
+  return tell(
+    read.length > 0
+      ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
+      : t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
+    t(
+      '{txn} reads as of timestamp {startTs}. It sees everything that was committed before then, and nothing later.',
+      { txn: name, startTs: tsWord(world, txn.startTs) },
+    ),
+  );
+}
+
+function locking({ txn, client, keys: written, isTransfer }: Begun): Told {
+  const tell = telling('locking', 'watch');
+  const keys = keysWord(written);
+  if (txn.path === '1pc')
+    return tell(
+      t('{txn} writes and commits {keys} in one request.', { txn: letterOf(txn), keys }),
+      t('All its keys are in one Region, so one log entry can commit them together.'),
+    );
+  const what = t('{client} locks {keys}.', { client, keys });
+  if (txn.path === 'async') return tell(what, asyncReason());
+  return tell(
+    what,
+    written.length === 1
+      ? t('A transaction writes in two steps: it locks the key, and then it commits.')
+      : t(
+          'A lock keeps other writers out. Each one points to {primary}, the primary, whose commit will decide the whole {isTransfer, select, true {transfer} other {transaction}}.',
+          { primary: primaryOf(txn), isTransfer },
+        ),
+  );
+}
+
+function waiting(world: World, txn: Transaction): Told {
+  const { client, startTs } = txn;
+  const { key: met = '', lockTs = 0 } = txn.waits ?? {};
+  const other = txnOf(world, lockTs);
+  const key = shown(met);
+  const tell = telling('lock-wait', 'wait', [{ type: 'met', startTs, key: met, holder: lockTs }]);
+  if (other === null) return tell(t('{key} is locked, so {client} waits.', { key, client }));
+  const holder = other.client;
+  if (isLeft(world, other))
+    return tell(
+      t('{client} ran into an abandoned lock.', { client }),
+      t(
+        'It asks the lock’s primary what became of that transaction. If that is undecided, it undoes it once the lock has expired.',
+      ),
+    );
+  return tell(
+    t('{holder} locked {key} first, so {client} waits.', { holder, key, client }),
+    txn.phase === 'open'
+      ? t('{txn} cannot go on until it knows what became of the transaction that holds the lock.', {
+          txn: letterOf(txn),
+        })
+      : t('A writer has to wait for a lock, or it would overwrite a change that it has not seen.'),
+  );
+}
+
+function undone({ txn, client, asked }: Begun): Told {
+  const { conflict, startTs } = txn;
+  const name = letterOf(txn);
+  const claims: Claim[] =
+    conflict === null
+      ? []
+      : [{ type: 'met', startTs, key: conflict.key, holder: Number(conflict.startTs) }];
+  const why =
+    conflict &&
+    t(
+      'Another transaction got to {key} after {txn} began, and {txn} must not overwrite a change that it has not seen (WriteConflict).',
+      { key: shown(conflict.key), txn: name },
+    );
+  if (asked !== undefined)
+    return telling(
+      'starting-over',
+      'watch',
+      claims,
+    )(
+      t('{clients} {count, plural, one {starts} other {start}} over.', {
+        clients: client,
+        count: 1,
+      }),
+      why,
+    );
+  return conflict !== null && txn.phase === 'failed'
+    ? telling(
+        'undone',
+        'rest',
+        claims,
+      )(t('{txn} fails with a conflict on {key}.', { txn: name, key: shown(conflict.key) }), why)
+    : telling('undone', 'rest')(
+        t('{txn} is undone.', { txn: name }),
+        t('None of its writes took effect.'),
+      );
+}
+
+function finished(world: World, work: Begun): Told {
+  const { txn, client, isTransfer, since } = work;
+  const { startTs, commitTs, buffer } = txn;
+  const isBalanced = isTransfer && isSound(world);
+  const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];
+  let what = t('The transaction is complete.');
+  if (isBalanced) what = t('Both changed. No money is lost.');
+  if (value !== null)
+    what = t('{key} = {value} is committed.', { key: shown(key), value: shown(value) });
+  const tell = telling(
+    'finished',
+    'rest',
+    isBalanced ? [{ type: 'txn', startTs, is: 'balanced' }] : [],
+  );
+  if (commitTs === null) return tell(what);
+  const orphans = orphansOf(world, work);
+  const heirs = heirsOf(
+    orphans.filter(({ wasLocked, heir, old }) => wasLocked && heir?.store !== old),
+  );
+  const helper = txn.met.findLast(({ status }) => status === 'committed')?.client;
+  if (heirs.length > 0)
+    return claiming(
+      tell(
+        what,
+        t(
+          '{count, plural, one {{stores} had the lock too. It became the leader} other {{stores} had the locks too. They became the leaders}}, and {client} finished the {isTransfer, select, true {transfer} other {transaction}} there.',
+          { stores: nodeNames(heirs), count: heirs.length, client: helper ?? client, isTransfer },
+        ),
+      ),
+      orphans.flatMap(({ claims }) => claims),
+    );
+  const then = t(
+    'The change took effect at one moment, timestamp {commitTs}. Earlier reads get only old values, and later reads only new ones.',
+    { commitTs: tsWord(world, commitTs) },
+  );
+  return unhindered(world, since, tell(what, isSound(world) ? then : null));
+}

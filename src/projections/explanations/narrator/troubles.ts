@@ -1,0 +1,219 @@
+// What is wrong with the cluster, whatever the visitor did. The worst troubles take the headline, and the rest are asides.
+
+import { assertNever } from '../../../base/assert.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { isPdGroup, pdLeader } from '../../topics/cluster/pd-group.ts';
+import { isAlive, isPaused } from '../../topics/cluster/questions.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import type { BrokenInvariant } from '../events/activity-words.ts';
+import { canElect, vacancyWords } from '../../topics/pd/pd-group-words.ts';
+import { brokenWords } from '../../topics/rules/broken-words.ts';
+import { capital, counted, shortClock } from '../../state/format.ts';
+import { hasLostEntries } from '../../state/recovery.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
+import type { Vacancy } from '../../topics/status/election-words.ts';
+import {
+  forcedSentence,
+  missingVoters,
+  troubleSentence,
+  troubleWords,
+} from '../../topics/status/outage-words.ts';
+import { lastLeadership, regionStatus } from '../../topics/status/region-status.ts';
+import { asSentence } from '../../topics/wording/line.ts';
+import { telling, type Claim, type Told } from './told.ts';
+import { repairWords, lacksSpareStore } from '../../topics/status/repair-words.ts';
+
+interface Troubles {
+  readonly stopped: Availability[];
+  readonly forced: RegionId[];
+  readonly vacant: { readonly id: RegionId; readonly status: Vacancy }[];
+}
+
+/** Sorts the Regions by what the narrator has to say about them. */
+export const troublesOf = untilChange((world): Troubles => {
+  const troubles: Troubles = { stopped: [], forced: [], vacant: [] };
+  for (const { id } of mapRegions(world)) {
+    const status = regionStatus(world, id);
+    switch (status.kind) {
+      case 'no-majority':
+        troubles.stopped.push(status.availability);
+        break;
+      case 'forced':
+        troubles.forced.push(id);
+        break;
+      case 'electing':
+      case 'leaderless':
+        if (!isJustSplitOff(world, id)) troubles.vacant.push({ id, status });
+        break;
+      case 'impaired':
+        // A leader with a bad disk is still heard, so no election timer runs out.
+        if (status.impairment === 'paused' || status.impairment === 'cut-off')
+          troubles.vacant.push({ id, status });
+        break;
+      case 'starting':
+      case 'absent':
+      case 'rivals':
+      case 'led':
+        break;
+      default:
+        assertNever(status);
+    }
+  }
+  return troubles;
+});
+
+/** The first election of a Region that a split has made is part of the split, and no news of its own. */
+const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
+  lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
+
+/** The subject of a sentence: `Region 5`, or `Four Regions`. */
+export const regionsName = ([region = 0, ...others]: readonly RegionId[]): string =>
+  others.length === 0
+    ? t('Region {region}', { region })
+    : t('{number} Regions', { number: capital(counted(others.length + 1)) });
+
+const idsOf = (regions: readonly Availability[]): RegionId[] =>
+  regions.map(({ region }) => region.id);
+
+export const isVacant = (world: World, region: RegionId | null): boolean =>
+  troublesOf(world).vacant.some(({ id }) => id === region) ||
+  idsOf(troublesOf(world).stopped).some((id) => id === region);
+
+/** The voters that some Region has to do without. */
+export const missingStores = untilChange((world): NodeId[] => {
+  const short = shortfallsOf(world);
+  return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
+});
+
+/** Raft and the transactions keep their promises only with TiKV's rules, honest disks and no unsafe recovery. */
+export const isSound = (world: World): boolean =>
+  world.broken.length === 0 &&
+  !world.hasStrayed &&
+  world.recovery.losses.length === 0 &&
+  Object.values(world.nodes).every(({ diskFault }) => diskFault.type !== 'lying');
+
+export const outClaims = (world: World, nodes: readonly NodeId[]): Claim[] =>
+  nodes.map((node) => ({
+    type: 'node',
+    node,
+    is: isPaused(world, node) ? 'paused' : isAlive(world, node) ? 'out' : 'down',
+  }));
+
+export const regionClaims = (
+  ids: readonly RegionId[],
+  is: Extract<Claim, { type: 'region' }>['is'],
+): Claim[] => ids.map((region) => ({ type: 'region', region, is }));
+
+export const brokenInvariant = ({ name, at }: BrokenInvariant): Told =>
+  telling('broken', 'rest', [{ type: 'violation', at }])(
+    asSentence(brokenWords(name)),
+    t('A safety check failed at {time}\u00a0s.', { time: shortClock(at) }),
+  );
+
+export function stopped(world: World): Told | null {
+  const regions = troublesOf(world).stopped;
+  const [first] = regions;
+  if (first === undefined) return null;
+  const count = regions.length;
+  const missing = missingVoters(world, regions);
+  const tell = telling('stopped', 'rest', [
+    ...regionClaims(idsOf(regions), 'stopped'),
+    ...outClaims(world, missing),
+  ]);
+  if (mapRegions(world).length === 1 && missing.every((node) => !isAlive(world, node)))
+    return tell(
+      t('{down} of {voters} {count, plural, one {is} other {are}} down.', {
+        down: capital(counted(missing.length)),
+        voters: counted(first.voters.length),
+        count: missing.length,
+      }),
+      t('Nothing can be read or written without a majority.'),
+    );
+  return tell(
+    t('{regions} {count, plural, one {has} other {have}} stopped.', {
+      regions: regionsName(idsOf(regions)),
+      count,
+    }),
+    t(
+      '{count, plural, one {{trouble}, so the Region has no majority. No write to its keys can be committed.} other {{trouble}, so these Regions have no majority. No write to their keys can be committed.}}',
+      { trouble: troubleWords(world, missing), count },
+    ),
+  );
+}
+
+export function forced(world: World): Told | null {
+  const regions = troublesOf(world).forced;
+  const count = regions.length;
+  if (count === 0) return null;
+  return telling(
+    'forced',
+    'wait',
+    regionClaims(regions, 'forced'),
+  )(
+    t('{regions} {count, plural, one {has a forced leader} other {have forced leaders}}.', {
+      regions: regionsName(regions),
+      count,
+    }),
+    count > 1 ? t('They serve no requests until the recovery ends.') : forcedSentence(),
+  );
+}
+
+/** The loss is permanent, so it has the headline only until the visitor acts again. */
+export function dataLost(world: World): Told | null {
+  const since = world.deeds.list.at(-1)?.at ?? 0;
+  if (!hasLostEntries(world.recovery) || (world.recovery.losses.at(-1)?.at ?? 0) < since)
+    return null;
+  return telling('data-lost', 'rest', [{ type: 'recovered', since }])(
+    t('The recovery lost data.'),
+    t('Only the failed stores had it. An unsafe recovery goes on with what the survivors have.'),
+  );
+}
+
+export function pdOut(world: World): Told | null {
+  if (pdLeader(world) !== null) return null;
+  const tell = telling('pd-out', isPdGroup(world) && canElect(world) ? 'wait' : 'rest', [
+    { type: 'pd-out' },
+  ]);
+  return isPdGroup(world)
+    ? tell(
+        t('PD has no leader.'),
+        paragraph([t('It issues no timestamps or new orders.'), vacancyWords(world)]),
+      )
+    : tell(
+        troubleSentence(world, [PD_NODE]),
+        t(
+          'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+        ),
+      );
+}
+
+/** Which stores are missing, and what comes of that. */
+export function shortfallWords(world: World, at: Micros): string | null {
+  const regions = shortfallsOf(world).noSpare;
+  const count = regions.length;
+  const missing = missingStores(world);
+  if (count === 0) return missing.length === 0 ? null : troubleSentence(world, missing);
+  return paragraph([
+    remainderSentence(world, regions),
+    (lacksSpareStore(world, regions) ? null : repairWords(world, regions, at)) ??
+      t(
+        '{count, plural, one {One more failure stops it.} other {One more failure can stop them.}}',
+        { count },
+      ),
+  ]);
+}
+
+function remainderSentence(world: World, regions: readonly Availability[]): string {
+  const trouble = troubleWords(world, missingVoters(world, regions));
+  const working = regions[0]?.working.length ?? 0;
+  const voters = regions[0]?.voters.length ?? 0;
+  if (regions.some((each) => each.working.length !== working || each.voters.length !== voters))
+    return asSentence(trouble);
+  return t(
+    '{trouble}, so {count, plural, one {{regions} has {working} of its {voters} replicas} other {# Regions have {working} of their {voters} replicas}}.',
+    { trouble, regions: regionsName(idsOf(regions)), count: regions.length, working, voters },
+  );
+}

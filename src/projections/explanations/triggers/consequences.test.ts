@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { Consequences } from './consequences.ts';
+import { foldRecord } from '../../fold/fold.ts';
+import { listRecord, newEventList } from '../events/event-list.ts';
+import type { Line } from '../../topics/wording/line.ts';
+import { newWorld } from '../../state/world.ts';
+import { RecordNumbers } from './record-numbers.ts';
+
+/** A cluster where S3 leads, and the lines of its journal. */
+async function stand() {
+  const kept: JournalRecord[] = [];
+  const numbers = new RecordNumbers();
+  const world = newWorld();
+  const list = newEventList();
+  const lab = await labOf(7, {}, (records) => {
+    for (const record of records) {
+      kept.push(record);
+      numbers.take(record);
+      listRecord(list, world, record);
+      foldRecord(world, record);
+    }
+  });
+  await runAll(lab, ["wait until {leader('r1')}", 'wait 3s']);
+  return { lab, told: () => ({ kept, numbers, lines: list.lines }) };
+}
+
+/** `vote-yes s1`: what a line shows, and whom it is about. */
+const factsOf = ({ glyph, nodes }: Line) => [glyph, ...nodes].join(' ');
+
+/** The command's own line, and what followed within a while; looked at now and then. */
+async function caused(line: string): Promise<{ own: string | null; then: string[] }> {
+  const { lab, told } = await stand();
+  const answer = await lab.run(line);
+  if (!answer.ok || answer.kind !== 'command') throw new Error(JSON.stringify(answer));
+  const what = new Consequences(answer.record);
+  for (let i = 0; i < 40 && !what.done; i++) {
+    what.look(told());
+    await runAll(lab, ['wait 50ms']);
+  }
+  const { own, lines } = what;
+  return { own: own === null ? null : factsOf(own), then: lines.map(factsOf) };
+}
+
+describe('what a command caused first', () => {
+  test.each([
+    ['kill s3', 'fault s3', []],
+    ['campaign s2', 'start s2', ['timer s2', 'vote-no s1', 'vote-no s3']],
+    ['put ann 43', 'client c1', ['append s3', 'append s3 s1 s2', 'append s1']],
+    ['transfer-leader r1 s2', 'start s3', ['candidate s2', 'vote-asked s2 s1 s3', 'vote-yes s1']],
+    ['add-learner r1 s3', 'start s3', ['refused s3']],
+  ])('%s', async (line, own, then) => {
+    expect(await caused(line)).toEqual({ own, then });
+  });
+
+  test('nothing of another command, nothing after a while, and no record is looked at twice', async () => {
+    const { lab, told } = await stand();
+    const first = await lab.run('kill s1');
+    const second = await lab.run('put ann 43');
+    if (!first.ok || first.kind !== 'command' || !second.ok || second.kind !== 'command')
+      throw new Error('commands');
+    const kill = new Consequences(first.record);
+    const put = new Consequences(second.record);
+    await runAll(lab, ['wait 11s']);
+    expect([kill.look(told()), put.look(told())]).toEqual([true, true]);
+    expect([kill.lines, kill.done]).toEqual([[], true]);
+    expect(factsOf(must(put.own, 'its own line'))).toBe('client c1');
+    expect(put.lines).toHaveLength(3);
+    expect([kill.look(told()), put.look(told())]).toEqual([false, false]);
+  });
+
+  test('where the journal is not kept so far back, nothing is told', async () => {
+    const { lab, told } = await stand();
+    const answer = await lab.run('campaign s2');
+    if (!answer.ok || answer.kind !== 'command') throw new Error('a command');
+    await runAll(lab, ['wait 1s']);
+    const { kept, ...rest } = told();
+    const what = new Consequences(answer.record);
+    expect(what.look({ ...rest, kept: kept.slice(answer.record + 10) })).toBe(false);
+    expect(what.done).toBe(true);
+  });
+});

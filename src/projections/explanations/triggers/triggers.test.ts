@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { Conductor } from '../../../sim/conductor.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { triggerOf, triggeredBy, lineOfRecord, type EventIndex } from './triggers.ts';
+import { foldRecord } from '../../fold/fold.ts';
+import { listRecord, newEventList } from '../events/event-list.ts';
+import { lineText, type Glyph, type Line } from '../../topics/wording/line.ts';
+import { newWorld } from '../../state/world.ts';
+import { RecordNumbers } from './record-numbers.ts';
+
+async function toldOf(): Promise<EventIndex> {
+  const kept: JournalRecord[] = [];
+  const numbers = new RecordNumbers();
+  const world = newWorld();
+  const list = newEventList();
+  const conductor = await Conductor.start({
+    seed: 7,
+    cluster: { stores: 3, clients: 1, settings: {} },
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      for (const record of records) {
+        kept.push(record);
+        numbers.take(record);
+        listRecord(list, world, record);
+        foldRecord(world, record);
+      }
+    },
+  });
+  await conductor.advance(3_000_000);
+  const request = { type: 'put', key: 'a', value: '1' } as const;
+  await conductor.give({ type: 'request', client: 'c1', request });
+  await conductor.advance(4_000_000);
+  return { lines: list.lines, kept, numbers };
+}
+
+describe('cause and effect between lines', async () => {
+  const told = await toldOf();
+  const line = (glyph: Glyph) =>
+    must(
+      told.lines.find((each) => each.glyph === glyph),
+      glyph,
+    );
+  const glyphs = (lines: readonly Line[]) => lines.map(({ glyph }) => glyph);
+
+  test('a candidacy leads to the votes, the votes to the leader, the leader to its first entry', () => {
+    const effects = glyphs(triggeredBy(told, line('vote-asked')));
+    expect(effects.filter((glyph) => glyph === 'vote-yes')).toHaveLength(2);
+    const leads = line('leader');
+    const won = must(triggerOf(told, leads), 'a cause');
+    expect(won.glyph).toBe('vote-yes');
+    expect(triggeredBy(told, won)).toContain(leads);
+    expect(triggeredBy(told, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
+  });
+
+  test('from the answer one gets back to the question', () => {
+    let at = line('answer');
+    const way = [lineText(at)];
+    for (let cause = triggerOf(told, at); cause !== null; cause = triggerOf(told, at)) {
+      expect(cause.n).toBeLessThan(at.n);
+      way.push(lineText(cause));
+      at = cause;
+    }
+    expect(way.length, way.join('\n')).toBeGreaterThan(3);
+    expect(at).toMatchObject({ glyph: 'client', nodes: ['c1'] });
+  });
+
+  test('an effect has its line as its cause, where one cause is all that it has', () => {
+    for (const each of told.lines)
+      for (const effect of triggeredBy(told, each)) expect(triggerOf(told, effect)).not.toBeNull();
+  });
+
+  test('a record finds the line that tells of it, and no other', () => {
+    for (const each of told.lines.filter(({ glyph }) => glyph !== 'overdue'))
+      expect(lineOfRecord(told.lines, each.n)?.n).toBe(each.n);
+    expect(lineOfRecord(told.lines, -1)).toBeNull();
+  });
+});

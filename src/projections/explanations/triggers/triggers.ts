@@ -1,0 +1,107 @@
+// Leads from a line of the event list to the line that triggered it, and to the lines that it triggered. Each record
+// names its trigger in `cause`. A record without a line, such as a message that arrives, is a step on the way.
+
+import { countWhile } from '../../../base/sorted.ts';
+import type { JournalRecord, RecordId } from '../../../sim/record.ts';
+import type { Line } from '../../topics/wording/line.ts';
+import type { RecordNumbers } from './record-numbers.ts';
+
+export interface EventIndex {
+  /** Ascending by number. */
+  readonly lines: readonly Line[];
+  /** The journal, as far as it is kept, without a gap. */
+  readonly kept: readonly JournalRecord[];
+  readonly numbers: RecordNumbers;
+}
+
+/** A search ends after this many steps back, records ahead, and lines found. */
+const STEPS = 24;
+const AHEAD = 6000;
+const MOST = 24;
+/** A search looks through this many records of one input. */
+const SIBLINGS = 40;
+
+const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
+  kept[n - (kept[0]?.n ?? 0)];
+
+/** The line that tells of a record; null where none does. */
+export function lineOfRecord(lines: readonly Line[], n: number): Line | null {
+  const line = lines[countWhile(lines, (each) => each.n <= n) - 1];
+  if (line === undefined) return null;
+  // Counted heartbeats have other records between the first and the last.
+  return line.n === n || (line.glyph !== 'heartbeats' && line.lastN >= n) ? line : null;
+}
+
+const isSame = (a: RecordId | null, b: RecordId | null): boolean =>
+  a !== null && b !== null && a.node === b.node && a.n === b.n;
+
+/**
+ * The line that a record belongs to: its own, or that of what its node told at the same input, such as the vote that an
+ * answer brings.
+ */
+function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | null {
+  const own = lineOfRecord(lines, record.n);
+  if (own !== null || record.cause === null) return own;
+  const told: Line[] = [];
+  for (const step of [-1, 1])
+    for (let away = 1; away <= SIBLINGS; away++) {
+      const other = recordOf(kept, record.n + step * away);
+      if (other?.at !== record.at) break;
+      const isSibling = other.id.node === record.id.node && isSame(other.cause, record.cause);
+      const line = isSibling ? lineOfRecord(lines, other.n) : null;
+      if (line !== null) told.push(line);
+    }
+  const last = told.toSorted((a, b) => a.n - b.n);
+  // What leaves after a vote or an election is about that, whatever else the same input led to.
+  return last.findLast(({ family }) => family === 'elections') ?? last.at(-1) ?? null;
+}
+
+/** The lines of one input follow from each other, so this finds the one before. */
+function previousOf({ lines, kept }: EventIndex, line: Line, record: JournalRecord): Line | null {
+  for (let n = line.n - 1; n >= line.n - SIBLINGS; n--) {
+    const previous = recordOf(kept, n);
+    if (previous?.at !== record.at) return null;
+    if (previous.id.node !== record.id.node || !isSame(previous.cause, record.cause)) continue;
+    const before = lineOfRecord(lines, n);
+    if (before !== null && before !== line) return before;
+  }
+  return null;
+}
+
+/** The line that triggered this one, or null if the trigger has no line or is no longer kept. */
+export function triggerOf(told: EventIndex, line: Line): Line | null {
+  const { kept, numbers } = told;
+  let record = recordOf(kept, line.n);
+  const previous = record === undefined ? null : previousOf(told, line, record);
+  if (previous !== null) return previous;
+  for (let step = 0; step < STEPS && record?.cause; step++) {
+    const n = numbers.of(record.cause);
+    record = n === null ? undefined : recordOf(kept, n);
+    const owner = record === undefined ? null : ownerOf(told, record);
+    if (owner !== null && owner !== line) return owner;
+  }
+  return null;
+}
+
+/** The lines that this one triggered directly, in order. */
+export function triggeredBy(told: EventIndex, line: Line): Line[] {
+  const { kept, numbers } = told;
+  const own = recordOf(kept, line.n);
+  if (own === undefined) return [];
+  const reached = new Set([line.n]);
+  const found = new Map<string, Line>();
+  const from = Math.max(0, line.n - SIBLINGS - (kept[0]?.n ?? 0));
+  for (const record of kept.slice(from, from + AHEAD)) {
+    const cause = record.cause === null ? null : numbers.of(record.cause);
+    const follows = cause !== null && reached.has(cause);
+    const isSibling = record.id.node === own.id.node && isSame(record.cause, own.cause);
+    if (!follows && !isSibling) continue;
+    const owner = ownerOf(told, record);
+    if (owner === line || (follows && owner === null)) reached.add(record.n);
+    // Of one input, the first line follows; the others follow from that.
+    const input = `${record.id.node} ${cause}`;
+    if (owner !== null && owner.n > line.n && !found.has(input)) found.set(input, owner);
+    if (found.size === MOST) break;
+  }
+  return [...found.values()].toSorted((a, b) => a.n - b.n);
+}

@@ -1,0 +1,153 @@
+// The causes behind something, as a tree whose roots answer the question. A record only names its trigger, so a timer that ran
+// out leads back to the node's boot. A cause says why the timer ran out, and the tree ends at an action or at a piece of chance.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Act } from '../../../state/acts.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { verdictWords, type AnyVerdict } from '../../../topics/rules/rule-words.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { paragraph, t } from '../../../../language/translate.ts';
+import { capital } from '../../../state/format.ts';
+import type { Claim } from './claims.ts';
+import { actWords } from './deed-words.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+
+export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
+
+export type CauseKind =
+  | 'answer'
+  // Nothing looks for a cause of this kind.
+  | 'fact'
+  | 'action'
+  | (typeof CHANCE_KINDS)[number]
+  // Nodes, disks and messages
+  | 'stopped'
+  | 'disk-wait'
+  | 'sent'
+  | 'synced'
+  | 'routine'
+  // Elections
+  | 'campaign'
+  | 'ordered-tie'
+  | 'elected'
+  | 'stepped-down'
+  | 'vacancy'
+  | 'no-majority'
+  // The log
+  | 'committed'
+  | 'replaced'
+  | 'behind'
+  // Requests and transactions
+  | 'waited'
+  | 'refused'
+  | 'no-route'
+  | 'earlier-failure'
+  | 'locked'
+  | 'held-up'
+  | 'conflict'
+  | 'rolled-back'
+  // Regions and PD
+  | 'operator'
+  | 'region-changed'
+  | 'frozen'
+  | 'grown'
+  | 'unreported'
+  // Unsafe recovery
+  | 'recovery-stage'
+  | 'recovery-effect'
+  | 'lost-entry';
+
+type Detail = string | number;
+
+/** Only a root may lack a record, because the present state alone can answer a question. */
+export interface Cause<Source extends JournalRecord | null = JournalRecord> {
+  readonly kind: CauseKind;
+  /** These tell apart the causes of one kind that come from one record, such as the waits for two stores. */
+  readonly details: readonly Detail[];
+  readonly sentence: string;
+  readonly record: Source;
+  /** The rule that blocks or decided. */
+  readonly rule?: string;
+  readonly act?: Act;
+  readonly claims?: readonly Claim[];
+  /** The same for a brief: as a clause that says what a root led to. */
+  readonly effect?: string;
+  /** The length of a wait. */
+  readonly took?: Micros;
+  /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
+  readonly because: () => readonly Cause[];
+}
+
+export type Root = Cause<JournalRecord | null>;
+
+const NONE = (): Cause[] => [];
+
+export function cause<Source extends JournalRecord | null>(
+  topic: CauseKind | readonly [CauseKind, ...Detail[]],
+  record: Source,
+  sentence: string,
+  because: Cause['because'] = NONE,
+): Cause<Source> {
+  const [kind, ...details] = typeof topic === 'string' ? [topic] : topic;
+  return { kind, details, sentence, record, because };
+}
+
+/** A cause whose clause also says, in a brief, what a root led to. */
+export const outcome = (
+  topic: Parameters<typeof cause>[0],
+  record: JournalRecord,
+  effect: string,
+  because: Cause['because'],
+): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), effect });
+
+/** What a person commanded, or what PD planned. */
+export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {
+  const kind = act.type === 'command' ? 'action' : 'operator';
+  return { ...cause(kind, record, asSentence(actWords(act)), because), act };
+}
+
+export const answer = (
+  record: JournalRecord | null,
+  sentence: string,
+  because: Cause['because'] = NONE,
+): Root => cause('answer', record, sentence, because);
+
+/** An answer that says what is known, and admits that the records give no reason for it. */
+export function unexplained(asked: Asked, known: string | null): Root {
+  const isKept = isWhole(asked);
+  const limit = isKept
+    ? t('The records give no reason, so Loom cannot tell more.')
+    : t('The older records are no longer kept, so Loom cannot tell more.');
+  return { ...answer(null, paragraph([known, limit])), claims: [{ type: 'cannot-tell', isKept }] };
+}
+
+/** Whether the records reach back to the start of the cluster. */
+export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
+
+/** An answer that ends with what a rule found. `statement` has no final period. */
+export function decided(
+  record: JournalRecord,
+  statement: string,
+  verdict: AnyVerdict | null,
+): Root {
+  if (verdict === null) return answer(record, asSentence(statement));
+  const root = answer(
+    record,
+    t('{statement}: {finding}.', { statement, finding: verdictWords(verdict) }),
+  );
+  // TiKV's rule did not decide if a written one took its place.
+  return 'written' in verdict.facts ? root : { ...root, rule: verdict.rule };
+}
+
+/** The first verdict with this outcome, or else the last one. */
+export const decisive = (verdicts: readonly AnyVerdict[], holds: boolean): AnyVerdict | null =>
+  verdicts.find((verdict) => verdict.holds === holds) ?? verdicts.at(-1) ?? null;
+
+/** The same answer with more causes, after those that it has. */
+export const explained = (root: Root, more: Cause['because']): Root => ({
+  ...root,
+  because: () => [...root.because(), ...more()],
+});
+
+export const ofKind = (causes: readonly Cause[], ...kinds: readonly CauseKind[]): Cause[] =>
+  causes.filter(({ kind }) => kinds.includes(kind));

@@ -1,0 +1,147 @@
+// What an answer asserts, as data. An oracle checks these against the journal, so a sentence that names a writer, a holder,
+// a duration or an order of events must come with its claim.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
+import type { Wait } from '../../../topics/trace/trace.ts';
+import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
+
+/** What holds a safe-ts back, at the leader, on the way, or at the replica. */
+export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
+type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'removed';
+type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
+
+export type Claim =
+  /** At `at`, the replica had this safe-ts, and record `n` shows what held it. If it `isLate`, it lagged more than a healthy one. */
+  | {
+      readonly type: 'safe-ts';
+      readonly store: NodeId;
+      readonly region: RegionId;
+      readonly at: Micros;
+      readonly safeTs: number;
+      readonly isLate: boolean;
+      readonly hold: HoldKind | 'ordinary' | 'unknown';
+      readonly n: number | null;
+    }
+  /**
+   * This entry was the last to change the key, and left it with `value`. `op` is the operation behind the entry, and
+   * `startTs` its transaction, if the answer names them. A write of the same value counts, but a deleted range only
+   * if the key had a value. If another client resolved the lock, `op` is that client's.
+   */
+  | {
+      readonly type: 'wrote';
+      readonly space: 'raw' | 'txn';
+      readonly key: Bytes;
+      readonly value: Bytes | null;
+      readonly region: RegionId;
+      readonly index: number;
+      readonly op: number | null;
+      readonly startTs: number | null;
+    }
+  /** Nothing has ever written the key. */
+  | { readonly type: 'unwritten'; readonly space: 'raw' | 'txn'; readonly key: Bytes }
+  /** At `at`, this transaction had a lock on the key, which `op` had asked for. A null `startTs` means no lock. */
+  | {
+      readonly type: 'holds';
+      readonly key: Bytes;
+      readonly startTs: number | null;
+      readonly op: number | null;
+      readonly at: Micros;
+    }
+  /**
+   * The operation failed because of what had come onto the key since its transaction began: another transaction's lock, another
+   * transaction's commit, or a `record` of anybody's commit or rollback.
+   */
+  | {
+      readonly type: 'preceded';
+      readonly op: number;
+      readonly key: Bytes;
+      readonly by: 'lock' | 'commit' | 'record';
+    }
+  /** The operation began at `from`. At `to` it ended or lost its client, or was still open. */
+  | { readonly type: 'took'; readonly op: number; readonly from: Micros; readonly to: Micros }
+  /** The operation spent this stretch in one wait. For `queue`, `behind` is the operation that was running. */
+  | {
+      readonly type: 'waited';
+      readonly op: number;
+      readonly wait: Wait;
+      readonly from: Micros;
+      readonly to: Micros;
+      readonly region: RegionId | null;
+      readonly key: Bytes | null;
+      readonly behind: number | null;
+    }
+  /** The operation's answer did, or did not, wait for a log entry to reach a majority. */
+  | { readonly type: 'replicated'; readonly op: number; readonly isSo: boolean }
+  /** Nothing went wrong with the operation: no call of it failed, and no fault or lock held it up. */
+  | { readonly type: 'calm'; readonly op: number }
+  /** The store has led the Region since `since`, in this term. */
+  | {
+      readonly type: 'leads';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly term: number;
+      readonly since: Micros | null;
+    }
+  /** The Region had no leader in this stretch. With `isWorking`, it may have had one, which committed nothing. */
+  | {
+      readonly type: 'leaderless';
+      readonly region: RegionId;
+      readonly from: Micros;
+      readonly to: Micros;
+      readonly isWorking: boolean;
+    }
+  /** The node has had this status since `since`, and has not run since then. */
+  | {
+      readonly type: 'down';
+      readonly node: NodeId;
+      readonly status: 'down' | 'paused' | 'destroyed';
+      readonly since: Micros;
+    }
+  /**
+   * At `at`, `store` was the first leader whose commit index, by its own decision, reached this entry. If both are null, no
+   * replica has committed the entry yet.
+   */
+  | {
+      readonly type: 'committed';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly store: NodeId | null;
+      readonly at: Micros | null;
+    }
+  /** At `at`, the store answered or ignored this peer's request for a vote or pre-vote, and it has had no such request since. */
+  | {
+      readonly type: 'voted';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly candidate: PeerId;
+      readonly term: number;
+      readonly isGranted: boolean;
+      readonly at: Micros;
+    }
+  /** The command at this place in the journal is a reason for something that was under way in this stretch. */
+  | {
+      readonly type: 'caused';
+      readonly command: number;
+      readonly from: Micros;
+      readonly to: Micros;
+    }
+  /** PD knows this store as the Region's leader, from a heartbeat that it took at `since`. */
+  | {
+      readonly type: 'pd-routes';
+      readonly region: RegionId;
+      readonly store: NodeId;
+      readonly since: Micros;
+    }
+  /**
+   * PD creates no operator for the Region before the instant of the next change. A change is a command, or one of the records
+   * `pd/store-changed`, `pd/store-measured`, `pd/region-learned`, `pd/region-measured`, `pd/schedulers-changed`, `pd/state-loaded`,
+   * or a `pd/operator-created` for another Region. The two operators of a merge do not count as changes for each other.
+   */
+  | { readonly type: 'pd-idle'; readonly region: RegionId }
+  /** Within 15 s, PD creates an operator for some Region, unless one of those changes comes first. */
+  | { readonly type: 'pd-due'; readonly region: RegionId }
+  /** This member runs, and was the last to become PD's leader without stepping down since. Null means that there is none. */
+  | { readonly type: 'pd-leads'; readonly member: NodeId | null }
+  /** The answer admits that the records give no reason, or are no longer kept. */
+  | { readonly type: 'cannot-tell'; readonly isKept: boolean };

@@ -1,0 +1,196 @@
+// Chooses the root among the causes of something: a disturbance, else a setting, PD's own plan, a request, or chance.
+
+import { t } from '../../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { planWords } from '../../../topics/pd/operator-words.ts';
+import { nameIn, nodeName, shown } from '../../../state/format.ts';
+import { withoutStop } from '../../../topics/wording/line.ts';
+import { stepOf } from './brief-steps.ts';
+import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
+import { CHANCE_KINDS, type Cause, type CauseKind } from '../answer/cause.ts';
+import { switchedOff } from './rule-causes.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
+import {
+  besides,
+  commandOf,
+  commandRoot,
+  disturbances,
+  isWork,
+  nodesNamed,
+  type Suspect,
+} from './suspects.ts';
+import { treeOf } from '../answer/chain.ts';
+
+export interface Blame {
+  readonly reason: Reason;
+  readonly suspect: Suspect;
+  /** The root's own step. */
+  readonly step: BriefStep | null;
+  /** The other roots. */
+  readonly others: readonly Cause[];
+  /** The root is a whole explanation by itself. */
+  readonly isWhole: boolean;
+}
+
+/** Null if the causes end in nothing that can be named. */
+export function blameAmong(
+  asked: Asked,
+  causes: readonly Cause[],
+  region: RegionId | null,
+): Blame | null {
+  const all = treeOf(causes);
+  const first = (...kinds: CauseKind[]): Suspect | undefined =>
+    all.find(({ cause }) => kinds.includes(cause.kind));
+  const faults = disturbances(all);
+  const suspect =
+    faults[0] ??
+    first('grown') ??
+    first('operator') ??
+    all.find(({ cause }) => cause.record.event.type === 'node/panicked') ??
+    all.find(({ cause }) => isWork(commandOf(cause))) ??
+    first('split-vote') ??
+    first(...CHANCE_KINDS);
+  return suspect === undefined ? null : blameOn(asked, suspect, besides(suspect, faults), region);
+}
+
+export function blameOn(
+  asked: Asked,
+  suspect: Suspect,
+  others: readonly Suspect[],
+  region: RegionId | null,
+): Blame {
+  const { cause, path } = suspect;
+  const base = { suspect, step: stepOf(cause), others: [], isWhole: false };
+  const effect = effectAlong(asked, path);
+  if (cause.kind === 'action') {
+    const causes = others.map((each) => each.cause);
+    const own = commandRoot(asked, cause, region);
+    const killed = killedWith(cause, causes);
+    const root = own.kind === 'command' && killed.length > 1 ? { ...own, killed } : own;
+    const more = others.length + 1 - Math.max(1, killed.length);
+    const because = aggravation(asked, suspect);
+    return { ...base, reason: { root, effect, because, more }, others: causes };
+  }
+  const whole = wholeReason(asked, cause);
+  if (whole !== null) return { ...base, reason: whole, isWhole: true };
+  const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
+  if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
+  const clause = chanceWords(asked, cause);
+  return { ...base, reason: reasonOf({ kind: 'chance', clause }, effect) };
+}
+
+/** Kills at one instant are one deed to the reader, so they are named together. */
+function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
+  const kills = [cause, ...others]
+    .filter((each) => commandOf(each)?.type === 'kill' && each.record.at === cause.record.at)
+    .toSorted((a, b) => a.record.n - b.record.n);
+  return kills.includes(cause) ? kills.flatMap((kill) => nodesNamed(commandOf(kill))) : [];
+}
+
+function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): string {
+  const node = nameIn(world, record.id.node);
+  if (kind === 'timeout-drawn')
+    return t('By chance, {node}’s election timer ran out first', { node });
+  return kind === 'split-vote' ? t('By chance, the vote was split') : withoutStop(sentence);
+}
+
+/** A split by size, PD's own plan and a crash each explain themselves. */
+function wholeReason(asked: Asked, cause: Cause): Reason | null {
+  const { act, record } = cause;
+  const { event, at } = record;
+  if (event.type === 'raftstore/split-asked') {
+    const name =
+      event.why === 'size' ? 'coprocessor.region-max-size' : 'coprocessor.region-max-keys';
+    const effect = t('Region {region} split at that size', { region: event.region });
+    return reasonOf(settingRoot(asked, name, at), effect);
+  }
+  if (event.type === 'node/panicked')
+    return reasonOf({ kind: 'none', clause: withoutStop(cause.sentence) });
+  return act?.type === 'operator' ? reasonOf({ kind: 'operator', plan: act.plan, at }) : null;
+}
+
+/** A setting that let a fault start an election which it otherwise would not have. */
+function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
+  const campaign = path.findLast(({ kind }) => kind === 'campaign');
+  const { at } = cause.record;
+  const isOwn =
+    campaign !== undefined && nodesNamed(commandOf(cause))[0] === campaign.record.id.node;
+  return isOwn && commandOf(cause)?.type === 'isolate' && !settingAt(asked, 'raftstore.prevote', at)
+    ? settingClause(asked, 'raftstore.prevote', at)
+    : null;
+}
+
+/** The reason with this effect. A root that brings its own effect keeps it, and this one follows from that. */
+export function withEffect({ reason, isWhole }: Blame, effect: string | null): Reason {
+  const own = isWhole ? reason.effect : null;
+  if (own === null || effect === null) return { ...reason, effect: effect ?? own };
+  return { ...reason, effect: t('{own}, so {effect}', { own, effect }) };
+}
+
+/** Adds a long election timeout to the reason for a time without a leader. It replaces chance as the root. */
+export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reason {
+  const name = longTimeout(asked, at);
+  if (name === null) return reason;
+  return reason.root.kind === 'chance' || reason.root.kind === 'none'
+    ? { ...reason, root: settingRoot(asked, name, at) }
+    : { ...reason, because: timeoutClause(asked) };
+}
+
+/** What a root led to: the effect that is nearest to the question. Null if no cause on the way says more than the question does. */
+export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
+  const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
+  for (const [i, cause] of path.entries()) {
+    const { kind, record } = cause;
+    const node = nameIn(world, record.id.node);
+    if (kind === 'elected' && has('recovery-stage'))
+      return t('an unsafe recovery made {node} the leader', { node });
+    // Only a plan right behind the winner's campaign chose that winner.
+    const act = path[i + 2]?.act;
+    if (kind === 'elected' && act?.type === 'operator' && act.plan.reason.type === 'leaders')
+      return t('PD later moved the leadership to {node} for balance', { node });
+    if (kind === 'elected' && has('ordered-tie'))
+      return t('{node} won the election after a split vote', { node });
+    const effect = cause.effect ?? EFFECTS[kind]?.(cause, node);
+    if (effect) return effect;
+  }
+  return null;
+}
+
+const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
+  typeof store === 'string' ? nodeName(store) : otherwise;
+
+/** `node` is where the cause's record was made. */
+type Effect = (cause: Cause, node: string) => string | null;
+
+/** These kinds have one effect wherever they come up. Any other cause brings its own. */
+const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
+  'disk-wait': (cause, node) =>
+    t('{store} had to wait for its disk', { store: storeIn(cause, node) }),
+  campaign: ({ because }, store) =>
+    because().some((each) => commandOf(each)?.type === 'campaign')
+      ? null
+      : t('{store} started an election', { store }),
+  'stepped-down': (_, node) => t('{node} stepped down', { node }),
+  'no-majority': (cause, node) =>
+    cause.details.length === 1
+      ? t('{store} had to wait for its own disk', { store: storeIn(cause, node) })
+      : t('{store} had to wait for a majority', { store: storeIn(cause, node) }),
+  behind: (cause, node) => t('{store} had to catch up', { store: storeIn(cause, node) }),
+  waited: (_, client) => t('{client} had to wait', { client }),
+  refused: (_, store) => t('{store} turned the request away', { store }),
+  'no-route': () => t('PD could not say where the key was'),
+  'earlier-failure': () => t('the transaction had already failed'),
+  locked: ({ record: { event } }) =>
+    'key' in event ? t('{key} was still locked', { key: shown(event.key) }) : null,
+  'held-up': (_, client) => t('{client} could not finish its transaction', { client }),
+  conflict: () => t('there was a deadlock'),
+  'rolled-back': (_, client) =>
+    t('{client} found this transaction’s lock expired and rolled it back', { client }),
+  operator: ({ act }) =>
+    act?.type !== 'operator' || act.plan.reason.type === 'asked'
+      ? null
+      : t('PD planned to {operation}', { operation: planWords(act.plan.regionId, act.plan.steps) }),
+  unreported: () => t('PD had to wait for a store’s report'),
+  'recovery-effect': () => t('an unsafe recovery changed the Region'),
+};

@@ -1,0 +1,54 @@
+// Chooses and words the few steps of a brief.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import type { Brief, BriefStep } from '../answer/brief.ts';
+import type { Cause } from '../answer/cause.ts';
+import { nodesNamed } from './suspects.ts';
+
+export const BRIEF_STEPS_MAX = 5;
+
+export const stepAt = ({ at, n, id }: JournalRecord, sentence: string): BriefStep => ({
+  sentence,
+  at,
+  n,
+  node: /^(?:s|c|pd)\d+$/.test(id.node) ? id.node : null,
+});
+
+/** A step for the moment that was asked about. */
+export const stepNow = ({ world }: Asked, sentence: string, node: NodeId | null): BriefStep => ({
+  sentence,
+  at: world.at,
+  n: world.records,
+  node,
+});
+
+export function stepOf(cause: Cause): BriefStep {
+  const { record, sentence, act } = cause;
+  const step = { ...stepAt(record, sentence), ...(act && { act }) };
+  return act?.type === 'command'
+    ? { ...step, node: nodesNamed(act.given.command)[0] ?? null }
+    : step;
+}
+
+export interface Candidates {
+  readonly root: BriefStep | null;
+  readonly symptom: BriefStep | null;
+  /** The most telling first. */
+  readonly turns: readonly (BriefStep | null)[];
+  readonly end: BriefStep | null;
+}
+
+/** Keeps the root, the symptom and the end, and as many turning points as fit. Each record is told once. */
+export function chosenSteps(candidates: Candidates): Pick<Brief, 'steps' | 'symptom'> {
+  const { root, symptom, turns, end } = candidates;
+  const inTime = turns.filter((turn) => (turn?.n ?? 0) <= (end?.n ?? Infinity));
+  const steps = [root, end, symptom, ...inTime]
+    .filter((step) => step !== null)
+    .filter((step, i, all) => all.findIndex(({ n }) => n === step.n) === i)
+    .slice(0, BRIEF_STEPS_MAX)
+    .toSorted((a, b) => a.at - b.at || a.n - b.n);
+  const index = steps.findIndex(({ n }) => n === symptom?.n);
+  return { steps, symptom: index < 0 ? null : index };
+}

@@ -1,0 +1,158 @@
+// A rule that was switched off or rewritten, as the root of a harm. It is blamed only on evidence: a verdict that it
+// overturned, an answer that differed from TiKV's, a judge's finding, or a confirmed write that is gone.
+
+import { t } from '../../../../language/translate.ts';
+import type { Violation } from '../../../../sim/judges/judge.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import {
+  during,
+  having,
+  last,
+  lastCommand,
+  newest,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { brokenClause } from '../../../topics/rules/broken-words.ts';
+import type { AnyVerdict } from '../../../topics/rules/rule-words.ts';
+import { answerWords, yesOrNo } from '../../../topics/rules/written-words.ts';
+import { capital, nodeName } from '../../../state/format.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { stepAt, stepOf } from './brief-steps.ts';
+import type { BriefRoot, BriefStep } from '../answer/brief.ts';
+import { answer, type Cause, type Root } from '../answer/cause.ts';
+import { commandBehind, commandCause } from '../causes/obstacles.ts';
+import { commandRoot } from './suspects.ts';
+
+type RuleAsked = RecordOf<'node/rule-asked'>;
+
+/** Something that must not happen, and did. */
+export interface Harm {
+  readonly effect: string;
+  readonly record: JournalRecord;
+}
+
+export interface Culprit {
+  readonly root: BriefRoot;
+  /** The command, and for a written rule its wrong answer. */
+  readonly steps: readonly BriefStep[];
+  readonly more: number;
+}
+
+export const harmStep = ({ record, effect }: Harm): BriefStep =>
+  stepAt(record, asSentence(capital(effect)));
+
+/** The first finding of a judge up to the moment in question that passes this test. */
+export function judgedHarm(asked: Asked, test: (violation: Violation) => boolean): Harm | null {
+  const found = asked.violations?.find((each) => each.record < asked.world.records && test(each));
+  const record = found === undefined ? null : asked.records.numbered(found.record);
+  const effect = found === undefined ? null : brokenClause(found.name);
+  return record === null || effect === null ? null : { effect, record };
+}
+
+/** Whether one of a finding's facts, or one item of such a fact, has this value. */
+export const mentions = ({ facts }: Violation, names: readonly string[], value: unknown): boolean =>
+  names.some((name) => [facts[name]].flat().includes(value as never));
+
+/** Whether a record has a verdict that came out otherwise than TiKV's rule would have it. */
+export function isOverturned({ event }: JournalRecord): boolean {
+  const verdicts = ('verdicts' in event ? event.verdicts : []) as readonly AnyVerdict[];
+  const own = ('verdict' in event ? [event.verdict] : []) as readonly (AnyVerdict | null)[];
+  return [...verdicts, ...own].some((verdict) => verdict?.facts['broken'] === true);
+}
+
+const commanded = (asked: Asked, command: Cause, more = 0): Culprit => ({
+  root: commandRoot(asked, command, null),
+  steps: [stepOf(command)],
+  more,
+});
+
+/** The newest of the rules that were switched off at that moment. `only` narrows the search to one rule. */
+export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | null {
+  const off = new Map<string, Cause[]>(
+    (asked.world.cluster.broken ?? []).map((rule) => [rule, []]),
+  );
+  for (const given of during(asked, 'command/given', { from: 0, to: at })) {
+    const { command } = given.event;
+    if (command.type !== 'mutate') continue;
+    off.delete(command.rule);
+    if (command.on) off.set(command.rule, commandCause(given));
+  }
+  const rules = [...off].filter(([rule]) => (only ?? rule) === rule);
+  const [rule, [command] = []] = rules.at(-1) ?? [];
+  if (rule === undefined) return null;
+  const more = rules.length - 1;
+  return command
+    ? commanded(asked, command, more)
+    : { root: { kind: 'rule', rule }, steps: [], more };
+}
+
+const isStray = ({ event }: RuleAsked): boolean => event.said !== event.tikvSays;
+
+/** The first answer of a written rule in this time that differed from TiKV's. */
+export function strayIn(
+  asked: Asked,
+  span: Span,
+  test: (record: RuleAsked) => boolean = () => true,
+): Culprit | null {
+  const stray = during(asked, 'node/rule-asked', span, isStray).find(test);
+  if (stray === undefined) return null;
+  const { rule, said } = stray.event;
+  const [written] = commandCause(
+    lastCommand(asked, stray, (command) => command.type === 'write-rule' && command.rule === rule),
+  );
+  if (written?.act?.type !== 'command') return null;
+  const { at, n } = written.record;
+  return {
+    root: { kind: 'written', rule, said, given: written.act.given, at, n },
+    steps: [stepOf(written), stepAt(stray, writtenAnswer(stray).sentence)],
+    more: 0,
+  };
+}
+
+/** What made a harm possible. Only a changed rule, a disk that lies or a wrong clock can. */
+export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | null {
+  const rule = strayIn(asked, { from: 0, to: at }) ?? switchedOff(asked, at);
+  if (rule !== null) return rule;
+  const fault =
+    last(asked, 'disk/fault-set', at, ({ event }) => event.fault.type === 'lying') ??
+    last(asked, 'node/clock-set', at, ({ event }) => event.ppm !== 0);
+  const [cause] = fault === null ? [] : commandBehind(asked, fault);
+  return cause === undefined ? null : commanded(asked, cause);
+}
+
+/** The append with which a later leader took the place of an entry. */
+export function overwriteOf(asked: Asked, proposed: RecordOf<'raftstore/proposed'>) {
+  const { region, index, term } = proposed.event;
+  const later = { from: proposed.at, to: asked.world.at };
+  const append = during(asked, 'raft/appended', later, having({ region })).find(({ event }) =>
+    event.entries.some((entry) => entry.index <= index && entry.term > term),
+  );
+  return append ?? null;
+}
+
+/** The newest answer of a written rule that differed from TiKV's, or else the newest of all. With a store, only its own count. */
+export function writtenAnswers(asked: Asked, store: NodeId | null): Root[] {
+  const { world } = asked;
+  if (!world.hasStrayed && Object.keys(world.written).length === 0) return [];
+  const isOurs = ({ id }: RuleAsked): boolean => store === null || id.node === store;
+  const record =
+    newest(asked, 'node/rule-asked', (each) => isOurs(each) && isStray(each)) ??
+    newest(asked, 'node/rule-asked', isOurs);
+  return record === null ? [] : [writtenAnswer(record)];
+}
+
+export function writtenAnswer(record: RuleAsked): Root {
+  const { id, event } = record;
+  const store = nodeName(id.node);
+  const said = yesOrNo(event.said);
+  const tikvSays = yesOrNo(event.tikvSays);
+  const reason = answerWords(event);
+  const sentence = t(
+    'On {store}, your rule said {said}{differs, select, true {, where TiKV says {tikvSays}} other {}}: {reason}.',
+    { store, said, differs: isStray(record), tikvSays, reason },
+  );
+  return answer(record, sentence);
+}

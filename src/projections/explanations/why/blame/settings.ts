@@ -1,0 +1,83 @@
+// Settings as reasons: what one was at a moment, whether it is unusual, and who set it.
+
+import { t } from '../../../../language/translate.ts';
+import {
+  maxElectionTicks,
+  SETTINGS,
+  settingsFrom,
+  type SettingName,
+  type Settings,
+} from '../../../../tikv/config.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { duration } from '../../../state/format.ts';
+import type { BriefRoot } from '../answer/brief.ts';
+import { settingValue } from '../answer/deed-words.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { commandRoot } from './suspects.ts';
+import { changeOf, whySet } from '../causes/scheduling.ts';
+
+type NumberName = {
+  [Name in SettingName]: Settings[Name] extends number ? Name : never;
+}[SettingName];
+
+export function settingAt<Name extends SettingName>(
+  asked: Asked,
+  name: Name,
+  at: Micros,
+): Settings[Name] {
+  const { world } = asked;
+  if (changeOf(asked, name, world.at) === null) return world.settings[name];
+  const command = changeOf(asked, name, at)?.event.command;
+  return command?.type === 'config-set'
+    ? (command.value as Settings[Name])
+    : settingsFrom(world.cluster.settings)[name];
+}
+
+/** A setting explains a wait if it is at least twice what Loom starts with. */
+export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
+  settingAt(asked, name, at) >= 2 * SETTINGS[name].teach;
+
+/** `network.latency is 200 ms` */
+export const settingClause = (asked: Asked, name: SettingName, at: Micros): string =>
+  t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
+
+export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {
+  const [change] = whySet(asked, at, name);
+  if (change !== undefined) return commandRoot(asked, change, null);
+  const value = settingValue(name, settingAt(asked, name, at));
+  return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };
+}
+
+const TIMEOUT_SETTINGS = [
+  'raftstore.raft-election-timeout-ticks',
+  'raftstore.raft-base-tick-interval',
+] as const;
+
+const LONGEST_TIMEOUT = 'raftstore.raft-max-election-timeout-ticks';
+
+/** The bounds of a store's election timeout, in milliseconds. They hold for the life of a cluster. */
+function timeoutsOf(settings: Settings): { readonly shortest: number; readonly longest: number } {
+  const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settings[name]);
+  return { shortest: ticks * tick, longest: maxElectionTicks(settings) * tick };
+}
+
+/** The setting that makes elections late, if one does. Many ticks are not a long time if each is short. */
+export function longTimeout(asked: Asked, at: Micros): SettingName | null {
+  const { settings } = asked.world;
+  const own = timeoutsOf(settings);
+  const usual = timeoutsOf(settingsFrom({}));
+  if (own.shortest >= 2 * usual.shortest)
+    return TIMEOUT_SETTINGS.find((name) => isRaised(asked, name, at)) ?? null;
+  return own.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
+}
+
+export function timeoutClause({ world: { settings } }: Asked): string {
+  const { shortest, longest } = timeoutsOf(settings);
+  const time = duration(shortest * 1000);
+  return settings[LONGEST_TIMEOUT] === 0
+    ? t('the election timeout is set to {time}', { time })
+    : t('the election timeout is set to between {time} and {longest}', {
+        time,
+        longest: duration(longest * 1000),
+      });
+}

@@ -1,0 +1,180 @@
+// Why a replica cannot acknowledge new entries yet: it first needs a snapshot, or the entries that it missed.
+
+import { t } from '../../../../language/translate.ts';
+import { storeNode, type Micros, type NodeId, type PeerId } from '../../../../tikv/ids.ts';
+import {
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  latest,
+  type Asked,
+  type Member,
+  type RecordOf,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { duration, nodeName } from '../../../state/format.ts';
+import type { Replica } from '../../../state/raft.ts';
+import { cause, outcome, type Cause } from '../answer/cause.ts';
+import {
+  cutsBetween,
+  diskTroubles,
+  FULL_DISK,
+  outages,
+  regionOf,
+  silence,
+  SLOW_DISK,
+  type Awaited,
+} from './obstacles.ts';
+import { whyOrdered } from './scheduling.ts';
+
+type Growth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
+
+/** The last time that a replica's log grew. */
+const lastGrowth = (asked: Asked, member: Member, at: Micros): Growth | null =>
+  latest<Growth>([
+    last(asked, 'raft/appended', at, isOf(member)),
+    last(asked, 'raftstore/snapshot-installed', at, isOf(member)),
+  ]);
+
+/** The end of a replica's log at that time, or 0 if that is not on record. */
+export function lastIndexAt(asked: Asked, member: Member, at: Micros): number {
+  const event = lastGrowth(asked, member, at)?.event;
+  return (event?.type === 'raft/appended' ? event.entries.at(-1)?.index : event?.index) ?? 0;
+}
+
+/** The last entry that a replica had applied by then. An idle one may have no record of that left. */
+export function appliedAt(asked: Asked, member: Member, at: Micros): number {
+  const types = ['raftstore/applied', 'raftstore/snapshot-installed'] as const;
+  const records = types.map((type) => last(asked, type, at, isOf(member)));
+  const { event } = latest([lastStart(asked, member, at), ...records]) ?? {};
+  if (event === undefined) return asked.world.replicas[member.store]?.[member.region]?.applied ?? 0;
+  return 'index' in event ? event.index : event.applied;
+}
+
+export const lastStart = (asked: Asked, { store, region }: Member, at: Micros) =>
+  last(
+    asked,
+    'raftstore/peer-started',
+    at,
+    ({ id, event }) => id.node === store && event.region.id === region,
+  );
+
+/** Says so if, as its leader saw it, a follower was catching up during this time. One that is cut off or down is not. */
+export function catchingUp(
+  asked: Asked,
+  leader: Member,
+  follower: Pick<Replica, 'store' | 'peer'>,
+  span: Span,
+): Cause[] {
+  const { peer } = follower;
+  const member = { store: follower.store, region: leader.region };
+  const isOurs = (each: RecordOf<'raft/progress-changed'>): boolean =>
+    isOf(leader)(each) && each.event.peer === peer;
+  const stalled = [
+    last(asked, 'raft/progress-changed', span.from, isOurs),
+    ...during(asked, 'raft/progress-changed', span, isOurs),
+  ].find((each) => each !== null && (each.event.state !== 'Replicate' || each.event.paused));
+  const end = instantAt(span.to);
+  if (!stalled || outages(asked, member.store, end).length > 0) return [];
+  if (cutsBetween(asked, leader.store, member.store, end).length > 0) return [];
+  const wanted = snapshotWanted(asked, member, peer, span);
+  // A new leader probes every follower, also one that lacks nothing.
+  const committed = last(asked, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
+  if (wanted === null && lastIndexAt(asked, member, span.from) >= committed) return [];
+  const store = nodeName(member.store);
+  const because = (): Cause[] => {
+    const wait = { from: wanted?.at ?? span.from, to: span.to };
+    const awaited = wanted === null ? ofRegion(member) : ofSnapshot(member);
+    const held = [
+      ...silence(asked, leader.store, member.store, { ...wait, awaited }),
+      ...diskTroubles(asked, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
+    ];
+    return held.length > 0 ? held : whyBehind(asked, member, leader.store, span.from);
+  };
+  if (wanted === null) {
+    const sentence = t('{store} first had to catch up on the entries that it had missed.', {
+      store,
+    });
+    return [cause(['behind', member.store], stalled, sentence, because)];
+  }
+  const since = { from: wanted.at, to: span.to };
+  const until =
+    during(asked, 'raftstore/snapshot-installed', since, isOf(member))[0]?.at ?? span.to;
+  const effect = t(
+    '{store} {isOver, select, true {waited} other {has waited}} {time} for a snapshot',
+    { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
+  );
+  return [outcome(['fact', member.store], wanted, effect, because)];
+}
+
+/** When a leader first set about the snapshot that a follower still lacked as this time began. */
+function snapshotWanted(asked: Asked, member: Member, peer: PeerId, span: Span) {
+  const since = { from: (lastGrowth(asked, member, span.from)?.at ?? -1) + 1, to: span.to };
+  const isFor = having({ region: member.region, to: peer });
+  const postponed = during(asked, 'raft/snapshot-postponed', since, isFor);
+  const [sent = null] = during(asked, 'raft/snapshot-sent', since, isFor);
+  return postponed.find(having({ reason: 'not-ready' })) ?? sent;
+}
+
+const ofRegion =
+  ({ region }: Member): Awaited =>
+  ({ event }) =>
+    regionOf(event.message) === region;
+
+const ofSnapshot =
+  ({ region }: Member): Awaited =>
+  ({ event: { message } }) =>
+    regionOf(message) === region &&
+    (message.type !== 'raft' || message.extra?.startsWith('snapshot') === true);
+
+/** Why a replica lacked entries: it is new, or it missed them. */
+export function whyBehind(
+  asked: Asked,
+  member: Member,
+  leader: NodeId | null,
+  at: Micros,
+): Cause[] {
+  const { store } = member;
+  const had = lastGrowth(asked, member, at - 1);
+  const added = had === null ? whyMembership(asked, member, at) : [];
+  if (added.length > 0) return added;
+  if (leader === null || leader === store) return [];
+  const span = { from: had?.at ?? 0, to: at };
+  const missed = [
+    ...silence(asked, leader, store, { ...span, awaited: ofRegion(member) }),
+    ...diskTroubles(asked, store, span, SLOW_DISK),
+  ];
+  const sentence = t('{store} had fallen behind.', { store: nodeName(store) });
+  return missed
+    .slice(0, 1)
+    .map(({ record }) => cause(['behind', store], record, sentence, () => missed));
+}
+
+/** The change that gave a store its replica, or took it away if it has none by then, as the first replica applied it. */
+export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[] {
+  const { store, region } = member;
+  const ever = { from: 0, to: at };
+  const changes = during(asked, 'raftstore/region-changed', ever, having({ region })).toSorted(
+    (a, b) => a.event.index - b.event.index,
+  );
+  const roles = changes.map(
+    ({ event }) => event.to.peers.find(({ storeId }) => storeNode(storeId) === store)?.role,
+  );
+  const has = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
+  const turn = has.lastIndexOf(!has.at(-1)) + 1;
+  const change = changes[turn];
+  if (change === undefined) return [];
+  // The oldest change on record has none before it to compare with. A replica begins as a learner without a log.
+  const role = roles[turn];
+  const hadLog = lastGrowth(asked, member, change.at - 1) !== null;
+  if (turn === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];
+  const hadReplica = turn === 0 ? hadLog : roles[turn - 1] !== undefined;
+  if (role && hadReplica && roles.at(-1) !== 'Learner') return [];
+  const effect = t(
+    '{store} {has, select, true {got a replica} demoted {became a learner} other {lost its replica}} of Region {region}',
+    { store: nodeName(store), has: role && hadReplica ? 'demoted' : !!role, region },
+  );
+  return [outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change))];
+}

@@ -1,0 +1,61 @@
+// The transaction that wrote a key first, as a store's error names it.
+
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../../tikv/txn/error.ts';
+import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+import { shown } from '../../../state/format.ts';
+import { conflictKind } from '../../../topics/transactions/refusal-words.ts';
+import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { cause, type Cause } from '../answer/cause.ts';
+import type { Claim } from '../answer/claims.ts';
+import { requestOf } from './requests.ts';
+
+/** Empty unless the error is about another transaction's write. */
+export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
+  const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
+  if (!isConflict && error.kind !== 'AlreadyExist') return [];
+  const { key } = error;
+  const startTs = error.kind === 'WriteConflict' ? error.conflictStartTs : error.existingStartTs;
+  const prewriting = last(asked, 'client/txn-prewriting', before, having({ startTs }));
+  const since = { from: prewriting?.at ?? 0, to: before.at };
+  const [written] = during(asked, 'mvcc/write-written', since, having({ startTs, key }));
+  const record = written ?? prewriting;
+  if (record === null) return [];
+  const txn = txnLabel(asked.world, startTs);
+  const name = shown(key);
+  const type = written?.event.writeType;
+  const commitTs = written ? tsWord(asked.world, written.event.commitTs) : '';
+  const sentence = t(
+    'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} other {committed {key} at timestamp {commitTs}}}.',
+    { txn, type: type ?? 'none', key: name, commitTs },
+  );
+  const effect =
+    error.kind === 'AlreadyExist'
+      ? t('transaction {txn} wrote {key} before this one could insert it', { txn, key: name })
+      : type === 'Put' || type === 'Delete'
+        ? t('transaction {txn} wrote {key} first', { txn, key: name })
+        : t('transaction {txn} got to {key} first', { txn, key: name });
+  const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
+  return [{ ...cause(['conflict', key], record, sentence, because), effect }];
+}
+
+type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;
+
+const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>> = {
+  LockTsMismatch: 'lock',
+  LockMissingAmendFail: 'record',
+  NonLockKeyConflict: 'commit',
+  'later-lock': 'lock',
+  'later-commit': 'commit',
+  rollback: 'record',
+};
+
+/** What the sentence of an operation's error says about other transactions. */
+export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): Claim[] {
+  if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return [];
+  const { error } = outcome.why;
+  if (error.kind !== 'WriteConflict' && error.kind !== 'PessimisticLockNotFound') return [];
+  const by = PRECEDED_BY[error.kind === 'WriteConflict' ? conflictKind(error) : error.reason];
+  return by === undefined ? [] : [{ type: 'preceded', op, key: error.key, by }];
+}

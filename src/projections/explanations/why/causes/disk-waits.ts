@@ -1,0 +1,156 @@
+// Why a split, a merge, a membership change or a snapshot did not end. Each is a synced write, which a slow or hung disk
+// holds up even where the Region commits without that disk.
+
+import { t } from '../../../../language/translate.ts';
+import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
+import { nodeName } from '../../../state/format.ts';
+import type { OperatorState } from '../../../state/pd.ts';
+import { cause, type Cause } from '../answer/cause.ts';
+import { lastElection } from './elections.ts';
+import { noMajority } from './majority.ts';
+import { diskTroubles, SLOW_DISK } from './obstacles.ts';
+import { mergesOf, whyOrdered } from './scheduling.ts';
+import {
+  during,
+  isOf,
+  last,
+  type Asked,
+  type Member,
+  type Span,
+} from '../../../topics/journal/search.ts';
+
+/** The admin commands that change a Region, and what a sentence calls each. */
+const CHANGES: Readonly<Record<string, () => string>> = {
+  'batch-split': () => t('the split'),
+  'change-peer': () => t('the membership change'),
+  'prepare-merge': () => 'PrepareMerge',
+  'commit-merge': () => 'CommitMerge',
+  'rollback-merge': () => 'RollbackMerge',
+};
+
+export const EPOCH_CHANGES = [
+  'raftstore/region-split',
+  'raftstore/region-changed',
+  'raftstore/merge-prepared',
+  'raftstore/region-merged',
+  'raftstore/merge-rolled-back',
+] as const;
+const CHANGE_ENDS = [...EPOCH_CHANGES, 'raftstore/snapshot-installed'] as const;
+
+/** What kept a replica from carrying out its Region's changes, or from installing a snapshot, during this time. */
+export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {
+  if (asked.records.ofType('disk/fault-set').length === 0) return [];
+  return [...changeWaits(asked, member, span), ...snapshotWaits(asked, member, span)];
+}
+
+function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
+  const { store, region } = member;
+  const ever = { from: 0, to: span.to };
+  const ends = CHANGE_ENDS.flatMap((type) => during(asked, type, ever, isOf(member)));
+  const endOf = (index: number): number =>
+    Math.min(...ends.filter(({ event }) => event.index >= index).map(({ at }) => at));
+  // A replica that joined later gets the earlier changes with its snapshot.
+  const born = last(asked, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
+  const proposed = during(asked, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
+    ({ event }) =>
+      event.region === region && event.command in CHANGES && endOf(event.index) > span.from,
+  );
+  if (proposed === undefined) return [];
+  const { index, command } = proposed.event;
+  const wait = { from: Math.max(proposed.at, span.from), to: Math.min(endOf(index), span.to) };
+  const own = diskTroubles(asked, store, wait, SLOW_DISK);
+  const causes =
+    own.length > 0 || proposed.id.node !== store ? own : noMajority(asked, member, wait);
+  const sentence = t(
+    '{store} could not finish {change} in Region {region}{isOwn, select, true {, because it had to wait for its disk} other {}}.',
+    {
+      store: nodeName(store),
+      change: CHANGES[command]?.() ?? command,
+      region,
+      isOwn: own.length > 0,
+    },
+  );
+  const because = (): Cause[] => [...causes, ...whyOrdered(asked, region, proposed)];
+  return causes.length === 0
+    ? []
+    : [cause(own.length > 0 ? ['disk-wait', store] : 'no-majority', proposed, sentence, because)];
+}
+
+function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
+  const { store, region } = member;
+  const installed = last(asked, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
+  // A split also fills a replica that a message had created.
+  const isFilled = asked.world.replicas[store]?.[region]?.initialized === true;
+  const began =
+    last(asked, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
+    (isFilled ? null : last(asked, 'raftstore/peer-created', span.to, isOf(member)));
+  if (began === null || began.n < installed) return [];
+  const wait = { from: Math.max(span.from, began.at), to: span.to };
+  const disk = diskTroubles(asked, store, wait, SLOW_DISK);
+  const sentence = t(
+    '{store} could not install a snapshot of Region {region}, because it had to wait for its disk.',
+    { store: nodeName(store), region },
+  );
+  return disk.length === 0 ? [] : [cause('disk-wait', began, sentence, () => disk)];
+}
+
+/** The same for the store that led the Region, and for the merge that the Region was frozen for. */
+export function regionWaits(asked: Asked, region: RegionId, span: Span): Cause[] {
+  const store = lastElection(asked, region, span.to)?.id.node;
+  return [
+    ...(store === undefined ? [] : diskWaits(asked, { store, region }, span)),
+    ...mergeWaits(asked, region, span),
+  ];
+}
+
+/** Only the target's leader ends a freeze, and only once its own replica of the source is frozen too. */
+function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
+  const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
+  const frozen = last(asked, 'raftstore/merge-prepared', span.to, isOurs);
+  const thawed = last(asked, 'raftstore/merge-rolled-back', span.from, isOurs);
+  if (frozen === null || (thawed?.event.index ?? -1) > frozen.event.index) return [];
+  const target = frozen.event.target.id;
+  const store = lastElection(asked, target, span.to)?.id.node;
+  if (store === undefined) return [];
+  if (mergesOf(asked, source, span.from).some(({ id }) => id.node === store)) return [];
+  const stalled = [source, target].flatMap((region) => diskWaits(asked, { store, region }, span));
+  const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
+  const sentence = t(
+    'Region {source} stayed frozen, because its merge had to wait for {store}, the leader of Region {target}.',
+    { source, store: nodeName(store), target },
+  );
+  return causes.length === 0 ? [] : [cause(['frozen', store], frozen, sentence, () => causes)];
+}
+
+/** The disks that hold up an operator's step, or did so when PD gave it up. */
+export function operatorWaits(asked: Asked, operator: OperatorState): Cause[] {
+  const { plan, step, stepsAt, createdAt, endedAt } = operator;
+  const next = plan.steps[step];
+  if (next === undefined) return [];
+  const region = plan.regionId;
+  const span = { from: stepsAt.at(-1) ?? createdAt, to: endedAt ?? asked.world.at };
+  // A step waits for the replica that it names, and a merge for all replicas of its source.
+  const awaited =
+    next.type === 'MergeRegion'
+      ? next.from.peers.map(({ storeId }) => ({ region: next.from.id, store: storeNode(storeId) }))
+      : 'toStore' in next
+        ? [{ region, store: storeNode(next.toStore) }]
+        : [];
+  return [
+    ...regionWaits(asked, region, span),
+    ...awaited.flatMap((member) => replicaWaits(asked, member, span)),
+  ];
+}
+
+/** For a replica that has to keep up with the log, its disk is a reason even if no change is under way. */
+function replicaWaits(asked: Asked, member: Member, span: Span): Cause[] {
+  const waits = diskWaits(asked, member, span);
+  const disk = diskTroubles(asked, member.store, span, SLOW_DISK);
+  const [first] = disk;
+  if (waits.length > 0 || first === undefined) return waits;
+  const sentence = t(
+    '{store} could not keep up with Region {region}, because it had to wait for its disk.',
+    { store: nodeName(member.store), region: member.region },
+  );
+  return [cause(['disk-wait', member.store, member.region], first.record, sentence, () => disk)];
+}

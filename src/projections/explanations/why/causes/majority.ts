@@ -1,0 +1,198 @@
+// Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
+
+import { t } from '../../../../language/translate.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import type { Peer, Region } from '../../../../tikv/raftstore/region.ts';
+import {
+  during,
+  isOf,
+  last,
+  latest,
+  type Asked,
+  type Limit,
+  type Member,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { nodeName, nodeNames } from '../../../state/format.ts';
+import { catchingUp, lastIndexAt, lastStart } from './catching-up.ts';
+import { cause, type Cause } from '../answer/cause.ts';
+import {
+  diskTroubles,
+  FULL_DISK,
+  silence,
+  SLOW_DISK,
+  type Awaited,
+  type Waiting,
+} from './obstacles.ts';
+import { forceOrder, stageCause, type Stage } from './recovery.ts';
+
+/** The Region as this store knew it then; as it is now, if those records are gone. */
+export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
+  const known = latest(
+    (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
+      last(asked, type, at, isOf({ store, region })),
+    ),
+  );
+  const started = lastStart(asked, { store, region }, at);
+  if (started !== null && started.n > (known?.n ?? -1)) return started.event.region;
+  return known?.event.to ?? asked.world.regions[region]?.region;
+}
+
+/** What a store needs from a majority: that it has the log up to an index, that it answers Raft or CheckLeader, or its votes. */
+type Need = Logged | 'answers' | 'confirmations' | 'votes';
+type Logged = Readonly<Record<'index', number>>;
+
+/** The messages of a Region that serve this need, in either direction. */
+export const messagesFor =
+  (region: RegionId, need: Need): Awaited =>
+  ({ event: { message } }) => {
+    if (need === 'confirmations') return message.type.startsWith('check-leader');
+    if (message.type !== 'raft' || message.regionId !== region || message.extra !== undefined)
+      return false;
+    const { msgType } = message.message;
+    if (need === 'votes') return msgType.includes('Vote');
+    return msgType.startsWith('MsgAppend') || (need === 'answers' && msgType.includes('Heartbeat'));
+  };
+
+/** What a store was waiting for at the end of this time, by its own records. */
+function needOf(asked: Asked, member: Member, span: Span): Need {
+  const isOurs = isOf(member);
+  const before = Math.max(span.from, span.to - 1);
+  if (lastRole(asked, member, before)?.event.type.endsWith('candidate')) return 'votes';
+  const instant = { from: span.to, to: span.to };
+  if (during(asked, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
+  const committed = last(asked, 'raft/committed', span.to, isOurs);
+  if (committed?.at === span.to && span.from < span.to) return { index: committed.event.index };
+  const index = lastIndexAt(asked, member, span.to);
+  return index > (committed?.event.index ?? Infinity) ? { index } : 'answers';
+}
+
+const ROLES = [
+  'raft/became-leader',
+  'raft/became-follower',
+  'raft/became-candidate',
+  'raft/became-pre-candidate',
+] as const;
+
+/** The record with which a replica took its newest role. */
+export const lastRole = (asked: Asked, member: Member, limit: Limit) =>
+  latest(ROLES.map((type) => last(asked, type, limit, isOf(member))));
+
+type Needing = Waiting & { readonly need: Need };
+
+/** What kept one voter from giving a store what it needed. Nothing that began after it had given it counts. */
+function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubled {
+  const { store, region } = member;
+  const { need } = span;
+  const other = storeNode(peer.storeId);
+  const isEntry = typeof need === 'object';
+  const given = isEntry ? acknowledgment(asked, member, peer, { ...span, ...need }) : undefined;
+  const to = given?.at ?? span.to;
+  const voter = { peer, isAwaited: to === span.to };
+  if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
+  const wait = { ...span, to, awaited: messagesFor(region, need) };
+  const disk = need === 'confirmations' ? [] : diskTroubles(asked, other, wait, SLOW_DISK);
+  // A leader counts itself as having answered, whatever its disk does.
+  if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
+  const silent = silence(asked, store, other, wait);
+  const behind = isEntry ? catchingUp(asked, member, { store: other, peer: peer.id }, wait) : [];
+  return { ...voter, causes: [...behind, ...silent, ...disk] };
+}
+
+/** The record with which a leader learned in this time that a replica had an entry on disk. The replica may be its own. */
+export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: Span & Logged) {
+  const isOurs = isOf(leader);
+  return storeNode(peer.storeId) === leader.store
+    ? during(asked, 'raft/persisted', span, isOurs).find(({ event }) => event.index >= span.index)
+    : during(asked, 'raft/progress-changed', span, isOurs).find(
+        ({ event }) => event.peer === peer.id && event.matched >= span.index,
+      );
+}
+
+/**
+ * The stores that a leader or candidate waited for in vain, each with what kept it. Empty if a majority was in reach.
+ * A caller that knows what the store needed should say so.
+ */
+export function noMajority(
+  asked: Asked,
+  member: Member,
+  span: Waiting,
+  need: Need = needOf(asked, member, span),
+): Cause[] {
+  const { store } = member;
+  const peers = regionAt(asked, member, span.to)?.peers ?? [];
+  const order = forceOrder(asked, member, span.to);
+  if (order !== null) return noSurvivors(asked, member, order, span);
+  const troublesFrom = (from: Micros): Troubled[] =>
+    peers.map((peer) => keptBy(asked, member, peer, { whole: span, ...span, from, need }));
+  const troubled = troublesFrom(span.from);
+  // A voter that was slow but done before the end did not decide, if the others explain the wait.
+  const awaited = blocking(troubled, (_, voter) => voter.isAwaited);
+  const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
+  // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
+  const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
+  const isEnough = ({ record }: Cause): boolean =>
+    record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
+  const all = kept.flatMap((each) => each.causes);
+  const causes = all.some(isEnough) ? all.filter(isEnough) : all;
+  const record = latest(causes.map((each) => each.record));
+  if (record === null) return [];
+  const blamed = kept.filter((each) => each.causes.some((one) => causes.includes(one)));
+  const others = othersIn(blamed, store);
+  const isOwnToo = others.length > 0 && others.length < blamed.length;
+  const sentence = t(
+    '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { Its own disk was behind too.} other {}}',
+    { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
+  );
+  return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
+}
+
+interface Troubled {
+  readonly peer: Peer;
+  readonly isAwaited: boolean;
+  readonly causes: readonly Cause[];
+}
+
+const othersIn = (kept: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
+  kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
+
+/** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */
+function blocking(
+  troubled: readonly Troubled[],
+  counts: (cause: Cause, voter: Troubled) => boolean,
+): Troubled[] {
+  const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
+    const voters = troubled.filter(({ peer: { role } }) => role === 'Voter' || role === side);
+    const kept = voters.filter((voter) => voter.causes.some((each) => counts(each, voter)));
+    return 2 * (voters.length - kept.length) > voters.length ? [] : kept;
+  });
+  return [...new Set(sides)];
+}
+
+/** A forced leader needs no majority, but every voter that the recovery has not given up. */
+function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
+  const { store } = member;
+  const kept = (regionAt(asked, member, span.to)?.peers ?? []).flatMap((peer) => {
+    const other = storeNode(peer.storeId);
+    if (order.event.failed.includes(peer.storeId) || (peer.role === 'Learner' && other !== store))
+      return [];
+    const silent = other === store ? [] : silence(asked, store, other, span);
+    const causes = [...silent, ...diskTroubles(asked, other, span, [...SLOW_DISK, ...FULL_DISK])];
+    return causes.length === 0 ? [] : [{ peer, causes }];
+  });
+  if (kept.length === 0) return [];
+  const others = othersIn(kept, store);
+  const sentence = t(
+    '{count, plural, =0 {{store} had to wait for its own disk during the unsafe recovery.} other {{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.}}',
+    { count: others.length, store: nodeName(store), others: nodeNames(others) },
+  );
+  const causes = [...kept.flatMap((each) => each.causes), stageCause(asked, order)];
+  return [cause(['no-majority', store, ...others], order, sentence, () => causes)];
+}
+
+/** A lack of a majority that goes on, as what a fault led to. Any other cause says its own effect. */
+export function shortfallWords({ kind, details: [store, ...others] }: Cause): string | undefined {
+  return kind !== 'no-majority' || others.length === 0
+    ? undefined
+    : t('{store} is waiting for a majority', { store: nodeName(String(store)) });
+}

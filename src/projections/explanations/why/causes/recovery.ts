@@ -1,0 +1,136 @@
+// Why a survivor leads by force or stops doing so, and why a key lost its value or its lock.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { storeNode, type Micros, type RegionId } from '../../../../tikv/ids.ts';
+import type { LostEntry } from '../../../state/clients.ts';
+import { nodeName, nodeNames, shown } from '../../../state/format.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { stageWords } from '../../../topics/recovery/recovery-words.ts';
+import { cause, outcome, type Cause } from '../answer/cause.ts';
+import { commandBehind, outages } from './obstacles.ts';
+import {
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  type Asked,
+  type Limit,
+  type Member,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+
+export type Stage = RecordOf<'pd/recovery-stage'>;
+
+/** The stage that was under way, the command that began the recovery, and what became of the failed stores. */
+export function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
+  const stage = last(asked, 'pd/recovery-stage', before.at, ({ n }) => n <= before.n);
+  if (stage === null) return [];
+  return stage === before ? whyBegun(asked, stage) : [stageCause(asked, stage)];
+}
+
+/** The first stage of the recovery that was the newest at that time. */
+export const firstStage = (asked: Asked, at: Micros): Stage | null =>
+  last(asked, 'pd/recovery-stage', at, having({ stage: 'CollectReport' }));
+
+function whyBegun(asked: Asked, stage: Stage): Cause[] {
+  const first = firstStage(asked, stage.at);
+  if (first === null) return [];
+  const failed = first.event.failed.flatMap((id) =>
+    outages(asked, storeNode(id), instantAt(first.at)),
+  );
+  return [...commandBehind(asked, first), ...failed];
+}
+
+/** A stage as a reason, with the command behind it. */
+export const stageCause = (asked: Asked, stage: Stage): Cause =>
+  cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () => whyBegun(asked, stage));
+
+export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leader-forced'>): Cause {
+  const { region, failed } = forced.event;
+  const sentence = t(
+    '{store} forced its leadership of Region {region} without {failed}, for an unsafe recovery.',
+    { store: nodeName(forced.id.node), region, failed: nodeNames(failed.map(storeNode)) },
+  );
+  return cause('elected', forced, sentence, () => whyRecovering(asked, forced));
+}
+
+/** The end of a forced leadership on this store at exactly this instant. */
+export function forceEndedAt(asked: Asked, member: Member, at: Micros): Cause | null {
+  const ended = last(asked, 'raftstore/force-ended', at, isOf(member));
+  if (ended?.at !== at) return null;
+  const sentence = t(
+    '{why, select, done {{store} ended its forced leadership, because the unsafe recovery had moved on.} deposed {{store} lost the leadership that the unsafe recovery had forced.} refused {{store} gave up the election that the unsafe recovery had ordered.} other {{store} ended its forced leadership, because the unsafe recovery had sent it no plan for too long.}}',
+    { why: ended.event.why, store: nodeName(member.store) },
+  );
+  return cause('stepped-down', ended, sentence, () => whyRecovering(asked, ended));
+}
+
+/** The stage in which PD told this store to lead the Region by force, if the store was still at it at that instant. */
+export function forceOrder(asked: Asked, { store, region }: Member, at: Micros): Stage | null {
+  const order = last(asked, 'pd/recovery-stage', at, ({ event }) =>
+    event.plans.some((plan) => storeNode(plan.store) === store && plan.force?.includes(region)),
+  );
+  if (order === null) return null;
+  const since = { from: order.at, to: at };
+  const ends = [
+    ...during(asked, 'raftstore/force-ended', since, isOf({ store, region })),
+    ...during(asked, 'node/booted', since, having({ node: store })),
+  ];
+  return ends.length === 0 ? order : null;
+}
+
+/** The newest stage before that record whose plans change the Region. */
+export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage | null =>
+  last(asked, 'pd/recovery-stage', limit, ({ event }) =>
+    event.plans.some(({ force = [], demote = [], bury = [], create = [], salvage = [] }) => {
+      const made = [...create, ...salvage.flatMap(({ regions }) => regions)];
+      return [...force, ...demote, ...bury, ...made.map(({ id }) => id)].includes(region);
+    }),
+  );
+
+/** `did` is what the entry did to the key in question, if the question is about one. */
+export function whyLost(
+  asked: Asked,
+  loss: LostEntry,
+  did: { readonly does: 'write' | 'lock'; readonly key: Bytes } | null,
+): Cause[] {
+  const { region, index, at } = loss;
+  const stage = last(asked, 'pd/recovery-stage', at);
+  if (stage === null) return [];
+  const effect = t(
+    'an unsafe recovery lost entry {index} of Region {region}, which {does, select, write {wrote {key}} lock {locked {key}} other {had been committed}}, because no surviving replica had it',
+    { index, region, does: did?.does ?? 'commit', key: shown(did?.key ?? '') },
+  );
+  const because = (): Cause[] => [...deletedCopy(asked, loss, stage), ...whyBegun(asked, stage)];
+  return [outcome(['lost-entry', region, index], stage, effect, because)];
+}
+
+/** A survivor that had applied the entry, and deleted its replica afterward. */
+function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): Cause[] {
+  const failed = stage.event.failed.map(storeNode);
+  const deleted = last(asked, 'raftstore/peer-destroyed', stage, (record) => {
+    const { id, event } = record;
+    if (event.region !== region || event.reason === 'merged' || failed.includes(id.node))
+      return false;
+    const applied = last(asked, 'raftstore/applied', record, isOf({ store: id.node, region }));
+    return (applied?.event.index ?? 0) >= index;
+  });
+  if (deleted === null) return [];
+  const store = nodeName(deleted.id.node);
+  const sentence = t('{store} had that entry, but deleted its replica of Region {region}.', {
+    store,
+    region,
+  });
+  return [cause('recovery-effect', deleted, sentence)];
+}
+
+/** Empty unless a recovery lost an entry at this index. */
+export function whyEntryLost(asked: Asked, region: RegionId, index: number): Cause[] {
+  const loss = asked.world.recovery.losses.findLast(({ entries }) =>
+    entries.some((entry) => entry.region.id === region && entry.index === index),
+  );
+  return loss === undefined ? [] : whyLost(asked, { region, index, at: loss.at }, null);
+}

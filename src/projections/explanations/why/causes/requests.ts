@@ -1,0 +1,81 @@
+// From a call to its records, back to its operation, and from there to the person who asked for it.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { isLoadOp } from '../../../../tikv/client/load-runner.ts';
+import { isPdNode, type NodeId } from '../../../../tikv/ids.ts';
+import { isRoutineCall } from '../../../../tikv/pd/message.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  newest,
+  type Asked,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+import { callId, routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import { originOf } from '../../../topics/trace/path.ts';
+import type { TraceSpan } from '../../../topics/trace/trace.ts';
+import type { Cause } from '../answer/cause.ts';
+import { commandCause } from './obstacles.ts';
+
+/** The message with which each call began. */
+export const requestsOf = ({ records }: Asked, calls: readonly TraceSpan[]): Sent[] =>
+  calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []);
+
+/** Passes the requests and the answers of these calls. */
+export function ofCalls(asked: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
+  const ids = requestsOf(asked, calls).map(callId);
+  return (message) => ids.includes(callId(message));
+}
+
+/** The stores' records that name these calls. */
+export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | 'request-refused'}`>(
+  asked: Asked,
+  calls: readonly TraceSpan[],
+  type: Type,
+): RecordOf<Type>[] =>
+  calls.flatMap((call) => {
+    const [sent] = requestsOf(asked, [call]);
+    return during(asked, type, call, (record) => {
+      const { client, request } = record.event as RecordOf<'raftstore/proposed'>['event'];
+      return client === sent?.event.from && request === callId(sent);
+    });
+  });
+
+/** Who asked for an operation: a person, or a load that a person started. */
+export function requestOf(asked: Asked, op: number | null): Cause[] {
+  const started =
+    op === null ? null : newest(asked, 'client/op-started', ({ event }) => event.op === op);
+  if (started === null) return [];
+  const client = started.id.node;
+  return commandCause(
+    isLoadOp(started.event.op)
+      ? lastCommand(asked, started, (each) => each.type === 'load' && each.client === client)
+      : last(asked, 'command/given', started.at, ({ event }) => event.op === op),
+  );
+}
+
+export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
+  last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
+
+export function operationOfCall(
+  asked: Asked,
+  client: NodeId,
+  call: number,
+  before: JournalRecord,
+): number | null {
+  const sent = callSent(asked, client, call, before);
+  if (sent === null || isRoutineCall(call)) return null;
+  const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
+  // An operation that begins as another one ends has no record of its own in that input.
+  return named && 'op' in named.event && named.event.type !== 'client/op-ended'
+    ? named.event.op
+    : null;
+}
+
+/** The operation that a message from or to a client belongs to. */
+export function operationOfMessage(asked: Asked, sent: Sent): number | null {
+  const client = [sent.event.from, sent.event.to].find((node) => node in asked.world.clients);
+  const call = callId(sent);
+  return client === undefined || call === null ? null : operationOfCall(asked, client, call, sent);
+}

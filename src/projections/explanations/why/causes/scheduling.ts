@@ -1,0 +1,335 @@
+// Why a Region changed: who ordered it, what lay behind PD's plan, and the steps of a split or a merge.
+
+import { t } from '../../../../language/translate.ts';
+import { sameId } from '../../../../sim/record-id.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { SettingName } from '../../../../tikv/config.ts';
+import { storeNode, type Micros, type RegionId, type StoreId } from '../../../../tikv/ids.ts';
+import type { PdCommand } from '../../../../tikv/pd/command.ts';
+import type { OperatorPlan } from '../../../../tikv/pd/operator-types.ts';
+import { overlap, type PlacementRule } from '../../../../tikv/pd/placement-rules.ts';
+import type { Proposal } from '../../../../tikv/pd/proposal.ts';
+import { schedulerNamed } from '../../../../tikv/pd/schedulers.ts';
+import { pdNode } from '../../../topics/cluster/pd-group.ts';
+import {
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  lastCommand,
+  latest,
+  newest,
+  withId,
+  type Asked,
+  type Limit,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+import { nodeName } from '../../../state/format.ts';
+import { acted, cause, outcome, type Cause } from '../answer/cause.ts';
+import {
+  commandBehind,
+  commandCause,
+  diskTroubles,
+  linkTroubles,
+  outages,
+  SLOW_DISK,
+} from './obstacles.ts';
+import { lastPlanFor, stageCause } from './recovery.ts';
+
+/** The newest command that PD carried out and that has these fields. One that leaves a field open, such as the store, counts too. */
+export function whyConfigured(
+  asked: Asked,
+  limit: Limit,
+  wanted: { readonly type: PdCommand['type']; readonly [field: string]: string | number },
+): Cause[] {
+  const given = last(asked, 'command/given', limit, ({ id, at, event: { command } }) => {
+    if (command.type !== 'pd') return false;
+    const { request } = command;
+    const name = 'name' in request ? schedulerNamed(request.name) : null;
+    const fields: Record<string, unknown> = { ...request, name };
+    const refusals = during(asked, 'pd/command-refused', instantAt(at));
+    return (
+      Object.entries(wanted).every(([field, value]) => (fields[field] ?? value) === value) &&
+      !refusals.some(({ cause: trigger }) => trigger !== null && sameId(trigger, id))
+    );
+  });
+  return commandCause(given);
+}
+
+export const changeOf = (asked: Asked, name: SettingName, at: Limit) =>
+  lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
+
+export const whySet = (asked: Asked, at: Limit, name: SettingName): Cause[] =>
+  commandCause(changeOf(asked, name, at));
+
+const joinOf = (asked: Asked, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>
+  lastCommand(asked, limit, (each) => each.type === 'join' && each.node === storeNode(store));
+
+/** A store has its labels from the last command that set them, or else from its start. */
+export function whyLabeled(asked: Asked, limit: Limit, store: StoreId): Cause[] {
+  const set = whyConfigured(asked, limit, { type: 'label-store', store });
+  return set.length > 0 ? set : commandCause(joinOf(asked, limit, store));
+}
+
+/** Who ordered the change that a record is part of: PD's operator or recovery, or a person's command to the store. */
+export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord | null): Cause[] {
+  if (record === null) return [];
+  const { event } = record;
+  const planned = (test: (plan: OperatorPlan) => boolean): Cause[] => {
+    const isOurs = (plan: OperatorPlan): boolean => plan.regionId === region && test(plan);
+    const created = last(asked, 'pd/operator-created', record, (each) =>
+      isOurs(each.event.operator),
+    );
+    return created === null ? [] : [operator(asked, created)];
+  };
+  if (event.type.startsWith('pd/operator-') && 'operator' in event)
+    return planned((plan) => plan.id === event.operator);
+  // A Region has one operator at a time, and only that one sends orders.
+  if (event.type === 'network/sent')
+    return event.message.type === 'pd-order' && event.message.regionId === region
+      ? planned(() => true)
+      : [];
+  if (event.type === 'raftstore/region-changed' || event.type === 'raftstore/region-split') {
+    const isEntry = having({ region, index: event.index });
+    return whyOrdered(asked, region, last(asked, 'raftstore/admin-proposed', record, isEntry));
+  }
+  if (event.type === 'raftstore/admin-proposed' && event.command === 'batch-split')
+    return whyAskedToSplit(asked, region, record);
+  if (event.type === 'raftstore/admin-proposed' && event.command.endsWith('-merge'))
+    return planned(({ kinds }) => kinds.includes('merge'));
+
+  const given = withId(asked, 'command/given', record, record.cause);
+  if (given?.at === record.at) return commandCause(given);
+  const sent = withId(asked, 'network/sent', record, record.cause);
+  if (sent?.event.message.type === 'pd-order') return whyOrdered(asked, region, sent);
+  const stage = lastPlanFor(asked, region, record);
+  const isCurrent = stage !== null && stage === last(asked, 'pd/recovery-stage', record);
+  return isCurrent ? [stageCause(asked, stage)] : [];
+}
+
+export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
+  const plan = created.event.operator;
+  return acted(created, { type: 'operator', plan }, () =>
+    plan.reason.type === 'asked'
+      ? commandBehind(asked, created)
+      : whyPlanned(asked, plan, created.at),
+  );
+}
+
+/** What lies behind the reason that PD gives for a plan. A load or a learner is a reason by itself. */
+export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
+  const { regionId: region, reason, desc: name } = plan;
+  const changes = (): RecordOf<'raftstore/region-changed'>[] =>
+    during(asked, 'raftstore/region-changed', { from: 0, to: at }, having({ region }));
+  const reports = (): RecordOf<'pd/region-learned'>['event']['region'][] =>
+    during(asked, 'pd/region-learned', { from: 0, to: at })
+      .map(({ event }) => event.region)
+      .filter(({ id }) => id === region);
+  const ruled = (test: (rule: PlacementRule) => boolean): Cause[] => {
+    const keys = reports().at(-1);
+    return (last(asked, 'pd/config-changed', at)?.event.rules ?? asked.world.pd.rules)
+      .filter((group) => keys !== undefined && overlap(group, keys) && group.rules.some(test))
+      .flatMap(({ id }) => whyConfigured(asked, at, { type: 'set-rules', group: id }));
+  };
+  switch (reason.type) {
+    case 'asked':
+    case 'flow':
+    case 'learner':
+      return [];
+    case 'store-down':
+      return unheardByPd(asked, reason.store, { at });
+    case 'store-offline': {
+      // An unsafe recovery deletes the stores that it gives up.
+      const stage = lastPlanFor(asked, region, at);
+      if (stage?.event.failed.includes(reason.store)) return [stageCause(asked, stage)];
+      return whyConfigured(asked, at, { type: 'delete-store', store: reason.store });
+    }
+    case 'evict-leader':
+    case 'grant-leader':
+      return whyConfigured(asked, at, { type: 'add-scheduler', name, store: reason.store });
+    case 'slow-store':
+      return whySlow(asked, reason.store, at);
+    case 'role':
+      return ruled(({ role }) => role === reason.role);
+    case 'rule-bounds':
+      return reason.groups.flatMap((id) =>
+        name === 'rule-split-region'
+          ? whyConfigured(asked, at, { type: 'set-rules', group: id })
+          : whyConfigured(asked, at, { type: 'pin-regions', id }),
+      );
+    case 'location':
+      return [reason.from, reason.to].flatMap((store) => whyLabeled(asked, at, store));
+    case 'leaders':
+    case 'size':
+      return whyUneven(asked, region, reason, at);
+    case 'too-few':
+    case 'too-many': {
+      // Either the wanted number changed, or a later change left the Region without it.
+      const isDefault = ruled(({ role }) => role !== 'learner').length === 0;
+      const set = isDefault ? whySet(asked, at, 'replication.max-replicas') : [];
+      const wanted = [...ruled(() => true), ...set];
+      const well = reports().findLast(({ peers }) => peers.length === reason.want);
+      const turn =
+        well && changes().find(({ event }) => event.to.epoch.confVer > well.epoch.confVer);
+      const isTurn = turn !== undefined && wanted.every(({ record }) => record.n < turn.n);
+      return isTurn ? whyOrdered(asked, region, turn) : wanted;
+    }
+    case 'small':
+      return whySet(asked, at, 'schedule.max-merge-region-keys');
+    case 'joint':
+      return whyOrdered(asked, region, changes().at(-1) ?? null);
+  }
+}
+
+/** Why PD had evicted a store by then. The score lags behind the disk by up to a heartbeat. */
+export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
+  const found = last(asked, 'pd/slow-store-evicted', limit, having({ store }));
+  if (found === null) return [];
+  const node = storeNode(store);
+  const effect = t('{store} reported a slow score of 100', { store: nodeName(node) });
+  const reported = instantAt(withId(asked, 'network/sent', found, found.cause)?.at ?? found.at);
+  return [outcome('fact', found, effect, () => diskTroubles(asked, node, reported, SLOW_DISK))];
+}
+
+/** Why PD got no heartbeats from a store. */
+export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }): Cause[] {
+  const way = { from: storeNode(store), to: pdNode(asked.world) };
+  return [...outages(asked, way.from, instantAt(at)), ...linkTroubles(asked, way, instantAt(at))];
+}
+
+/** What set the two stores apart: `to` joined, or this Region split off. Neither counts if `to` has lost some of its share since. */
+function whyUneven(
+  asked: Asked,
+  region: RegionId,
+  { type, to: store }: Extract<Proposal['reason'], { type: 'leaders' | 'size' }>,
+  at: Micros,
+): Cause[] {
+  const reports = during(asked, 'pd/store-measured', { from: 0, to: at }, having({ store }));
+  const shares = reports.map(({ event: { stats } }) =>
+    type === 'leaders' ? stats.leaderCount : stats.regionCount,
+  );
+  const drop = reports[shares.findLastIndex((share, i) => share < (shares[i - 1] ?? 0))];
+  const split = last(asked, 'raftstore/region-split', at, ({ event }) =>
+    event.regions.some(({ id }) => id === region),
+  );
+  const joined = drop === undefined ? joinOf(asked, at, store) : null;
+  if (joined !== null && (!shares.at(-1) || joined.n > (split?.n ?? -1)))
+    return commandCause(joined);
+  return split !== null && split.n > (drop?.n ?? -1)
+    ? whyOrdered(asked, split.event.region, split)
+    : [];
+}
+
+/** A split is proposed when PD answers the store's call for ids, and that call has the same cause as the wish to split. */
+function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord): Cause[] {
+  const { node } = proposed.id;
+  const answer = withId(asked, 'network/sent', proposed, proposed.cause);
+  const call = answer && withId(asked, 'network/sent', answer, answer.cause);
+  const limit = call?.id.node === node ? call : proposed;
+  const wanted = last(asked, 'raftstore/split-asked', limit, isOf({ store: node, region }));
+  if (wanted === null) return [];
+  const { why, size, count } = wanted.event;
+  if (why === 'command' || why === 'half') return whyOrdered(asked, region, wanted);
+  const sentence = t(
+    'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
+    { region, why, size, count, store: nodeName(node) },
+  );
+  return [cause('grown', wanted, sentence)];
+}
+
+/** The newest PrepareMerge of a source before that record, and the order behind it. */
+export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ region: source, command: 'prepare-merge' });
+  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
+  if (proposed === null) return [];
+  const sentence = t(
+    '{store} proposed PrepareMerge as entry {index}, which freezes Region {source}.',
+    { store: nodeName(proposed.id.node), index: proposed.event.index, source },
+  );
+  return [cause('fact', proposed, sentence, () => whyOrdered(asked, source, proposed))];
+}
+
+/** The CommitMerge that took the source over, and the freeze behind it. */
+export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
+  const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
+  if (proposed === null) return whyFrozen(asked, source, before);
+  const { id, event } = proposed;
+  const sentence = t(
+    '{store} found Region {source} frozen, and proposed CommitMerge as entry {index} of Region {target}.',
+    { store: nodeName(id.node), source, index: event.index, target: event.region },
+  );
+  return [cause('fact', proposed, sentence, () => whyFrozen(asked, source, proposed))];
+}
+
+/** A rollback follows from a change of the target. */
+export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+  const doubted = last(asked, 'raftstore/merge-doubted', before, having({ region: source }));
+  if (doubted === null) return [];
+  const { target } = doubted.event;
+  const effect = t('{store} saw that Region {target} had changed since Region {source} froze', {
+    store: nodeName(doubted.id.node),
+    target,
+    source,
+  });
+  return [outcome('fact', doubted, effect, () => whyChanged(asked, target, doubted))];
+}
+
+/** The newest change of a Region's epoch before that record, or its end in a merge. */
+export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = having({ region });
+  const split = last(asked, 'raftstore/region-split', before, isOurs);
+  const changed = last(asked, 'raftstore/region-changed', before, isOurs);
+  const frozen = last(asked, 'raftstore/merge-prepared', before, isOurs);
+  const thawed = last(asked, 'raftstore/merge-rolled-back', before, isOurs);
+  const merged = last(asked, 'raftstore/region-merged', before, ({ event }) =>
+    [event.region, event.source.id].includes(region),
+  );
+  const found = latest([split, changed, frozen, thawed, merged]);
+  if (found === null) return [];
+  if (found === merged) return [mergeCause(asked, firstOf(asked, merged))];
+  if (found === frozen) return [frozenCause(asked, frozen)];
+  const change = firstOf(asked, found);
+  const effect =
+    found === thawed
+      ? t('a merge of Region {region} had been rolled back', { region })
+      : found === split
+        ? t('Region {region} had split', { region })
+        : t('the replicas of Region {region} had changed', { region });
+  const because = found === thawed ? whyRolledBack : whyOrdered;
+  return [outcome('region-changed', change, effect, () => because(asked, region, change))];
+}
+
+type Applied = JournalRecord & { readonly event: { region: RegionId; index: number } };
+
+/** Every replica reports a change, and the first report dates it. */
+function firstOf<Change extends Applied>(asked: Asked, own: Change) {
+  const { type, region, index } = own.event;
+  return (asked.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
+}
+
+function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
+  const { region } = frozen.event;
+  const effect = t('Region {region} was frozen for a merge', { region });
+  return outcome('frozen', firstOf(asked, frozen), effect, () => whyFrozen(asked, region, frozen));
+}
+
+/** Why a Region that is frozen now is so. */
+export function freezeOf(asked: Asked, region: RegionId): Cause[] {
+  const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
+  return frozen === null ? [] : [frozenCause(asked, frozen)];
+}
+
+/** The records in which stores merged this Region into another one, oldest first. */
+export const mergesOf = (asked: Asked, source: RegionId, to: Micros) =>
+  during(asked, 'raftstore/region-merged', { from: 0, to }).filter(
+    ({ event }) => event.source.id === source,
+  );
+
+export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
+  const source = merged.event.source.id;
+  const target = merged.event.region;
+  const effect = t('Region {source} was merged into Region {target}', { source, target });
+  return outcome('region-changed', merged, effect, () => whyMerged(asked, source, merged));
+}

@@ -1,0 +1,586 @@
+// Answers why a key has its value or its lock: by the log entry that made it so, and the request behind that entry. A request
+// that was answered may have changed nothing, and one that was never answered may have, so the clients' records cannot tell.
+
+import { isInRange, type Bytes } from '../../../../base/bytes.ts';
+import { countWhile } from '../../../../base/sorted.ts';
+import { paragraph, t } from '../../../../language/translate.ts';
+import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
+import { outsideCall } from '../../../../tikv/client/outside.ts';
+import { isRaw, type ClientRequest } from '../../../../tikv/client/request.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
+import type { EntryContent } from '../../../../tikv/raftstore/event.ts';
+import { boundOf, type KeySpace } from '../../../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../../../tikv/raftstore/region.ts';
+import { requestWords } from '../../../topics/clients/request-words.ts';
+import { lifeLeft } from '../../../topics/clients/versions-text.ts';
+import {
+  during,
+  having,
+  last,
+  newest,
+  present,
+  type Asked,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+import { storedKey, undoes, type StoredKey } from '../../../pictures/cluster/stored-key.ts';
+import type { AnyVerdict } from '../../../topics/rules/rule-words.ts';
+import type { LostEntry } from '../../../state/clients.ts';
+import { nodeName, shown } from '../../../state/format.ts';
+import type { LockRow } from '../../../state/mvcc.ts';
+import { writesIn } from '../../../state/recovery.ts';
+import type { World } from '../../../state/world.ts';
+import { txnOf } from '../../../topics/transactions/transaction.ts';
+import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
+import {
+  answer,
+  cause,
+  decided,
+  decisive,
+  isWhole,
+  type Cause,
+  type Root,
+} from '../answer/cause.ts';
+import type { Claim } from '../answer/claims.ts';
+import { whyLocked } from '../waits/delays.ts';
+import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
+import { commandBehind } from '../causes/obstacles.ts';
+import { whyLost } from '../causes/recovery.ts';
+import { callSent, operationOfCall, requestOf } from '../causes/requests.ts';
+import { mentions } from '../blame/rule-causes.ts';
+
+/** What is known of a key in one key space. */
+interface Findings {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+  /** Null if no replica is known to be up to date. */
+  readonly stored: StoredKey | null;
+  /** These two are oldest first, and include what an unsafe recovery has lost. */
+  readonly writes: readonly KeyWrite[];
+  readonly locks: readonly LockChange[];
+}
+
+/** Without `space`, the transactional key is meant if there is one, and a raw key of that name is told after it. */
+export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
+  const raw = findingsOf(asked, 'raw', key);
+  const txn = space === 'raw' ? null : findingsOf(asked, 'txn', key);
+  const main = txn !== null && weightOf(asked, txn) >= weightOf(asked, raw) ? txn : raw;
+  const lock = lockIn(main);
+  const topic = lock === null ? valueTopic(asked, main) : lockTopic(asked, main, lock);
+  const hasTwin = main !== raw && typeof raw.stored?.value === 'string';
+  const roots = [
+    topic.answer,
+    ...(lock === null ? [] : blockedRead(asked, key, lock)),
+    ...(hasTwin ? [valueTopic(asked, raw).answer] : []),
+  ];
+  return explain(asked, { ...topic, roots, concerns: (each) => mentions(each, ['key'], key) });
+}
+
+const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
+  space,
+  key,
+  stored: storedKey(asked.world, space, key),
+  writes: writesOf(asked, space, key),
+  locks: space === 'raw' ? [] : lockChangesOf(asked, key),
+});
+
+/** A key that exists counts for more than one that somebody has only tried to write. */
+function weightOf(asked: Asked, found: Findings): number {
+  if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
+  return attemptOn(asked, found) === null ? 0 : 1;
+}
+
+/** The newest request to give the key a value. */
+const attemptOn = (asked: Asked, { space, key }: Findings): RecordOf<'client/op-started'> | null =>
+  newest(
+    asked,
+    'client/op-started',
+    ({ event: { request } }) =>
+      isRaw(request) === (space === 'raw') && typeof wantedBy(request, key) === 'string',
+  );
+
+const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>
+  changes.filter(({ loss }) => loss === null);
+
+const lockIn = ({ stored, locks }: Findings): LockRow | null =>
+  (stored ?? surviving(locks).at(-1))?.lock ?? null;
+
+function valueTopic(asked: Asked, found: Findings): Topic {
+  const { space, key, stored } = found;
+  const write = surviving(found.writes).at(-1);
+  const isKnown = write !== undefined || isOnRecord(asked, space, key);
+  const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
+  const destroyed = logged === null ? null : destroyedOrigin(asked, found, write);
+  const isUndone = write !== undefined && undoes(asked.world, write.applied.event);
+  const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
+  const isLogged = value !== undefined && value === logged && !isUndone;
+  const told = write === undefined ? unwritten(asked, found) : loggedOrigin(asked, found, write);
+  const origin = isLogged ? told : (destroyed ?? unknownOrigin(asked, key, write));
+  const lost = lostCauses(asked, found);
+  // The only write that the key ever had may be the lost one.
+  const isTold = lost.length === 0 || write !== undefined;
+  const wasLocked = found.locks.length > 0;
+  const name = shown(key);
+  const sentence = paragraph([
+    value === undefined ? null : valueWords(found, value),
+    wasLocked ? t('{key} is not locked.', { key: name }) : null,
+    isTold ? (origin.remark ?? null) : null,
+  ]);
+  const unlocked: Claim = { type: 'holds', key, startTs: null, op: null, at: asked.world.at };
+  const claims = [...(isTold ? origin.claims : []), ...(wasLocked ? [unlocked] : [])];
+  const root = { ...answer(null, sentence, () => [...lost, ...origin.causes]), claims };
+  const question = t(
+    '{state, select, lost {Why did the key {key} lose a write?} none {Why does the key {key} have no value?} other {Why does the key {key} have this value?}}',
+    { state: lost.length > 0 ? 'lost' : value === null ? 'none' : 'value', key: name },
+  );
+  return {
+    question,
+    answer: root,
+    ...(lost.length > 0 ? { causes: lost } : { effect: origin.effect }),
+  };
+}
+
+function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null): string {
+  const key = shown(bytes);
+  if (value !== null)
+    return space === 'raw'
+      ? t('The raw key {key} holds {value}.', { key, value: shown(value) })
+      : t('The newest committed value of {key} is {value}.', { key, value: shown(value) });
+  if (space === 'raw') return t('The raw key {key} has no value.', { key });
+  const version = stored?.writes.find(({ writeType }) => ['Put', 'Delete'].includes(writeType));
+  return version?.writeType === 'Delete'
+    ? t(
+        '{key} has no value. Its newest version is a tombstone, a Delete record that hides any older version.',
+        { key },
+      )
+    : t('{key} has no committed value.', { key });
+}
+
+/** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
+function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
+  const write = writes.at(-1);
+  const held = locks.at(-1);
+  if (write?.loss) return whyLost(asked, write.loss, { does: 'write', key });
+  const isLast = held?.lock && held.applied.n > (write?.applied.n ?? -1);
+  return isLast && held.loss ? whyLost(asked, held.loss, { does: 'lock', key }) : [];
+}
+
+/** Where a value comes from. */
+interface Origin {
+  readonly causes: readonly Cause[];
+  readonly claims: readonly Claim[];
+  /** What the request behind the causes led to. */
+  readonly effect?: string;
+  /** What to say if there is no such request. */
+  readonly remark?: string;
+}
+
+const NOT_KEPT: Claim = { type: 'cannot-tell', isKept: false };
+
+function unwritten(asked: Asked, found: Findings): Origin {
+  const attempt = attemptOn(asked, found)?.event;
+  const remark = attempt
+    ? t('Operation {op} asked to {request}, but that has not taken effect.', {
+        op: attempt.op,
+        request: requestWords(attempt.request),
+      })
+    : t('No write to it has taken effect.');
+  return {
+    causes: [],
+    claims: [{ type: 'unwritten', space: found.space, key: found.key }],
+    remark,
+  };
+}
+
+function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
+  const { space, key, locks, writes } = found;
+  const { applied, value = null } = write;
+  const { region, index } = applied.event;
+  const startTs = write.startTs === null ? null : Number(write.startTs);
+  const wrote = { type: 'wrote', space, key, value, region, index, startTs } as const;
+  const call = callBehind(asked, applied);
+  // Whoever resolves a lock only finishes the commit, so the value comes from the request that prewrote it.
+  const isResolved = call?.does.startsWith('resolve-lock') === true;
+  const prewrite = isResolved ? takers(locks, startTs, applied).slice(-1) : [];
+  const isTraced =
+    call !== null && (!isResolved || prewrite.some((each) => lockerOf(asked, each) !== null));
+  const requests = [
+    ...(isTraced ? prewrite.map((change) => lockCause(asked, key, change)) : []),
+    ...askerOf(asked, isTraced ? call.op : onlyAsker(asked, key, write)),
+  ];
+  const causes = [cause('fact', applied, writeWords(asked.world, key, write), () => requests)];
+  if (requests.length === 0) {
+    const remark = t(
+      'Entry {index} of Region {region} changed it last. Loom no longer keeps the request behind that entry.',
+      { index, region },
+    );
+    return { causes, claims: [{ ...wrote, op: null }, NOT_KEPT], remark };
+  }
+  const client = nodeName(call?.client ?? '');
+  const name = shown(key);
+  const before = surviving(writes).at(-2)?.value;
+  const effect = isResolved
+    ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
+    : value === (before ?? null)
+      ? t(
+          'that was the last write to {key}{isSame, select, true {, but it left the value as it was} other {}}',
+          { key: name, isSame: value === before },
+        )
+      : t('that made the last change to {key}', { key: name });
+  return { causes, claims: [{ ...wrote, op: call?.op ?? null }], effect };
+}
+
+function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWrite): string {
+  const { region, index } = applied.event;
+  const does = value === null ? 'delete' : startTs === null ? 'write' : 'commit';
+  const txn = startTs === null ? '' : txnLabel(world, startTs);
+  return t(
+    'Entry {index} of Region {region} {does, select, delete {deleted {key}} write {wrote {key} = {value}} other {committed {key} = {value}}}{isOfTxn, select, true { for transaction {txn}} other {}}.',
+    { index, region, does, key: shown(key), value: shown(value ?? ''), isOfTxn: txn !== '', txn },
+  );
+}
+
+/** Null unless a store has destroyed the key since its last write, and no replica that counts is known to have it. */
+function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origin | null {
+  const { space, key, stored } = found;
+  if (space === 'raw' || typeof stored?.value === 'string') return null;
+  const since = soFar(asked, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
+  const all = since.filter(({ event }) => isInRange(key, event));
+  // A snapshot carries one store's destroyed range to another.
+  const record = all.find(({ id }) => id.node === stored?.store) ?? all[0];
+  if (record === undefined) return null;
+  const sentence = t('{store} destroyed a range with {key} in it, without a log entry.', {
+    store: nodeName(record.id.node),
+    key: shown(key),
+  });
+  return { causes: [cause('fact', record, sentence)], claims: [], remark: sentence };
+}
+
+/** The entries on record do not explain what the store has. */
+function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): Origin {
+  const untold = t(
+    'Loom cannot tell what changed {key} last: the events that it keeps do not say.',
+    { key: shown(key) },
+  );
+  if (write?.value === undefined) return { causes: [], claims: [NOT_KEPT], remark: untold };
+  const { index, region } = write.applied.event;
+  const remark = t(
+    'Entry {index} of Region {region} is the last on record to change it, but the Region no longer has that change. Loom cannot tell more.',
+    { index, region },
+  );
+  const causes = [cause('fact', write.applied, writeWords(asked.world, key, write))];
+  return { causes, claims: [{ type: 'cannot-tell', isKept: true }], remark };
+}
+
+/** A request of an outside program has a number too, but it is only passed on, and never starts as an operation. */
+function askerOf(asked: Asked, op: number | null): Cause[] {
+  if (op === null) return [];
+  const passed = newest(asked, 'client/outside-sent', having({ op }));
+  return passed === null ? requestOf(asked, op) : commandBehind(asked, passed);
+}
+
+/** The entries that gave a transaction the lock that it had last, or before `end`: the first, and a prewrite that replaced it. */
+function takers(
+  locks: readonly LockChange[],
+  startTs: PlainTs | null,
+  end?: Applied,
+): LockChange[] {
+  const before = locks.filter(({ applied }) => applied.n < (end?.n ?? Infinity));
+  return before
+    .slice(before.findLastIndex(({ lock }) => lock?.startTs !== startTs) + 1)
+    .filter(({ lock }, i, held) => lock?.lockType !== held[i - 1]?.lock?.lockType);
+}
+
+/** The operation that asked for a lock. The oldest entry that is kept may only have renewed it. */
+function lockerOf(asked: Asked, { applied }: LockChange): number | null {
+  const call = callBehind(asked, applied);
+  return call?.does === 'prewrite' || call?.does === 'acquire-pessimistic-lock' ? call.op : null;
+}
+
+function lockCause(asked: Asked, key: Bytes, change: LockChange): Cause {
+  const { applied, lock } = change;
+  const { region, index } = applied.event;
+  const txn = txnLabel(asked.world, lock?.startTs ?? 0);
+  const sentence = t(
+    'Entry {index} of Region {region} {type, select, Pessimistic {locked} other {prewrote}} {key} for transaction {txn}.',
+    { index, region, type: lock?.lockType ?? 'Put', key: shown(key), txn },
+  );
+  return cause('fact', applied, sentence, () => askerOf(asked, lockerOf(asked, change)));
+}
+
+function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
+  const { world } = asked;
+  const { key } = found;
+  const { startTs } = lock;
+  const changes = takers(surviving(found.locks), startTs);
+  const taken = changes.filter((change) => lockerOf(asked, change) !== null);
+  const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
+  const askers = soFar(asked, type, having({ startTs })).filter(({ event }) =>
+    event.keys.includes(key),
+  );
+  const op = taken[0] === undefined ? onlyOperation(askers) : lockerOf(asked, taken[0]);
+  const name = shown(key);
+  const txn = txnLabel(world, startTs);
+  const sentence = paragraph([
+    t(
+      '{key} is locked by {phase, select, unknown {transaction {txn}} open {{txn}, which is open} prewriting {{txn}, which is locking its keys} committing {{txn}, which is committing} committed {{txn}, which is committed} failed {{txn}, which has failed} undetermined {{txn}, which has an unknown outcome} abandoned {{txn}, which lost its client} other {{txn}, which is rolled back}}.',
+      { key: name, txn, phase: txnOf(world, startTs)?.phase ?? 'unknown' },
+    ),
+    primaryWords(world, key, lock),
+    op === null ? t('Loom no longer keeps the request that took the lock.') : null,
+  ]);
+  // The lock's own request comes first, before any that its holder waits for.
+  const root = answer(taken[0]?.applied ?? null, sentence, () => [
+    ...(taken.length > 0 ? taken.map((each) => lockCause(asked, key, each)) : askerOf(asked, op)),
+    ...whyLocked(asked, startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
+  ]);
+  const holds: Claim = { type: 'holds', key, startTs: Number(startTs), op, at: world.at };
+  return {
+    question: t('Why is the key {key} locked?', { key: name }),
+    answer: { ...root, claims: op === null ? [holds, NOT_KEPT] : [holds] },
+    effect: t('transaction {txn} still holds its lock on {key}', { txn, key: name }),
+  };
+}
+
+/** Heartbeats renew only the primary's lock, and whoever meets another one asks there. */
+function primaryWords(world: World, key: Bytes, own: LockRow): string {
+  const { startTs } = own;
+  const primary = shown(own.primary);
+  const stored = storedKey(world, 'txn', own.primary);
+  const lock = key === own.primary ? own : stored?.lock;
+  const time = lock?.startTs === startTs ? lifeLeft(world, lock) : undefined;
+  if (time) return t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
+  const written = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
+  const end = time === null ? 'expired' : written;
+  if (end === undefined) return t('Its primary is {primary}.', { primary });
+  return t(
+    'Its primary, {primary}, {end, select, expired {has a lock that has expired} Rollback {is rolled back} other {is committed}}, so any client may resolve the lock.',
+    { primary, end },
+  );
+}
+
+/** The newest read that this very lock has blocked. */
+function blockedRead(asked: Asked, key: Bytes, lock: LockRow): Root[] {
+  const { world } = asked;
+  const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs: lock.startTs })).at(-1);
+  if (blocked === undefined) return [];
+  const { readTs, lockTs, verdicts } = blocked.event;
+  const statement = t(
+    'A read at {readTs} met lock {lockTs} and could not pass it without checking on its owner',
+    {
+      readTs: tsWord(world, readTs),
+      lockTs: tsWord(world, lockTs),
+    },
+  );
+  return [decided(blocked, statement, withPositions(world, decisive(verdicts, true)))];
+}
+
+/** The same verdict with its timestamps as they are shown everywhere else: by their position. */
+export function withPositions(world: World, verdict: AnyVerdict | null): AnyVerdict | null {
+  if (verdict === null) return null;
+  const facts = Object.entries(verdict.facts).map(([name, value]) => [
+    name,
+    /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
+  ]);
+  return { ...verdict, facts: Object.fromEntries(facts) };
+}
+
+// ---- the entries that changed a key --------------------------------------------------------------------------
+
+/** The record with which the first replica reported an entry as applied. */
+type Applied = RecordOf<'raftstore/applied'>;
+
+interface Change {
+  readonly applied: Applied;
+  /** Null unless an unsafe recovery took back what the entry did to this key. */
+  readonly loss: LostEntry | null;
+}
+
+interface KeyWrite extends Change {
+  /** Null stands for a delete. It is undefined for a long value whose record is no longer kept. */
+  readonly value: Bytes | null | undefined;
+  /** The transaction whose version this is. */
+  readonly startTs: PlainTs | null;
+  readonly isRange: boolean;
+}
+
+interface LockChange extends Change {
+  /** The lock that the entry left on the key. */
+  readonly lock: LockRow | null;
+}
+
+/** The records of a type up to the moment in question, oldest first. */
+function soFar<T extends LoomEvent['type']>(
+  asked: Asked,
+  type: T,
+  test?: (record: RecordOf<T>) => boolean,
+): RecordOf<T>[] {
+  const { at, records } = asked.world;
+  return during(asked, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
+}
+
+/** Oldest first. A write of the same value counts, but a deleted range only if the key had a value. */
+function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
+  let hasValue = false;
+  const all = space === 'raw' ? rawWrites(asked, key) : txnWrites(asked, key);
+  return changesOf(asked, boundOf(space, key), all).filter(({ loss, value, isRange }) => {
+    const isChange = hasValue || !isRange;
+    if (loss === null) hasValue = value !== null;
+    return isChange;
+  });
+}
+
+function rawWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+  const entries = soFar(asked, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
+  const contents = new Map(entries.map(({ digest, content }) => [digest, content]));
+  return soFar(asked, 'raftstore/applied').flatMap((applied) => {
+    const content = applied.event.refused ? undefined : contents.get(applied.event.digest);
+    const value = content && rawValueIn(content, key);
+    const isRange = content?.type === 'delete-range';
+    return value === undefined ? [] : [{ applied, value, startTs: null, isRange }];
+  });
+}
+
+/** Undefined if the entry leaves the key alone. A compare-and-swap gets an entry only if it matched, and that is a put. */
+function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined {
+  if (content.type !== 'delete-range')
+    return writesIn(content).findLast(([each]) => each === key)?.[1];
+  return content.space === 'raw' && isInRange(key, content) ? null : undefined;
+}
+
+function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
+  // Only a rollback sets a fence, when it writes an old version again because their timestamps collide.
+  const rows = soFar(asked, 'mvcc/write-written', having({ key, gcFence: null }));
+  const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
+  const values = soFar(asked, 'mvcc/value-written', having({ key }));
+  const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
+  return withEntries(asked, [...versions, ...rangeDeletes(asked, key)], ({ event }) => {
+    if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
+    const { writeType, shortValue, startTs } = event;
+    const value = writeType === 'Put' ? (shortValue ?? long.get(startTs)) : null;
+    return { value, startTs, isRange: false };
+  });
+}
+
+/** Oldest first. A heartbeat or a reader's push writes a lock again, so not every one of these takes it. */
+function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
+  const records = [
+    ...soFar(asked, 'mvcc/lock-written', having({ key })),
+    ...soFar(asked, 'mvcc/lock-removed', having({ key })),
+    ...rangeDeletes(asked, key),
+  ];
+  const changes = withEntries(asked, records, ({ event }) => ({
+    lock: event.type === 'mvcc/lock-written' ? event : null,
+  }));
+  return changesOf(asked, boundOf('txn', key), changes);
+}
+
+const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
+  soFar(asked, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
+
+/** A store reports the rows of an entry just before it reports the entry as applied. */
+function withEntries<Row extends JournalRecord, Effect>(
+  asked: Asked,
+  rows: readonly Row[],
+  effectOf: (row: Row) => Effect,
+): (Effect & { applied: Applied })[] {
+  const all = asked.records.ofType('raftstore/applied') as readonly Applied[];
+  return rows
+    .toSorted((a, b) => a.n - b.n)
+    .flatMap((row) => {
+      const next = countWhile(all, ({ n }) => n < row.n);
+      // The entries before the oldest one that is kept are unknown.
+      if (next === 0) return [];
+      for (let i = next; all[i]?.at === row.at; i++)
+        if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];
+      return [];
+    });
+}
+
+/** Every replica applies an entry, and does so again after a restart. Only the first time changes the key. */
+function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes, rows: Row[]) {
+  const seen = new Map<RegionId, Applied['event']>();
+  const losses = asked.world.recovery.losses.filter(({ keys }) => regionHolds(keys, bound));
+  return rows.flatMap((row) => {
+    const { region, index, term } = row.applied.event;
+    const before = seen.get(region);
+    if (before && (term - before.term || index - before.index) <= 0) return [];
+    seen.set(region, row.applied.event);
+    const lost = losses.find(({ entries }) =>
+      entries.some(
+        (each) => each.region.id === region && each.index === index && each.term === term,
+      ),
+    );
+    return [{ ...row, loss: lost ? { region, index, at: lost.at } : null }];
+  });
+}
+
+const proposalOf = (asked: Asked, { at, event: { region, index, term } }: Applied) =>
+  last(asked, 'raftstore/proposed', at, having({ region, index, term }));
+
+/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
+function callBehind(asked: Asked, applied: Applied) {
+  const proposed = proposalOf(asked, applied);
+  if (proposed === null) return null;
+  const { client, request } = proposed.event;
+  const message = callSent(asked, client, request, proposed)?.event.message;
+  if (message === undefined || !('request' in message)) return null;
+  const outside = request - outsideCall(0);
+  const op = outside >= 0 ? outside : operationOfCall(asked, client, request, proposed);
+  return op === null ? null : { client, op, does: message.request.type };
+}
+
+/** Messages are the first records to go. An operation is still certain if it is the only one that asked for this. */
+function onlyOperation(records: readonly { event: { op: number } }[]): number | null {
+  const ops = new Set(records.map(({ event }) => event.op));
+  return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
+}
+
+/** What a request wants the key to hold. Undefined if it leaves the key alone. */
+function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
+  if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
+  if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
+  if (request.type === 'delete-range') return isInRange(key, request) ? null : undefined;
+  if (!('key' in request) || request.key !== key) return undefined;
+  return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
+}
+
+/** The operation behind a write whose messages are no longer kept, if that is certain. */
+function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWrite): number | null {
+  if (startTs !== null)
+    return onlyOperation(soFar(asked, 'client/txn-prewriting', having({ startTs })));
+  const client = proposalOf(asked, applied)?.event.client;
+  const started = soFar(
+    asked,
+    'client/op-started',
+    ({ n, id }) => id.node === client && n < applied.n,
+  );
+  return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
+}
+
+/** Whether the records show what became of every entry that names the key, back to the cluster's empty disks. */
+function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
+  if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
+  // Each type of record is dropped from its oldest on, and the frequent types first.
+  const taken = soFar(asked, 'raftstore/entries-taken');
+  if (taken[0]?.at !== soFar(asked, 'raft/became-leader')[0]?.at) return false;
+  const named = taken
+    .flatMap(({ event }) => event.entries)
+    .filter(({ content }) =>
+      space === 'raw'
+        ? writesIn(content).some(([each]) => each === key)
+        : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
+    );
+  const applied = soFar(asked, 'raftstore/applied').filter(({ event }) => event.refused !== true);
+  const [first] = applied;
+  const isFromStart =
+    !first ||
+    (first.event.region === taken[0]?.event.region &&
+      first.event.index === RAFT_INIT_LOG_INDEX + 1);
+  // An entry that commits only a Lock record names the key too.
+  const rows = soFar(asked, 'mvcc/write-written', having({ key }));
+  const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
+  const ran = new Set(applied.map(({ event }) => event.digest));
+  return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));
+}

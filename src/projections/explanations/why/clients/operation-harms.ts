@@ -1,0 +1,117 @@
+// Harm that came to one operation: a write that was confirmed and then lost, an old value, or a judge's finding.
+
+import { t } from '../../../../language/translate.ts';
+import { sameId } from '../../../../sim/record-id.ts';
+import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import { nodeName, shown } from '../../../state/format.ts';
+import type { Journey } from '../waits/delays.ts';
+import { handled } from '../causes/requests.ts';
+import {
+  isOverturned,
+  judgedHarm,
+  mentions,
+  overwriteOf,
+  type Harm,
+} from '../blame/rule-causes.ts';
+import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+
+type Ended = RecordOf<'client/op-ended'>;
+
+interface OperationHarm extends Harm {
+  readonly question: string | null;
+}
+
+export function harmTo(asked: Asked, journey: Journey): OperationHarm | null {
+  const { ended } = journey;
+  const own =
+    ended === null ? null : (lostWrite(asked, journey, ended) ?? oldValue(asked, journey, ended));
+  if (own !== null) return own;
+  const judged = judgedFor(asked, journey) ?? servedWrongly(asked, journey);
+  return judged && { ...judged, question: null };
+}
+
+function lostWrite(asked: Asked, { calls }: Journey, ended: Ended): OperationHarm | null {
+  const { outcome, request } = ended.event;
+  if (outcome.status !== 'ok' || !isRawWrite(request)) return null;
+  const proposed = handled(asked, calls, 'raftstore/proposed').at(-1);
+  const record = proposed === undefined ? null : overwriteOf(asked, proposed);
+  if (record === null) return null;
+  const effect = t('{store} overwrote this confirmed write', { store: nodeName(record.id.node) });
+  return { question: t('Why was this write lost?'), effect, record };
+}
+
+const isRawWrite = ({ type }: ClientRequest): boolean =>
+  ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
+
+/** A raw read that missed the last confirmed write of its key, although no other write could have come after that. */
+function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): OperationHarm | null {
+  const { request, outcome } = ended.event;
+  if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')
+    return null;
+  const { key } = request;
+  const mayWrite = (each: ClientRequest): boolean =>
+    isRawWrite(each) && (!('key' in each) || each.key === key);
+  const written = last(asked, 'client/op-ended', span.from, ({ event }) => mayWrite(event.request));
+  const put = written?.event.request;
+  if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
+  if (put.value === outcome.result.value) return null;
+  const since = last(asked, 'client/op-started', written, having({ op: written.event.op }))?.at;
+  const isOver = (op: number): boolean =>
+    last(asked, 'client/op-ended', since ?? 0, having({ op }))?.event.outcome.status === 'ok';
+  const rivals = during(
+    asked,
+    'client/op-started',
+    { from: 0, to: span.to },
+    ({ event }) => event.op !== written.event.op && mayWrite(event.request) && !isOver(event.op),
+  );
+  if (rivals.length > 0) return null;
+  const client = nodeName(ended.id.node);
+  return {
+    question: t('Why did this read miss a write?'),
+    effect: t('{client} did not see the confirmed write {key} = {value}', {
+      client,
+      key: shown(key),
+      value: shown(put.value),
+    }),
+    record: ended,
+  };
+}
+
+const readsOf = (asked: Asked, { calls }: Journey): RecordOf<'raftstore/read-served'>[] =>
+  handled(asked, calls, 'raftstore/read-served');
+
+function judgedFor(asked: Asked, journey: Journey): Harm | null {
+  if (asked.violations === undefined || asked.violations.length === 0) return null;
+  const { op, client, trace: span, ended, calls } = journey;
+  const entries = handled(asked, calls, 'raftstore/proposed');
+  const records = [ended, ...entries, ...readsOf(asked, journey)];
+  const startTs = transactionOf(asked, journey);
+  return judgedHarm(asked, (violation) => {
+    const event = asked.records.numbered(violation.record)?.event;
+    const isOwn = event !== undefined && 'op' in event && event.op === op;
+    const isMeanwhile = violation.at >= span.from;
+    return (
+      isOwn ||
+      violation.witnesses.some((id) => records.some((each) => each && sameId(each.id, id))) ||
+      entries.some(
+        ({ event: { region, index } }) =>
+          mentions(violation, ['region'], region) && mentions(violation, ['index'], index),
+      ) ||
+      (isMeanwhile && mentions(violation, ['startTs', 'readTs'], startTs ?? client))
+    );
+  });
+}
+
+function transactionOf(asked: Asked, { op, client, trace: span, started }: Journey): number | null {
+  const begun = last(asked, 'client/txn-begun', span.to, ({ id }) => id.node === client);
+  const type = started.event.request.type;
+  const isInside = /^(?:txn-|commit|lock|insert)/.test(type);
+  return begun !== null && (begun.event.op === op || isInside) ? begun.event.startTs : null;
+}
+
+function servedWrongly(asked: Asked, journey: Journey): Harm | null {
+  const record = readsOf(asked, journey).find(isOverturned);
+  if (record === undefined) return null;
+  const store = nodeName(record.id.node);
+  return { record, effect: t('{store} answered a read that it should have refused', { store }) };
+}

@@ -1,0 +1,142 @@
+// The steps of a brief about an operation: its first symptom, its turning points and its end.
+
+import { t } from '../../../../language/translate.ts';
+import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
+import { during, having, instantAt, type Asked } from '../../../topics/journal/search.ts';
+import { nameIn, nodeName } from '../../../state/format.ts';
+import { isRefusal } from '../../../topics/trace/calls.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
+import type { BriefStep } from '../answer/brief.ts';
+import type { CauseKind } from '../answer/cause.ts';
+import type { Delay, Journey } from '../waits/delays.ts';
+import { handled } from '../causes/requests.ts';
+import { treeOf } from '../answer/chain.ts';
+
+const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
+  NotLeader: () => t('“I am not the leader.”'),
+  RegionNotFound: () => t('“I do not have that Region.”'),
+  EpochNotMatch: () => t('“That Region has changed.”'),
+  KeyNotInRegion: () => t('“That key is not in this Region.”'),
+  DiskFull: () => t('“The disk is full.”'),
+  ServerIsBusy: () => t('“I am busy.”'),
+  StaleCommand: () => t('“The leader has changed.”'),
+  ProposalInMergingMode: () => t('“The Region is being merged.”'),
+  RecoveryInProgress: () => t('“A recovery is under way.”'),
+  RaftEntryTooLarge: () => t('“That is too large.”'),
+};
+
+/** The first sign that the operation was held up by this wait. */
+export function symptomOf(
+  asked: Asked,
+  { calls, client: id }: Journey,
+  delay: Delay,
+): BriefStep | null {
+  const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
+  const isRetried = own.some(({ kind }) => kind === 'failed');
+  // A store that says no shows more than one that is down, unless the silence itself took long.
+  const call =
+    own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
+  const sent = asked.records.numbered(call?.n ?? -1);
+  const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
+  if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(delay.cause);
+  const [refusal] = handled(asked, [call], 'raftstore/request-refused');
+  const [, to = id] = call.nodes;
+  const node = nameIn(asked.world, to);
+  const client = nodeName(id);
+  const { error = 'timed-out' } = call.facts;
+  const isAnswered = isRefusal(error);
+  const words = isAnswered
+    ? (REPLIES[error]?.() ?? t('“Not now.”'))
+    : t('No answer (context: from a store)');
+  const exchange = { from: id, to, isAnswered, isRefused: true, words };
+  const isRepeated = own.length > 1;
+  const sentence = isAnswered
+    ? t(
+        '{node} turned {client} away{isRepeated, select, true {, and {client} kept retrying} other {}}.',
+        { node, client, isRepeated },
+      )
+    : t(
+        '{client} got no answer from {node}{isRepeated, select, true {, and kept retrying} other {}}.',
+        { client, node, isRepeated },
+      );
+  return { ...stepAt(isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
+}
+
+export function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
+  const read = handled(asked, calls, 'raftstore/read-served').at(-1);
+  if (read === undefined) return null;
+  const sentence = t(
+    '{path, select, stale {{store} answered alone.} local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
+    { path: read.event.path, store: nodeName(read.id.node) },
+  );
+  return stepAt(read, sentence);
+}
+
+/** These causes are moments of their own. The others only sum up a time. */
+const TURNS: readonly CauseKind[] = [
+  'elected',
+  'campaign',
+  'stepped-down',
+  'stopped',
+  'split-vote',
+  'region-changed',
+  'frozen',
+  'conflict',
+  'rolled-back',
+  'lost-entry',
+  'recovery-stage',
+  'earlier-failure',
+  'committed',
+];
+
+/** What changed the course of this wait, the most telling first. */
+export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
+  const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
+  const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
+    ({ kind }) => kind !== 'committed' || !delay?.gap,
+  );
+  const turns = [own, others].flatMap((causes) =>
+    TURNS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
+  );
+  return [...turns.map(stepOf), ...lockEnd(asked, journey, delay)];
+}
+
+function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): BriefStep[] {
+  const key = delay?.facts.lock?.key;
+  if (delay === null || key === undefined) return [];
+  const settled = during(asked, 'client/lock-settled', delay, having({ op })).at(-1);
+  if (settled === undefined || settled.event.status === 'alive') {
+    const ends = during(asked, 'txn/lock-wait-ended', instantAt(delay.to), having({ key }));
+    const ended = ends.find(({ event }) => ['released', 'resumed'].includes(event.reason));
+    return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
+  }
+  const sentence = t(
+    '{status, select, committed {{client} learned that the lock’s owner had committed.} pushed {{client} pushed the lock’s owner to a later timestamp, and read on.} other {{client} found the lock expired or given up, and removed it.}}',
+    { status: settled.event.status, client: nodeName(client) },
+  );
+  return [stepAt(settled, sentence)];
+}
+
+/** `isAboutTime` tells a success by its number of attempts, and not by its result. */
+export function endOf(asked: Asked, journey: Journey, isAboutTime = false): BriefStep {
+  const { ended, death, calls } = journey;
+  const client = nodeName(journey.client);
+  if (death !== null) return stepAt(death, t('{client} died without an answer.', { client }));
+  if (ended === null)
+    return stepNow(asked, t('{client} is still waiting.', { client }), journey.client);
+  const { request, outcome } = ended.event;
+  const attempt = calls.filter(({ facts }) => facts.region !== undefined).length;
+  const isSingle = ['put', 'get', 'delete', 'cas'].includes(request.type);
+  const unknown = t('{client} stopped waiting, and cannot know whether it worked.', { client });
+  if (outcome.status === 'undetermined') return stepAt(ended, unknown);
+  if (outcome.status === 'failed' && outcome.why.type === 'gave-up')
+    return stepAt(ended, t('{client} gave up.', { client }));
+  if (outcome.status !== 'ok' || attempt === 1 || !isSingle || !isAboutTime)
+    return stepAt(ended, asSentence(endedHeadline(client, { request, outcome, unseen: [] })));
+  const sentence = t(
+    '{client}’s {attempt, selectordinal, =2 {second} =3 {third} =4 {fourth} =5 {fifth} =6 {sixth} =7 {seventh} =8 {eighth} =9 {ninth} =10 {tenth} one {#st} two {#nd} few {#rd} other {#th}} attempt worked.',
+    { client, attempt },
+  );
+  return stepAt(ended, sentence);
+}

@@ -1,0 +1,132 @@
+// Why a transaction is where it is, and where its time went.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import { requestWords } from '../../../topics/clients/request-words.ts';
+import { having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { nodeName } from '../../../state/format.ts';
+import type { Transaction } from '../../../state/mvcc.ts';
+import { lockedKeys } from '../../../topics/transactions/transaction.ts';
+import { keysWord } from '../../../topics/transactions/txn-words.ts';
+import { answer, decided, type Root } from '../answer/cause.ts';
+import { deathOf, transactionJourney, type Journey } from '../waits/delays.ts';
+import { explain, type Explanation } from '../blame/explanation.ts';
+import { journeyCauses } from './failures.ts';
+import { withPositions } from './key.ts';
+import { whyJourney, whyOperation, whyTook } from './operation.ts';
+import { mentions } from '../blame/rule-causes.ts';
+
+export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
+  world.transactions.list.findLast((each) => each.name === name);
+
+export function whyTransaction(asked: Asked, name: string): Explanation {
+  const txn = transactionNamed(asked, name);
+  // A transaction exists only once PD has given it a start timestamp. Until then, an older one may have its name.
+  const beginning = Object.values(asked.world.clients)
+    .flatMap(({ open }) => open.slice(0, 1))
+    .find(
+      ({ request, abandoned }) =>
+        !abandoned &&
+        (request.type === 'begin' || (request.type === 'move' && txn === undefined)) &&
+        request.name === name,
+    );
+  if (beginning !== undefined) return whyOperation(asked, beginning.op);
+  if (txn === undefined)
+    return explain(asked, {
+      question: t('What became of transaction {txn}?', { txn: name }),
+      answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
+    });
+  const found = txn.phase === 'abandoned' ? null : transactionJourney(asked, txn.startTs);
+  if (found === null) return whyLeft(asked, txn);
+  const { whole, step } = found;
+  const { request } = step.started.event;
+  const ended = newest(asked, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
+  // What a transfer committed in the end belongs to a later attempt than one that failed.
+  const root = answer(ended, stateWords(asked, txn, step), () =>
+    journeyCauses(asked, whole).filter(
+      ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
+    ),
+  );
+  const roots = [root, ...rejection(asked, txn)];
+  if (request.type === 'move') return { ...whyJourney(asked, step), roots };
+  // A request that failed, or that is held up now, matters more than the time before it.
+  const status = step.ended?.event.outcome.status;
+  if (status === 'ok' && ended === null) return { ...whyLeft(asked, txn), roots };
+  const own = whyJourney(asked, step);
+  const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
+  const isHarmed =
+    step.delays.length === 0 && !['none', 'setting'].includes(own.brief.reason.root.kind);
+  if (!isEventful && !isHarmed) return { ...whyTook(asked, whole), roots };
+  const scope = t(
+    'This is about {client}’s request to {operation}, and not about the whole transaction.',
+    { client: nodeName(txn.client), operation: requestWords(request) },
+  );
+  const remarks = [...own.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
+  return { ...own, brief: { ...own.brief, remarks }, roots };
+}
+
+/** No request explains it: its client has died, has no request for it, or its records are gone. */
+function whyLeft(asked: Asked, txn: Transaction): Explanation {
+  const { name, phase, startTs, begunAt } = txn;
+  const client = nodeName(txn.client);
+  const life = { from: begunAt, to: asked.world.at };
+  const causes = phase === 'abandoned' ? deathOf(asked, txn.client, life) : [];
+  return explain(asked, {
+    question: t('What became of transaction {txn}?', { txn: name }),
+    answer: answer(null, stateWords(asked, txn, null), () => causes),
+    concerns: (violation) => mentions(violation, ['startTs', 'readTs'], startTs),
+    ...(phase === 'abandoned' && {
+      question: t('Why did transaction {txn} never end?', { txn: name }),
+      effect:
+        txn.committedAt === null
+          ? t('no client is left to finish transaction {txn}', { txn: name })
+          : t('transaction {txn} is committed, but {client} never heard that', {
+              txn: name,
+              client,
+            }),
+    }),
+    ...(phase === 'open' && {
+      question: t('Why is transaction {txn} open?', { txn: name }),
+      plain: t('It stays open until {client} commits it or rolls it back', { client }),
+    }),
+    ...(txn.endedAt !== null &&
+      phase !== 'abandoned' && { claims: [{ type: 'cannot-tell', isKept: false }] }),
+  });
+}
+
+/** The rule by which a store found a write conflict. Any other error is explained by its own sentence. */
+function rejection(asked: Asked, { phase, startTs }: Transaction): Root[] {
+  if (phase !== 'failed') return [];
+  const refused = newest(asked, 'txn/prewrite-rejected', having({ startTs }));
+  const verdict = refused?.event.verdicts.find(
+    (each) => each.holds && each.rule === 'txn/write-conflict',
+  );
+  if (refused === null || verdict === undefined) return [];
+  const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
+  return [decided(refused, statement, withPositions(asked.world, verdict))];
+}
+
+/** Its phase, the locks that it holds, and for an attempt of a transfer, the attempt that took its place. */
+function stateWords(asked: Asked, txn: Transaction, step: Journey | null): string {
+  const { name, phase, buffer } = txn;
+  const client = nodeName(txn.client);
+  const keys = buffer.length === 0 ? t('no buffered writes') : keysWord(buffer.map(([key]) => key));
+  const locked = lockedKeys(txn);
+  const retry = step && newest(asked, 'client/txn-begun', ({ event }) => event.op === step.op);
+  return paragraph([
+    t(
+      "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}, with {keys}.",
+      { client, txn: name, phase, keys },
+    ),
+    locked.length === 0
+      ? null
+      : t('It holds {count, plural, one {a lock} other {locks}} on {keys}.', {
+          count: locked.length,
+          keys: keysWord(locked),
+        }),
+    retry === null || retry.event.startTs === txn.startTs
+      ? null
+      : t('The transfer started over, and its newest attempt is transaction {txn}.', {
+          txn: retry.event.name,
+        }),
+  ]);
+}

@@ -1,0 +1,199 @@
+// The answers about PD: where it sends a Region's clients and why it does or does not move the Region, and what a member of PD is.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import { patienceOf } from '../../../../tikv/pd/stuck-step.ts';
+import { statements } from '../../../topics/clients/failure-words.ts';
+import { pdLeader, pdNode } from '../../../topics/cluster/pd-group.ts';
+import { leaderOf } from '../../../topics/cluster/questions.ts';
+import { journalWords } from '../../../topics/journal/journal-sentences.ts';
+import { having, last, newest, present, type Asked } from '../../../topics/journal/search.ts';
+import { planWords, progressWords, rejectionWords } from '../../../topics/pd/operator-words.ts';
+import { groupWords, memberSentence } from '../../../topics/pd/pd-group-words.ts';
+import { capital, clock, nameIn, nodeName } from '../../../state/format.ts';
+import { operatorOn, type OperatorState } from '../../../state/pd.ts';
+import { isRecovering } from '../../../state/recovery.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { answer, decided, type Root } from '../answer/cause.ts';
+import { operatorWaits, regionWaits } from '../causes/disk-waits.ts';
+import { leadership } from '../causes/elections.ts';
+import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
+import { silence } from '../causes/obstacles.ts';
+import { finding, inaction, lateSetback, stopped, type Finding } from './inaction.ts';
+import { pdLeadership, pdOutages } from '../causes/pd-leadership.ts';
+import { isReported } from './view.ts';
+import { recoveryOf } from '../causes/recovery-waits.ts';
+import { stageCause } from '../causes/recovery.ts';
+import { unreported } from '../causes/routes.ts';
+import { mentions } from '../blame/rule-causes.ts';
+import { operator as operatorCause } from '../causes/scheduling.ts';
+import { whyDown } from '../replicas/why-down.ts';
+
+export function whyMember(asked: Asked, member: NodeId): Explanation {
+  const { world } = asked;
+  const leader = pdLeader(world);
+  const group: Root = {
+    ...answer(null, paragraph(groupWords(world)), () => pdLeadership(asked)),
+    claims: [{ type: 'pd-leads', member: leader }],
+  };
+  const down = whyDown(asked, member);
+  if (down !== null) return { ...down, roots: [...down.roots, group] };
+  const topic: Topic = {
+    answer: group,
+    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
+    ...(leader === null
+      ? { question: t('Why does PD have no leader?'), effect: t('no other member has taken over') }
+      : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }) }),
+  };
+  const own = answer(null, memberSentence(world, member));
+  return explain(asked, { ...topic, roots: [own, group] });
+}
+
+export function whyRoute(asked: Asked, region: RegionId): Explanation {
+  const { world } = asked;
+  const route = knownRoute(asked, region);
+  const running = pdLeader(world) === null ? null : operatorOn(world.pd, region);
+  const first = halted(asked, region) ?? (running && moving(asked, running));
+  const { findings, claims } = first ? { findings: [first], claims: [] } : inaction(asked, region);
+  const past = [
+    silentLeader(asked, region),
+    ignoredHeartbeat(asked, region),
+    running ? null : abandonedOperator(asked, region),
+  ].filter((root) => root !== null);
+  const chief = findings.find(({ state }) => state !== 'even');
+  return explain(asked, {
+    question: running
+      ? t('Why is PD changing Region {region}?', { region })
+      : t('Why is PD not moving Region {region}?', { region }),
+    answer: chief?.root ?? route,
+    causes: chief?.causes ?? [],
+    effect: chief?.effect,
+    plain: chief ? capital(chief.effect) : calm(findings),
+    roots: [route, ...past, ...findings.map(({ root }) => root)],
+    region,
+    claims,
+  });
+}
+
+/** The evidence that nothing needs to move. */
+function calm(findings: readonly Finding[]): string | undefined {
+  const [replicas, leader] = findings.map(({ effect }) => effect);
+  if (replicas === undefined || leader === undefined) return undefined;
+  return t(
+    'Nothing needs to move: each replica is where the placement rules want it, {replicas}, and {leader}',
+    { replicas, leader },
+  );
+}
+
+// ---- what PD knows, and what it did lately -------------------------------------------------------------------
+
+function knownRoute(asked: Asked, region: RegionId): Root {
+  const { world } = asked;
+  const known = world.pd.regions[region];
+  if (known === undefined) return answer(null, t('PD knows no Region {region}.', { region }));
+  const forgotten = t('PD has restarted, and knows no leader of Region {region} yet.', { region });
+  if (!isReported(world, region)) return answer(null, forgotten);
+  const { version, confVer } = known.region.epoch;
+  const store = storeNode(known.leader.storeId);
+  const { term, learnedAt: since } = known;
+  const isLed = pdLeader(world) !== null;
+  const sentence = t(
+    'PD {isLed, select, true {sends} other {last sent}} clients of Region {region} to {store}, which reported at {time} that it was the leader, with version {version}, conf_ver {confVer}, term {term}.',
+    { isLed, region, store: nodeName(store), time: clock(since), version, confVer, term },
+  );
+  const learned = newest(asked, 'pd/region-learned', ({ event }) => event.region.id === region);
+  return { ...answer(learned, sentence), claims: [{ type: 'pd-routes', region, store, since }] };
+}
+
+/** PD keeps a silent leader until another one sends a heartbeat. */
+function silentLeader({ world }: Asked, region: RegionId): Root | null {
+  const leader = world.pd.regions[region]?.leader.storeId;
+  if (leader === undefined || pdLeader(world) === null || !isReported(world, region)) return null;
+  const store = nodeName(storeNode(leader));
+  const state = world.pd.stores[leader]?.state;
+  // pd-ctl's word for a deleted store does not say whether it is alive.
+  const isGone = state === 'Offline' && world.nodes[storeNode(leader)]?.status !== 'up';
+  if (!isGone && state !== 'Disconnected' && state !== 'Down') return null;
+  const sentence = t(
+    '{store} is {state, select, Disconnected {disconnected} Down {down} other {not running}}, but PD knows no other leader yet, so clients still try {store} first.',
+    { store, state },
+  );
+  return answer(null, sentence);
+}
+
+/** Only a recent heartbeat that lost to what PD knows now explains the route. */
+function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
+  const { pd, settings, at } = asked.world;
+  const refused = newest(asked, 'pd/heartbeat-refused', having({ regionId: region }));
+  const since = Math.max(pd.regions[region]?.learnedAt ?? 0, at - patienceOf(settings));
+  if (refused === null || refused.at < since) return null;
+  const { leader, verdict } = refused.event;
+  const store = nodeName(storeNode(leader.storeId));
+  const time = clock(refused.at);
+  const statement = t('PD ignored a heartbeat from {store} at {time}', { store, time });
+  return decided(refused, statement, verdict);
+}
+
+function abandonedOperator(asked: Asked, region: RegionId): Root | null {
+  const operator = lateSetback(asked, region);
+  if (operator === null || operator.why === null) return null;
+  const statement = t('At {time}, PD gave up its plan to {operation}, because {reason}', {
+    time: clock(operator.endedAt ?? 0),
+    operation: planWords(region, operator.plan.steps),
+    reason: journalWords(operator.why),
+  });
+  return answer(
+    newest(asked, 'pd/operator-ended', having({ regionId: region })),
+    asSentence(statements(statement, rejectionWords(operator))),
+    () => operatorWaits(asked, operator),
+  );
+}
+
+// ---- what comes before PD's checkers and schedulers ----------------------------------------------------------
+
+function halted(asked: Asked, region: RegionId): Finding | null {
+  const { world } = asked;
+  const now = present(asked);
+  if (pdLeader(world) === null)
+    return stopped(t('nothing moves until PD is back'), pdOutages(asked, now));
+  if (isRecovering(world.recovery)) {
+    const own = recoveryOf(asked, region, now);
+    const stage = last(asked, 'pd/recovery-stage', world.at);
+    const causes = own.length > 0 || stage === null ? own : [stageCause(asked, stage)];
+    return stopped(t('PD moves nothing until the unsafe recovery is over'), causes);
+  }
+  if (!isReported(world, region)) {
+    const final = asked.records.numbered(world.records - 1);
+    if (world.regions[region] === undefined || final === null) return null;
+    const effect = t('no leader has reported Region {region} to PD yet', { region });
+    return stopped(effect, unreported(asked, region, final));
+  }
+  const unled = t('Region {region} has no leader to take PD’s orders', { region });
+  if (leaderOf(world, region) === null) return stopped(unled, leadership(asked, region, world.at));
+  // A change goes on after PD has given up the operator that ordered it.
+  const waits = operatorOn(world.pd, region) ? [] : regionWaits(asked, region, now);
+  return waits.length > 0 ? stopped(t('an earlier change of the Region cannot end'), waits) : null;
+}
+
+function moving(asked: Asked, operator: OperatorState): Finding {
+  const { world } = asked;
+  const { plan, step, stepsAt, createdAt } = operator;
+  const leader = leaderOf(world, plan.regionId)?.store;
+  const created = newest(
+    asked,
+    'pd/operator-created',
+    ({ event }) => event.operator.id === plan.id,
+  );
+  const next = plan.steps[step];
+  const others = [pdNode(world), ...(next && 'toStore' in next ? [storeNode(next.toStore)] : [])];
+  const span = { from: stepsAt.at(-1) ?? createdAt, to: world.at };
+  const operation = planWords(plan.regionId, plan.steps);
+  const effect = t('PD is working on its plan to {operation}', { operation });
+  const progress = t('It is at step {progress}', { progress: progressWords(operator) });
+  const history = [
+    ...others.flatMap((other) => (leader === undefined ? [] : silence(asked, leader, other, span))),
+    ...operatorWaits(asked, operator),
+  ];
+  const causes = created === null ? [] : [operatorCause(asked, created)];
+  return finding('due', [effect, progress, rejectionWords(operator)], { causes, history });
+}

@@ -1,0 +1,170 @@
+// What PD knows, in the form that its own checkers and schedulers take, built from the `World`. The view has its own random
+// numbers, ids and tokens, so asking changes nothing in the cluster.
+
+import { newRng } from '../../../../base/rng.ts';
+import { microsOf, type Settings } from '../../../../tikv/config.ts';
+import { lackedBy, NEWEST_EDITION } from '../../../../tikv/editions.ts';
+import {
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../../../../tikv/ids.ts';
+import { newFlow } from '../../../../tikv/pd/flow.ts';
+import type { StoreInfo } from '../../../../tikv/pd/message.ts';
+import { RegionTree, type KnownRegion } from '../../../../tikv/pd/regions.ts';
+import type { SchedulerName } from '../../../../tikv/pd/schedulers.ts';
+import { StoreLimits } from '../../../../tikv/pd/store-limit.ts';
+import { StoreList, type KnownStore, type Patience } from '../../../../tikv/pd/stores.ts';
+import { ClusterView, type ViewParts } from '../../../../tikv/pd/view.ts';
+import { peerOn } from '../../../../tikv/raftstore/region.ts';
+import { isPdGroup, pdNode } from '../../../topics/cluster/pd-group.ts';
+import { leaderOf } from '../../../topics/cluster/questions.ts';
+import { having, newest, type Asked } from '../../../topics/journal/search.ts';
+import type { PdState } from '../../../state/pd.ts';
+import { linkKey, type World } from '../../../state/world.ts';
+import { lastElection } from '../causes/elections.ts';
+
+/** PD's view for a question about one Region. */
+export interface Probe {
+  readonly asked: Asked;
+  readonly region: RegionId;
+  readonly parts: ViewParts;
+  readonly view: ClusterView;
+  readonly known: KnownRegion;
+}
+
+/** A scheduler takes the first Region that it can move, so this view offers it only one. */
+export class OneRegionView extends ClusterView {
+  readonly #region: RegionId;
+
+  constructor({ parts, region }: Probe) {
+    super(parts);
+    this.#region = region;
+  }
+
+  override isFree(known: KnownRegion): boolean {
+    return known.region.id === this.#region && super.isFree(known);
+  }
+}
+
+/** Null if PD knows no leader of the Region. */
+export function probeOf(asked: Asked, region: RegionId): Probe | null {
+  const parts = partsOf(asked);
+  const known = parts.regions.byId(region);
+  return known?.leader ? { asked, region, parts, view: new ClusterView(parts), known } : null;
+}
+
+/** The `World` lacks the tokens of the store limits and PD's memory of stuck operators, so the view has all tokens and no memory. */
+function partsOf(asked: Asked): ViewParts {
+  const { world, edition = NEWEST_EDITION } = asked;
+  const { pd, settings, at: now } = world;
+  const runsFor = (name: SchedulerName) => (store: StoreId) =>
+    pd.schedulers.some((each) => each.name === name && each.stores.includes(store));
+  const isSlow = runsFor('evict-slow-store-scheduler');
+  const operators = Object.values(pd.operators).map(
+    ({ plan, status, createdAt, step }) =>
+      [plan.regionId, { ...plan, status, createdAt, startedAt: createdAt, step }] as const,
+  );
+  const stores = Object.values(pd.stores).map((store) => knownStore(asked, store));
+  return {
+    now,
+    settings,
+    stores: new StoreList(() => patienceIn(settings), stores),
+    regions: new RegionTree(Object.values(pd.regions).map((each) => knownRegion(asked, each))),
+    operators: new Map(operators),
+    placement: { ...pd, maxReplicas: pd.maxReplicas ?? settings['replication.max-replicas'] },
+    rng: newRng(0, 'why'),
+    newPeerId: () => 0,
+    isEvicted: (store) => runsFor('evict-leader-scheduler')(store) || isSlow(store),
+    isSlow,
+    isGranted: runsFor('grant-leader-scheduler'),
+    limits: new StoreLimits(),
+    setbacks: new Map(),
+    splitAt: (region) => splitAt(asked, region),
+    broken: [...world.broken, ...lackedBy(edition)],
+  };
+}
+
+const patienceIn = (settings: Settings): Patience => ({
+  disconnect: microsOf(settings['pd.max-store-disconnect']),
+  down: microsOf(settings['pd.max-store-down-time']),
+});
+
+const startOfPd = (world: World): Micros =>
+  isPdGroup(world) ? world.pd.group.since : (world.nodes[pdNode(world)]?.bootedAt ?? 0);
+
+function splitAt(asked: Asked, region: RegionId): Micros {
+  const given = newest(
+    asked,
+    'pd/split-ids-given',
+    ({ event }) => event.regionId === region || event.ids.some((ids) => ids.regionId === region),
+  );
+  return Math.max(given?.at ?? 0, startOfPd(asked.world));
+}
+
+/** Since when a store has been stopped, or cut off from PD. Null if it is neither. */
+export function silentSince(asked: Asked, from: NodeId): Micros | null {
+  const { world } = asked;
+  const to = pdNode(world);
+  const node = world.nodes[from];
+  if (node !== undefined && node.status !== 'up') return node.since;
+  if (world.links[linkKey(from, to)]?.cut !== true) return null;
+  return newest(asked, 'network/cut', having({ from, to }))?.at ?? 0;
+}
+
+/** PD does not report the liveness of a deleted store, so that comes from how long the store has been silent. */
+function knownStore(asked: Asked, { id, state, labels }: StoreInfo): KnownStore {
+  const { pd, settings, at } = asked.world;
+  const { disconnect, down } = patienceIn(settings);
+  const stats = pd.stats[id] ?? null;
+  const silence = at - Math.max(silentSince(asked, storeNode(id)) ?? at, startOfPd(asked.world));
+  if (state === 'Offline' || state === 'Tombstone') {
+    const membership = state === 'Offline' ? 'Removing' : 'Removed';
+    const liveness =
+      silence >= down ? 'Down' : silence >= disconnect ? 'Disconnected' : 'Connected';
+    return { id, membership, liveness, heardAt: at - silence, stats, labels };
+  }
+  const heardAt = at - (state === 'Down' ? Math.max(silence, down) : Math.min(silence, down - 1));
+  const liveness = state === 'Up' ? 'Connected' : state;
+  return { id, membership: 'Serving', liveness, heardAt, stats, labels };
+}
+
+/** A lone PD keeps no leaders on its disk, so after a restart it knows only those that have reported again. */
+export const isReported = (world: World, region: RegionId): boolean =>
+  (world.pd.regions[region]?.learnedAt ?? -1) >= (isPdGroup(world) ? 0 : startOfPd(world));
+
+/** The real leader reports a Region, whichever one PD knows. If it cannot reach PD, the reports ended with its election or its link. */
+function reportedAt(asked: Asked, region: RegionId): Micros {
+  const leader = leaderOf(asked.world, region)?.store;
+  const since = leader === undefined ? null : silentSince(asked, leader);
+  if (since === null) return asked.world.at;
+  return Math.max(since, lastElection(asked, region, asked.world.at)?.at ?? 0);
+}
+
+/** The `World` says only that a Region is hot, so it counts as hot for each kind of flow that it has. */
+function knownRegion(
+  asked: Asked,
+  { region, leader, term }: PdState['regions'][RegionId],
+): KnownRegion {
+  const { world } = asked;
+  if (!isReported(world, region.id))
+    return { region, leader: null, term, pending: [], down: [], flow: newFlow() };
+  const said = world.pd.flow[region.id];
+  const peersOn = (stores: readonly StoreId[] = []) =>
+    stores.flatMap((id) => peerOn(region, id) ?? []);
+  const { writtenBytesRate: writtenBytes = 0, readBytesRate: readBytes = 0 } = said ?? {};
+  const hits = (rate: number): number => (said?.hot === true && rate > 0 ? Infinity : 0);
+  const flow = {
+    ...newFlow(),
+    size: said?.approximateSize ?? 0,
+    keys: said?.approximateKeys ?? 0,
+    since: reportedAt(asked, region.id),
+    rates: { writtenBytes, readBytes, writtenKeys: 0, readKeys: 0 },
+    hotWrites: hits(writtenBytes),
+    hotReads: hits(readBytes),
+  };
+  const down = peersOn(said?.down).map((peer) => ({ peer, downSeconds: 0 }));
+  return { region, leader, term, pending: peersOn(said?.pending), down, flow };
+}

@@ -1,0 +1,393 @@
+// Answers why an entry is in the log, and why it is committed or is not: the acknowledgments that came, and what kept the others.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import { storeNode, type Micros, type RegionId } from '../../../../tikv/ids.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
+import {
+  hasManyRegions,
+  leaderOf,
+  membersIn,
+  replicasOf,
+} from '../../../topics/cluster/questions.ts';
+import {
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  newest,
+  present,
+  type Asked,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+import { neededWords } from '../../../topics/raft/quorum-words.ts';
+import { capital, clock, duration, nodeName, nodeNames, series } from '../../../state/format.ts';
+import { entryAt } from '../../../state/log-window.ts';
+import { majoritiesOf } from '../../../state/membership.ts';
+import type { Replica } from '../../../state/raft.ts';
+import type { World } from '../../../state/world.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { lastIndexAt } from '../causes/catching-up.ts';
+import {
+  answer,
+  cause,
+  decided,
+  decisive,
+  explained,
+  outcome,
+  unexplained,
+  type Cause,
+  type Root,
+} from '../answer/cause.ts';
+import { regionWaits } from '../causes/disk-waits.ts';
+import {
+  election,
+  lastElection,
+  leaderLost,
+  leadership,
+  officeEnd,
+  raftTrigger,
+} from '../causes/elections.ts';
+import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
+import { acknowledgment, noMajority, regionAt, shortfallWords } from '../causes/majority.ts';
+import { whyEntryLost, whyRecovering } from '../causes/recovery.ts';
+import { operationOfCall, requestOf } from '../causes/requests.ts';
+import { mentions } from '../blame/rule-causes.ts';
+import { whyOrdered } from '../causes/scheduling.ts';
+import { silenceWords } from './why-down.ts';
+import { longestWay } from '../../../topics/cluster/zone.ts';
+
+export function whyEntry(asked: Asked, entry: Entry): Explanation {
+  const { region, index } = entry;
+  return explain(asked, {
+    ...entryTopic(asked, entry),
+    region,
+    concerns: (violation) =>
+      mentions(violation, ['region'], region) && mentions(violation, ['index', 'from'], index),
+  });
+}
+
+function entryTopic(asked: Asked, entry: Entry): Topic {
+  const { world } = asked;
+  const { index, region } = entry;
+  const lost = whyEntryLost(asked, region, index);
+  const source = sourceOf(asked, entry, world.at);
+  const isApplied = index <= (leaderOf(world, region)?.applied ?? Infinity);
+  const fate = [
+    ...commitOf(asked, entry, world.at),
+    ...(isApplied ? [] : regionWaits(asked, region, present(asked))),
+  ];
+  const { appended, committed } = historyOf(asked, entry, world.at);
+  const root = explained(entryProgress(asked, entry), () => [...lost, ...fate, ...source]);
+  const name = entryName(asked, entry);
+  const about = (state: string, causes?: Cause[]): Topic => {
+    const question = t(
+      '{state, select, lost {Why was {entry} lost?} absent {Why is there no {entry}?} open {Why is {entry} not committed?} committed {Why is {entry} committed?} other {Why is {entry} in the log?}}',
+      { state, entry: name },
+    );
+    return { question, answer: root, ...(causes && { causes }) };
+  };
+  if (lost.length > 0) return about('lost', lost);
+  const isInLog = replicasOf(world, region).some(({ log }) => log.lastIndex >= index);
+  if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...about('absent'), isDecided: true };
+  if (!isCommitted(asked, entry)) {
+    const [first] = fate;
+    const stuck = t('{entry} cannot be committed', { entry: name });
+    return {
+      ...about('open', fate),
+      ...(!first && !root.record && unhindered(asked, entry, root)),
+      effect: first?.kind === 'action' ? stuck : first && shortfallWords(first),
+      since: appended?.at,
+      claims: [{ type: 'committed', region, index, store: null, at: null }],
+    };
+  }
+  const isRequested = committed !== null && source[0]?.record.event.type === 'raftstore/proposed';
+  const inLog = about(isRequested ? 'committed' : 'logged', source);
+  if (committed === null) return inLog;
+  const { id, event, at } = committed;
+  const older = olderTerm(appended, committed);
+  const uncounted = t(
+    'Entry {index} is from term {older}, so its own copies did not count in term {term}.',
+    { index, older: older ?? 0, term: event.term },
+  );
+  const termRule = { ...answer(committed, uncounted), rule: 'raft/commit-current-term' };
+  const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
+  const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
+  const effect = t(
+    '{store} committed it {isOwn, select, true {once a majority had it on disk} other {only along with entry {own}, which is from its own term}}',
+    { store: nodeName(id.node), isOwn: older === null, own: event.index },
+  );
+  return isRequested ? { ...topic, effect, isDecided: event.by === 'force' } : topic;
+}
+
+/** An entry that nothing is known to hold up is called ordinary only while it is young, and has a leader that runs. */
+function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer' | 'plain'> {
+  const { world } = asked;
+  const { appended } = historyOf(asked, entry, world.at);
+  const leader = leaderOf(world, entry.region)?.store;
+  const trip = longestWay(world);
+  const sync = world.settings['disk.fsync'] + world.settings['disk.fsync-jitter'];
+  const age = world.at - (appended?.at ?? 0);
+  // A follower's write may have to wait for the one before it.
+  if (appended === null || leader !== appended.id.node || age > 2 * (trip + microsOf(sync)))
+    return { answer: explained(unexplained(asked, root.sentence), root.because) };
+  const plain = t(
+    'Nothing has gone wrong so far: {store} appended {entry} only {time} ago, and is waiting for a majority',
+    { store: nodeName(leader), entry: entryName(asked, entry), time: duration(age) },
+  );
+  return { answer: root, plain };
+}
+
+/** A store that restarts may have forgotten how far its log was committed, so the records count too. */
+const isCommitted = (asked: Asked, entry: Entry): boolean =>
+  replicasOf(asked.world, entry.region).some(({ commit }) => commit >= entry.index) ||
+  historyOf(asked, entry, asked.world.at).committed !== null;
+
+/** How far an entry has come, without the causes. */
+export function entryProgress(asked: Asked, entry: Entry): Root {
+  const { index, region } = entry;
+  const replicas = replicasOf(asked.world, region).toSorted((a, b) => b.commit - a.commit);
+  const leader = leaderOf(asked.world, region);
+  const [best] = leader === null ? replicas : [leader];
+  if (best === undefined)
+    return answer(null, t('No store has a replica of Region {region}.', { region }));
+  const first = RAFT_INIT_LOG_INDEX + 1;
+  if (index < first) return answer(null, t('A Region’s log begins with entry {first}.', { first }));
+  const holder = [best, ...replicas].find(({ log }) => log.lastIndex >= index);
+  if (holder === undefined) return absent(asked, best, entry);
+  return isCommitted(asked, entry) ? commitState(asked, entry) : uncommitted(asked, holder, entry);
+}
+
+function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: Entry): Root {
+  const { region, index } = wanted;
+  const entry = entryName(asked, wanted);
+  const cut = newest(
+    asked,
+    'raft/truncated',
+    ({ id, at, event }) =>
+      event.region === region &&
+      event.from <= index &&
+      lastIndexAt(asked, { store: id.node, region }, at - 1) >= index,
+  );
+  const name = nodeName(cut?.id.node ?? store);
+  const sentence =
+    cut === null
+      ? t('There is no {entry}: {store}’s log ends at {lastIndex}.', {
+          entry,
+          store: name,
+          lastIndex,
+        })
+      : t(
+          '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
+          { store: name, entry },
+        );
+  return answer(cut, sentence);
+}
+
+function commitState(asked: Asked, wanted: Entry): Root {
+  const entry = entryName(asked, wanted);
+  const { committed } = historyOf(asked, wanted, asked.world.at);
+  if (committed === null)
+    return unexplained(asked, t('{entry} is committed.', { entry: capital(entry) }));
+  const { term, by, verdicts, index: highest } = committed.event;
+  const store = nodeName(committed.id.node);
+  const time = clock(committed.at);
+  const statement = t(
+    '{store} committed {entry} at {time} in term {term}{by, select, force { by force, for an unsafe recovery} other {}}{isLast, select, true {} other {, along with everything up to entry {highest}}}',
+    { store, entry, time, term, by, isLast: highest === wanted.index, highest },
+  );
+  const quorum = verdicts.find(({ rule }) => rule === 'raft/commit-quorum');
+  return decided(committed, statement, quorum ?? decisive(verdicts, true));
+}
+
+function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
+  const { world } = asked;
+  const { region, index } = wanted;
+  const entry = capital(entryName(asked, wanted));
+  // A leader holds a commit back if the entry is from an earlier term.
+  const held = best.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(best)) : null;
+  if (held !== null && held.at >= best.since && held.event.index >= index)
+    return decided(
+      held,
+      t('{entry} is not committed, although a majority has it', { entry }),
+      held.event.verdict,
+    );
+  const term = entryAt(best.log, index)?.term ?? 0;
+  const holders = replicasOf(world, region)
+    .filter(
+      ({ persistedIndex, log }) => persistedIndex >= index && entryAt(log, index)?.term === term,
+    )
+    .map(({ store }) => store);
+  const needed = neededWords(majoritiesOf(membersIn(world, region)));
+  const copies = t(
+    '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk, and needs} other {the disk of {stores}, and the leader must hear that from}} {needed}.',
+    { entry, term, count: holders.length, stores: nodeNames(holders), needed },
+  );
+  const sentence = paragraph([copies, missingWords(world, best, index)]);
+  return { ...answer(null, sentence), rule: 'raft/commit-quorum' };
+}
+
+/** What the replica that has an entry still lacks to commit it. */
+function missingWords(world: World, holder: Replica, index: number): string | null {
+  const { region, progress } = holder;
+  const leader = leaderOf(world, region);
+  if (leader === null)
+    return t('Region {region} has no leader now, and only a leader can commit.', { region });
+  if (leader !== holder)
+    return t('{store}, the leader, does not have it.', { store: nodeName(leader.store) });
+  const silences = progress
+    .filter(({ matched }) => matched < index)
+    .map(({ store }) => silenceWords(world, holder, store));
+  return silences.length > 0 ? asSentence(series(silences)) : null;
+}
+
+export interface Entry {
+  readonly region: RegionId;
+  readonly index: number;
+  /** Without it, the entry that the index holds at the time is meant. */
+  readonly term?: number;
+}
+
+/** An index names an entry only within its Region. */
+export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
+  hasManyRegions(world)
+    ? t('entry {index} of Region {region}', { index, region })
+    : t('entry {index}', { index });
+
+type Appended = RecordOf<'raft/appended'>;
+type Committed = RecordOf<'raft/committed'>;
+
+/** The leader's own append of the entry that this index held at that time. */
+function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): Appended | null {
+  return last(asked, 'raft/appended', at, (record) => {
+    const entry = record.event.entries.find((each) => each.index === index);
+    if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
+      return false;
+    const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
+    // If the election is no longer on record, it is enough that only a follower appends because of a MsgAppend.
+    return won ? won.id.node === record.id.node : raftTrigger(asked, record) !== 'MsgAppend';
+  });
+}
+
+/** A leader decided this commit. A follower only hears of one. */
+const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
+
+/** A leader's append of the entry, and the first commit after it that a leader decided and that covers its index. */
+function historyOf(asked: Asked, entry: Entry, at: Micros) {
+  const appended = lastAppend(asked, entry, at);
+  const covers = ({ event }: Committed): boolean =>
+    event.region === entry.region && isDecision(event) && event.index >= entry.index;
+  const commits =
+    appended && during(asked, 'raft/committed', { from: appended.at, to: at }, covers);
+  return { appended, committed: commits?.[0] ?? null };
+}
+
+/** The term of the appended entries, if a majority committed them only in a later one. */
+function olderTerm(appended: Appended | null, { event }: Committed): number | null {
+  const term = appended?.event.entries.at(-1)?.term ?? event.term;
+  return term < event.term && event.by === 'quorum' ? term : null;
+}
+
+/** How an entry was committed, or what has kept it from being committed up to `at`. */
+export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
+  const { region, index } = entry;
+  const { appended, committed } = historyOf(asked, entry, at);
+  if (appended === null) return [];
+  // A later leader may have put another entry at this index.
+  const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
+  const isReplaced = successor !== null && successor !== appended;
+  const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
+  const won = lastElection(asked, region, appended.at);
+  const heir = lastElection(asked, region, span.to);
+  const left = (won && officeEnd(asked, won, span.to)) ?? span.to;
+  const delays = (): Cause[] => [
+    ...noMajority(asked, { store: appended.id.node, region }, { ...span, to: left }, { index }),
+    ...(won === null ? [] : leaderLost(asked, won, span)),
+    ...(heir === null || heir === won || isReplaced
+      ? []
+      : noMajority(asked, { store: heir.id.node, region }, { ...span, from: heir.at })),
+  ];
+  const name = entryName(asked, entry);
+  if (isReplaced) {
+    const store = nodeName(appended.id.node);
+    const rival = nodeName(successor.id.node);
+    const effect = t('{store} could not commit {entry} before {rival} replaced it', {
+      store,
+      entry: name,
+      rival,
+    });
+    return [outcome(['replaced', index], appended, effect, delays)];
+  }
+  if (committed === null) {
+    const found = delays();
+    return found.length > 0 || won !== null ? found : leadership(asked, region, at);
+  }
+  const isOlder = olderTerm(appended, committed) !== null;
+  const own = isOlder ? committed.event.index : index;
+  const by = isOlder ? 'term' : committed.event.by;
+  const sentence = t(
+    '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
+    { store: nodeName(committed.id.node), entry: name, by, own },
+  );
+  const because = (): Cause[] => [
+    ...acknowledgments(asked, own, appended.at, committed),
+    ...delays(),
+    ...(by === 'force' ? whyRecovering(asked, committed) : []),
+  ];
+  return [cause(['committed', index], committed, sentence, because)];
+}
+
+/** The first word from each store that it had the entry, oldest first. */
+function acknowledgments(asked: Asked, index: number, from: Micros, commit: Committed): Cause[] {
+  const leader = { store: commit.id.node, region: commit.event.region };
+  const found = (regionAt(asked, leader, commit.at)?.peers ?? []).flatMap((peer) => {
+    const record = acknowledgment(asked, leader, peer, { from, to: commit.at, index });
+    const store = nodeName(storeNode(peer.storeId));
+    const sentence =
+      record?.event.type === 'raft/persisted'
+        ? t('{store} wrote it to its own disk.', { store })
+        : t('{store}’s acknowledgment arrived.', { store });
+    return record ? cause('fact', record, sentence) : [];
+  });
+  return found.toSorted((a, b) => a.record.n - b.record.n);
+}
+
+/** Why the log has this entry. */
+export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
+  const appended = lastAppend(asked, wanted, at);
+  if (appended === null) return [];
+  const { region, index } = wanted;
+  const isOurs = isOf({ store: appended.id.node, region });
+  const store = nodeName(appended.id.node);
+  const entry = entryName(asked, wanted);
+  const instant = instantAt(appended.at);
+  const proposed = during(asked, 'raftstore/proposed', instant, isOurs).find(having({ index }));
+  if (proposed !== undefined) {
+    const { client, request } = proposed.event;
+    const effect = t('{store} appended {entry} for {client}', {
+      store,
+      entry,
+      client: nodeName(client),
+    });
+    const op = operationOfCall(asked, client, request, proposed);
+    return [outcome('fact', proposed, effect, () => requestOf(asked, op))];
+  }
+  const admin = during(asked, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
+  if (admin !== undefined) {
+    const { command } = admin.event;
+    const effect = t('{store} appended {entry}, a {command} command', { store, entry, command });
+    const ordered = /compact/i.test(command) ? null : admin;
+    return [outcome('fact', admin, effect, () => whyOrdered(asked, region, ordered))];
+  }
+  const [won] = during(asked, 'raft/became-leader', instant, isOurs);
+  const topic = ['fact', index] as const;
+  if (won === undefined)
+    return [cause(topic, appended, t('{store} appended {entry}.', { store, entry }))];
+  const sentence = t(
+    '{store} appended the empty {entry}, because a new leader must commit an entry of its own term before it knows what is committed.',
+    { store, entry },
+  );
+  const effect = t('{store} began its term with the empty {entry}', { store, entry });
+  return [{ ...cause(topic, appended, sentence, () => [election(asked, won)]), effect }];
+}

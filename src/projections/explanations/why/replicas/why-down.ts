@@ -1,0 +1,104 @@
+// Answers why a node does not run or one direction of a link does not work, and says why a store is silent.
+
+import { t } from '../../../../language/translate.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { isAlive } from '../../../topics/cluster/questions.ts';
+import { newest, present, type Asked } from '../../../topics/journal/search.ts';
+import { clock, duration, nameIn, nodeName } from '../../../state/format.ts';
+import type { Replica } from '../../../state/raft.ts';
+import { linkKey, type World } from '../../../state/world.ts';
+import { commitMoment } from '../../../topics/transactions/commit-step-words.ts';
+import { answer, unexplained } from '../answer/cause.ts';
+import { explain, type Explanation } from '../blame/explanation.ts';
+import {
+  cuts,
+  linkTroubles,
+  standingFaults,
+  stopsOf,
+  whyStopped,
+  type Stop,
+  type Way,
+} from '../causes/obstacles.ts';
+
+/** Null while the node runs, or if there is none. It may be a store, a client or a member of PD. */
+export function whyDown(asked: Asked, id: NodeId): Explanation | null {
+  const { world } = asked;
+  const state = world.nodes[id];
+  if (state === undefined || state.status === 'up') return null;
+  const { status, since } = state;
+  const node = nameIn(world, id);
+  const time = duration(world.at - since);
+  const effect =
+    status === 'paused'
+      ? t('it has handled nothing for {time}', { time })
+      : status === 'destroyed'
+        ? t('its disk is gone for good')
+        : t('it has been down for {time}', { time });
+  // Only the newest stop gave the node its present status.
+  const stop = stopsOf(asked, id, present(asked)).at(-1);
+  const isPaused = status === 'paused';
+  const known = isPaused ? t('{node} is paused.', { node }) : t('{node} is down.', { node });
+  return explain(asked, {
+    question: isPaused ? t('Why is {node} paused?', { node }) : t('Why is {node} down?', { node }),
+    answer: stop
+      ? answer(stop, stopWords(asked, stop), () => whyStopped(asked, stop, id))
+      : unexplained(asked, known),
+    effect,
+    claims: [{ type: 'down', node: id, status, since }],
+  });
+}
+
+function stopWords(asked: Asked, { event, at, cause }: Stop): string {
+  const node = nameIn(asked.world, event.node);
+  const time = clock(at);
+  const trap = newest(asked, 'client/trap-met', ({ id }) => id.node === event.node);
+  const moment = trap !== null && cause?.n === trap.id.n ? commitMoment(trap.event.step) : null;
+  if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });
+  const how = event.type === 'node/killed' ? event.why : event.type.slice('node/'.length);
+  return t(
+    '{how, select, command {{node} was killed at {time}.} paused {{node} was paused at {time}, and handles nothing until you resume it.} destroyed {{node} lost its power and its disk at {time}.} closed {{node} lost its power when this cluster was closed at {time}.} other {{node} crashed at {time}.}}',
+    { how: how === 'power-cut' ? 'closed' : how, node, time },
+  );
+}
+
+/** Why a replica has no answer from another store, as a clause. */
+export function silenceWords(world: World, replica: Replica, silent: NodeId): string {
+  const asker = replica.store;
+  const progress =
+    replica.role === 'leader' ? replica.progress.find((each) => each.store === silent) : undefined;
+  const store = nodeName(silent);
+  if (!isAlive(world, silent)) return t('{store} is down', { store });
+  if (world.nodes[silent]?.status === 'paused') return t('{store} is paused', { store });
+  if (world.links[linkKey(asker, silent)]?.cut === true)
+    return t('{store} is behind a cut link', { store });
+  if (world.links[linkKey(silent, asker)]?.cut === true)
+    return t('{store} cannot answer, because its link is cut', { store });
+  if (progress?.state === 'snapshot') return t('{store} is waiting for a snapshot', { store });
+  return world.nodes[silent]?.diskFault.type === 'stuck'
+    ? t('{store} has a hung disk', { store })
+    : t('{asker} has no answer from {store} yet', { asker: nodeName(asker), store });
+}
+
+export function whyLink(asked: Asked, way: Way): Explanation {
+  const { world } = asked;
+  const from = nameIn(world, way.from);
+  const to = nameIn(world, way.to);
+  if (world.links[linkKey(way.from, way.to)]?.cut === true) {
+    const cut = cuts(asked, way, present(asked));
+    return explain(asked, {
+      question: t('Why is the link from {from} to {to} cut?', { from, to }),
+      answer: answer(null, t('The link from {from} to {to} is cut.', { from, to }), () => cut),
+      effect: t('no message gets from {from} to {to}', { from, to }),
+    });
+  }
+  const faults = [...linkTroubles(asked, way, present(asked)), ...standingFaults(asked, way)];
+  const sentence =
+    faults.length > 0
+      ? t('The link from {from} to {to} is impaired.', { from, to })
+      : t('Nothing is wrong: the link is open.');
+  return explain(asked, {
+    question: t('What is wrong with the link from {from} to {to}?', { from, to }),
+    answer: answer(null, sentence, () => faults),
+    effect: t('that is still in force'),
+  });
+}

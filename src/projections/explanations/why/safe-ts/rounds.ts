@@ -1,0 +1,197 @@
+// Why a Region's leader did not resolve a current timestamp: a lock, a round that failed, or a round that never began.
+
+import { t } from '../../../../language/translate.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import { isRoutineCall } from '../../../../tikv/pd/message.ts';
+import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
+import { pdNode } from '../../../topics/cluster/pd-group.ts';
+import { longestWay } from '../../../topics/cluster/zone.ts';
+import { having, instantAt, isOf, last, latest } from '../../../topics/journal/search.ts';
+import type { Asked, Limit, Member, RecordOf, Span } from '../../../topics/journal/search.ts';
+import { listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
+import { callId, type Sent } from '../../../topics/trace/calls.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { appliedAt, whyBehind } from '../causes/catching-up.ts';
+import { outcome, type Cause } from '../answer/cause.ts';
+import type { HoldKind } from '../answer/claims.ts';
+import { whyLocked } from '../waits/delays.ts';
+import { diskWaits, EPOCH_CHANGES, regionWaits } from '../causes/disk-waits.ts';
+import { lastElection, leaderLost, leadership } from '../causes/elections.ts';
+import { messagesFor, noMajority } from '../causes/majority.ts';
+import { clockTroubles, diskTroubles, outages, silence, SLOW_DISK } from '../causes/obstacles.ts';
+import { pdOutages } from '../causes/pd-leadership.ts';
+import { whyRecovering } from '../causes/recovery.ts';
+import { changeOf, whyFrozen, whySet } from '../causes/scheduling.ts';
+import { withZonesAt } from '../causes/past-zones.ts';
+import { settingAt } from '../blame/settings.ts';
+
+export const ENABLE = 'resolved-ts.enable';
+const INTERVAL = 'resolved-ts.advance-ts-interval';
+const ROUNDS = ['resolved-ts/resolved', 'resolved-ts/stalled'] as const;
+type Round = RecordOf<(typeof ROUNDS)[number]>;
+
+/** What holds a safe-ts back. Its effect is a clause in the past tense, so that it also fits an earlier read. */
+export type Hold = Cause & { readonly hold: HoldKind };
+
+export const held = (
+  hold: HoldKind,
+  record: Cause['record'],
+  effect: string,
+  causes: readonly Cause[] = [],
+): Hold => ({ ...outcome(['fact', hold], record, effect, () => causes), hold });
+
+/** The time between two rounds, and the longest round trip of a healthy link. */
+export const paceAt = (asked: Asked, at: Micros) => ({
+  interval: microsOf(settingAt(asked, INTERVAL, at)),
+  trip: 2 * longestWay(withZonesAt(asked, at)),
+});
+
+export const claimIn = ({ event: { message } }: Sent, region: RegionId) =>
+  message.type === 'check-leader' && message.leaders.find(({ regionId }) => regionId === region);
+
+const lastCheck = (asked: Asked, { store, region }: Member, limit: Limit) =>
+  last(asked, 'network/sent', limit, (sent) => sent.id.node === store && !!claimIn(sent, region));
+
+export const lastRound = (asked: Asked, region: RegionId, at: Micros, store?: NodeId) =>
+  latest(ROUNDS.map((type) => last(asked, type, at, having({ region }, store))));
+
+/** Null if the leader's last round was on time and reached PD's timestamp, or is not on record. */
+export function leaderHold(asked: Asked, region: RegionId, at: Micros): Hold | null {
+  const { interval, trip } = paceAt(asked, at);
+  const won = lastElection(asked, region, at);
+  const round = lastRound(asked, region, at, won?.id.node);
+  const newest = latest([won, round]);
+  if (newest === null) return null;
+  const { node: store } = newest.id;
+  const leader = nodeName(store);
+  const member = { store, region };
+  const isRecent = (record: Cause['record']): boolean => at - record.at <= interval + 2 * trip;
+  const own = newest === round && isRecent(round) ? roundHold(asked, round) : null;
+  if (own !== null) return own;
+  const span = { from: newest.at, to: at };
+  const [lost] = [...(won ? leaderLost(asked, won, span) : []), ...outages(asked, store, span)];
+  if (lost !== undefined) {
+    const effect = t('Region {region} had no working leader to resolve a timestamp', { region });
+    const isOver = won !== null && leaderLost(asked, won, instantAt(at)).length === 0;
+    return held(
+      'no-leader',
+      lost.record,
+      effect,
+      isOver || !won ? [lost] : leadership(asked, region, at),
+    );
+  }
+  const check = lastCheck(asked, member, at - trip - 1);
+  const since = latest([
+    newest,
+    check && check.at > newest.at ? check : null,
+    changeOf(asked, ENABLE, at),
+    changeOf(asked, INTERVAL, at),
+  ])!;
+  if (!isRecent(since)) return pdHold(asked, store, since, at);
+  if (since === check) return majorityHold(asked, member, check, at);
+  const effect = t('{leader} had only just become the leader', { leader });
+  return since === won ? held('new-leader', won, effect, leadership(asked, region, at)) : null;
+}
+
+/** Behind slow links, rounds keep their pace, but the timestamp of each is old by the time it is resolved. */
+export function slowRound(asked: Asked, { region, from, to }: Member & Span): Hold | null {
+  const round = lastRound(asked, region, from) ?? lastRound(asked, region, to);
+  if (round === null) return null;
+  const store = round.id.node;
+  const holds = [
+    majorityHold(asked, { store, region }, round, to),
+    pdHold(asked, store, round, to),
+  ];
+  return holds.find((hold) => hold.because().length > 0) ?? null;
+}
+
+function majorityHold(asked: Asked, member: Member, since: Cause['record'], to: Micros): Hold {
+  const leader = nodeName(member.store);
+  const effect = t('{leader} had to wait for a majority to confirm that it leads', { leader });
+  const causes = noMajority(asked, member, { from: since.at, to }, 'confirmations');
+  return held('majority', since, effect, causes);
+}
+
+function pdHold(asked: Asked, store: NodeId, since: Cause['record'], to: Micros): Hold {
+  const pd = last(asked, 'pd/became-leader', to)?.id.node ?? pdNode(asked.world);
+  const wait = { from: since.at, to, awaited: (sent: Sent) => isRoutineCall(callId(sent) ?? 0) };
+  const causes = [
+    ...pdOutages(asked, wait),
+    ...silence(asked, store, pd, wait),
+    ...diskTroubles(asked, pd, wait, SLOW_DISK),
+  ];
+  // A clock that is set back delays the round's timer, and then PD is not even asked.
+  const clock = causes.length === 0 ? clockTroubles(asked, store, wait) : [];
+  const effect = t(
+    '{leader} {isClock, select, true {began its round late} other {got no timestamp from PD in time}}',
+    { leader: nodeName(store), isClock: clock.length > 0 },
+  );
+  return held('pd', since, effect, [...causes, ...clock]);
+}
+
+/** Null if the round resolved the timestamp that PD gave it. */
+export function roundHold(asked: Asked, round: Round): Hold | null {
+  const { id, at, event } = round;
+  if (event.type === 'resolved-ts/stalled') return stallHold(asked, round, event.why);
+  if (event.lock === null) return null;
+  const { key, startTs, isInMemory } = event.lock;
+  const txn = txnLabel(asked.world, startTs);
+  const effect = t(
+    '{isInMemory, select, true {transaction {txn} had locked {key} in {leader}’s memory} other {transaction {txn} had a prewrite lock on {key}}}',
+    { isInMemory, txn, key: shown(key), leader: nodeName(id.node) },
+  );
+  const from = last(asked, 'client/txn-prewriting', round, having({ startTs }))?.at ?? at;
+  return held('lock', round, effect, whyLocked(asked, startTs, { from, to: at }, key));
+}
+
+function stallHold(asked: Asked, round: Round, why: Stall): Hold {
+  const { id, at, event } = round;
+  const { region } = event;
+  const member = { store: id.node, region };
+  const leader = nodeName(id.node);
+  const now = instantAt(at);
+  if (why.type !== 'unconfirmed') {
+    const effect = t(
+      '{why, select, merging {Region {region} was being merged into another} recovering {{leader} led only by force, for an unsafe recovery} changed {the leader or the epoch changed during {leader}’s round} other {{leader}, the new leader, had not applied an entry of its term}}',
+      { why: why.type, region, leader },
+    );
+    const causes = {
+      merging: () => [...whyFrozen(asked, region, round), ...regionWaits(asked, region, now)],
+      recovering: () => whyRecovering(asked, round),
+      changed: () => [],
+      'new-leader': () => [...noMajority(asked, member, now), ...leadership(asked, region, at)],
+    };
+    return held(why.type, round, effect, causes[why.type]());
+  }
+  const from = lastCheck(asked, member, round)?.at ?? at;
+  const wait = { from, to: at, awaited: messagesFor(region, 'confirmations') };
+  const silent = why.silent.map(storeNode);
+  const dissents = why.disagreed.map((each) => dissent(asked, member, storeNode(each), wait));
+  const causes = silent.flatMap((store) => silence(asked, id.node, store, wait));
+  const { interval, trip } = paceAt(asked, at);
+  const isHasty = silent.length > 0 && causes.length === 0 && interval <= trip;
+  const late = t('{stores} did not answer before the next round', { stores: nodeNames(silent) });
+  const voters = listed([
+    ...(silent.length > 0 ? [late] : []),
+    ...dissents.map(({ clause }) => clause),
+  ]);
+  const effect = t('no majority confirmed {leader} as the leader: {voters}', { leader, voters });
+  return held(why.type, round, effect, [
+    ...(isHasty ? whySet(asked, at, INTERVAL) : causes),
+    ...dissents.flatMap((each) => each.causes),
+  ]);
+}
+
+/** An answer lists only the Regions that it confirms, so the two stores' own records tell what differed. */
+function dissent(asked: Asked, leader: Member, store: NodeId, { from, to }: Span) {
+  const member = { ...leader, store };
+  const change = latest(EPOCH_CHANGES.map((type) => last(asked, type, from, isOf(leader))));
+  const isEpoch = appliedAt(asked, member, to) < (change?.event.index ?? 0);
+  const clause = t(
+    '{store} {isEpoch, select, true {had an older epoch} other {did not know that leader, term and epoch}}',
+    { store: nodeName(store), isEpoch },
+  );
+  const behind = whyBehind(asked, member, leader.store, to);
+  return { clause, causes: [...diskWaits(asked, member, { from, to }), ...behind] };
+}

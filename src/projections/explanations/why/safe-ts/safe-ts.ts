@@ -1,0 +1,354 @@
+// Why a replica's safe-ts is where it is, and why a stale read missed it. The search follows a leader's promise backward:
+// the replica has to apply it, CheckLeader has to bring it, and a round has to make it.
+
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { storeNode, type Micros } from '../../../../tikv/ids.ts';
+import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
+import {
+  deathsIn,
+  during,
+  having,
+  instantAt,
+  isOf,
+  last,
+  latest,
+} from '../../../topics/journal/search.ts';
+import type { Asked, Member, Span } from '../../../topics/journal/search.ts';
+import { duration, nodeName } from '../../../state/format.ts';
+import type { Sent } from '../../../topics/trace/calls.ts';
+import { blameAmong } from '../blame/blame.ts';
+import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
+import { reasonOf, reasonSentence } from '../answer/brief.ts';
+import { appliedAt, lastStart, whyBehind, whyMembership } from '../causes/catching-up.ts';
+import { answer } from '../answer/cause.ts';
+import type { Claim } from '../answer/claims.ts';
+import { upTo, type Journey } from '../waits/delays.ts';
+import { diskWaits } from '../causes/disk-waits.ts';
+import { lastElection, splitOff } from '../causes/elections.ts';
+import type { Explanation } from '../blame/explanation.ts';
+import {
+  commandCause,
+  diskTroubles,
+  FULL_DISK,
+  linkTroubles,
+  stopsOf,
+  whyStopped,
+} from '../causes/obstacles.ts';
+import { callSent, operationOfCall } from '../causes/requests.ts';
+import {
+  claimIn,
+  ENABLE,
+  held,
+  lastRound,
+  leaderHold,
+  paceAt,
+  slowRound,
+  type Hold,
+} from './rounds.ts';
+import { changeOf, mergeCause, whyOrdered } from '../causes/scheduling.ts';
+import { settingAt } from '../blame/settings.ts';
+import { causedBy } from '../blame/suspects.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import { wordOf } from '../../../topics/wording/line-word.ts';
+
+/** A remedy reads at most this many keys of a transaction. */
+const KEYS_NAMED = 8;
+
+/** A replica's safe-ts at the end of a time, which begins when PD issued that timestamp. */
+interface Lag extends Member, Span {
+  readonly safeTs: number;
+  /** No healthy replica in its role lags more. */
+  readonly usual: Micros;
+  readonly isLate: boolean;
+  readonly isLeader: boolean;
+  /** The record with which the replica last began without a safe-ts. */
+  readonly started: JournalRecord | null;
+}
+
+function lagOf(asked: Asked, { store, region }: Member, to: Micros, safeTs: number): Lag {
+  // PD's clock may be skewed, or jump at a restart, so its record dates a timestamp best.
+  const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
+  const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
+  const led = lastElection(asked, region, to) ?? lastRound(asked, region, to);
+  const isLeader = led?.id.node === store;
+  const usual = Math.max(
+    ...[from, to]
+      .map((at) => paceAt(asked, at))
+      .map(({ interval, trip }) => (isLeader ? 1 : 2) * interval + 2 * trip),
+  );
+  const started = lastStart(asked, { store, region }, to);
+  const isLate = safeTs === 0 || to - from > usual;
+  return { store, region, from, to, safeTs, usual, isLate, isLeader, started };
+}
+
+/** Null if nothing on record held the safe-ts back. */
+function holdOf(asked: Asked, lag: Lag): Hold | null {
+  const { store, region, to, safeTs } = lag;
+  const name = nodeName(store);
+  const set = changeOf(asked, ENABLE, to);
+  if (!settingAt(asked, ENABLE, to)) return set && held('off', set, offWords(), commandCause(set));
+  const installing = last(asked, 'raftstore/snapshot-installing', to, isOf(lag));
+  const installed = last(asked, 'raftstore/snapshot-installed', to, isOf(lag));
+  const created = last(asked, 'raftstore/peer-created', to, isOf(lag));
+  const empty = latest([installing, (created?.n ?? -1) > (lag.started?.n ?? -1) ? created : null]);
+  if (safeTs === 0 && empty !== null && empty.n > (installed?.n ?? -1)) {
+    const effect = t(
+      '{store} {isInstalling, select, true {was installing a snapshot} other {had no data of the Region yet}}',
+      { store: name, isInstalling: empty === installing },
+    );
+    return held('snapshot', empty, effect, whyLagging(asked, lag));
+  }
+  const change = last(
+    asked,
+    'raftstore/region-changed',
+    to,
+    having({ region }, lastRound(asked, region, to)?.id.node),
+  );
+  if (
+    change?.event.to.peers.every(({ storeId }) => storeNode(storeId) !== store) &&
+    change.n > (lag.started?.n ?? -1)
+  ) {
+    const effect = t('{store} had been removed from Region {region}', { store: name, region });
+    return held('removed', change, effect, whyOrdered(asked, region, change));
+  }
+  const isFor = (sent: Sent): boolean => sent.event.to === store && !!claimIn(sent, region);
+  const life = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
+  const checks = during(asked, 'network/sent', life, isFor);
+  const arrivals = during(asked, 'network/delivered', life, having({ to: store }));
+  const arrived = new Set(arrivals.map(({ event: { sent } }) => `${sent.node}#${sent.n}`));
+  const heard = checks.filter(({ id }) => arrived.has(`${id.node}#${id.n}`));
+  const { interval, trip } = paceAt(asked, to);
+  // A follower's safe-ts tells how its leader stood when it sent the last CheckLeader, unless the next is overdue.
+  const fed = [heard.at(-1), checks.at(-1)].find(
+    (sent) => sent && !lag.isLeader && to - sent.at <= interval + trip,
+  );
+  return (
+    unapplied(asked, lag, heard) ??
+    undelivered(
+      asked,
+      lag,
+      checks.filter(({ n }) => n > (heard.at(-1)?.n ?? -1)),
+    ) ??
+    (safeTs === 0 ? freshStart(asked, lag) : null) ??
+    leaderHold(asked, region, fed?.at ?? to) ??
+    (lag.isLate ? (freshStart(asked, lag) ?? slowRound(asked, lag)) : null)
+  );
+}
+
+const offWords = (): string => t('resolved-ts was switched off');
+
+function whyLagging(asked: Asked, lag: Lag, from = lag.to) {
+  const { store, region, to } = lag;
+  const disk = [
+    ...diskWaits(asked, lag, instantAt(to)),
+    ...diskTroubles(asked, store, { from, to }, FULL_DISK),
+  ];
+  const leader = lastRound(asked, region, to)?.id.node ?? null;
+  return disk.length > 0 ? disk : whyBehind(asked, lag, leader, to);
+}
+
+/** The promise in a CheckLeader, if it would raise the safe-ts. */
+function newsIn(sent: Sent, { region, safeTs }: Lag) {
+  const { state = null } = claimIn(sent, region) || {};
+  return state !== null && state.ts > safeTs ? state : null;
+}
+
+function unapplied(asked: Asked, lag: Lag, heard: readonly Sent[]): Hold | null {
+  const applied = appliedAt(asked, lag, lag.to);
+  const sent = heard.find((each) => (newsIn(each, lag)?.index ?? 0) > applied);
+  if (sent === undefined) return null;
+  const effect = t('{store} had not applied entry {index}, which a newer safe-ts requires', {
+    store: nodeName(lag.store),
+    index: newsIn(sent, lag)?.index ?? 0,
+  });
+  return held('unapplied', sent, effect, whyLagging(asked, lag, sent.at));
+}
+
+function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | null {
+  const news = missing.filter((sent) => newsIn(sent, lag) !== null);
+  const first = news.find(({ id }) => id.node === news.at(-1)?.id.node);
+  if (first === undefined) return null;
+  const wait = { from: first.at, to: lag.to, awaited: (sent: Sent) => news.includes(sent) };
+  const causes = linkTroubles(asked, first.event, wait);
+  const effect = t('CheckLeader from {leader} had not reached {store}', {
+    leader: nodeName(first.id.node),
+    store: nodeName(lag.store),
+  });
+  return causes.length === 0 ? null : held('link', first, effect, causes);
+}
+
+/** After each of these, even a healthy replica needs a round or two. */
+function freshStart(asked: Asked, lag: Lag): Hold | null {
+  const { store, region, to, started } = lag;
+  const set = changeOf(asked, ENABLE, to);
+  const merged = last(asked, 'raftstore/region-merged', to, isOf(lag));
+  const installed = last(asked, 'raftstore/snapshot-installed', to, isOf(lag));
+  const resumed = last(asked, 'node/resumed', to, having({ node: store }));
+  const record = latest([set, started, merged, installed, resumed]);
+  if (record === null || to - record.at > lag.usual) return null;
+  const split = splitOff(asked, region, to);
+  const booted = last(asked, 'node/booted', record, having({ node: store })) ?? record;
+  const back = record === resumed ? resumed : booted;
+  const stops = stopsOf(asked, store, { from: back.at - 1, to: back.at })
+    .slice(-1)
+    .flatMap((stop) => whyStopped(asked, stop, store));
+  const ways = [
+    ['on', record === set && []],
+    ['merge', record === merged && [mergeCause(asked, merged)]],
+    ['snapshot', record.at === installed?.at && whyLagging(asked, { ...lag, to: record.at })],
+    ['resume', record === resumed && stops],
+    ['restart', lastStart(asked, lag, booted.at - 1) && stops],
+    ['split', split && whyOrdered(asked, split.event.region, split)],
+  ] as const;
+  const [how = 'new', causes] = ways.find(([, found]) => found) ?? [];
+  const effect = t(
+    '{how, select, on {resolved-ts had only just been switched on} merge {Region {region} had just merged, which keeps the lower safe-ts of the two} snapshot {{store} had only just installed a snapshot} resume {{store} had only just resumed} restart {{store} had just restarted, and a safe-ts is kept only in memory} split {{store} had only just applied the split that made Region {region}} other {{store}’s replica had only just started}}',
+    { how, region, store: nodeName(store) },
+  );
+  return held('fresh', record, effect, causes || whyMembership(asked, lag, to));
+}
+
+/** Whose lock it was, why it counts, and what removes it. */
+function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
+  if (event.type !== 'resolved-ts/resolved' || event.lock === null) return [];
+  const { key, startTs, isInMemory } = event.lock;
+  const begun = last(asked, 'client/txn-prewriting', at, having({ startTs }));
+  const since = { from: begun?.at ?? at, to: asked.world.at };
+  const isDead = begun !== null && deathsIn(asked, begun.id.node, since).length > 0;
+  const removals = during(asked, 'mvcc/lock-removed', { ...since, from: at }, having({ key }));
+  const owner = t(
+    '{client} took that lock{isDead, select, true {, and died afterward} other {}}.',
+    { client: nodeName(begun?.id.node ?? id.node), isDead },
+  );
+  const { clients, nodes } = asked.world;
+  const running = Object.keys(clients).filter((node) => nodes[node]?.status === 'up');
+  const client = running.find((node) => node !== begun?.id.node) ?? running[0];
+  const keys = [...new Set([key, ...(begun?.event.keys ?? [])])]
+    .slice(0, KEYS_NAMED)
+    .map(wordOf)
+    .join(' ');
+  // Untranslated: this is a console line. A plain read of one key would pass over a primary's lock.
+  const line = `${client ?? 'c1'}: read ${keys} --stale 0s`;
+  const outlook = isInMemory
+    ? t('Until its prewrite is applied, such a lock holds back every Region that its store leads.')
+    : removals.length > 0
+      ? t('The lock is gone by now.')
+      : t(
+          'If its transaction does not remove the lock, a reader does once it has expired. {isDown, select, true {Bring c1 back, and try} other {Try}}: {line}',
+          { isDown: client === undefined, line },
+        );
+  return begun === null ? [outlook] : [owner, outlook];
+}
+
+/** `statement` says what came of the lag. A read `wanted` the state of that moment. */
+function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | null = null) {
+  const { store, region, to, safeTs, isLate, isLeader } = lag;
+  const found = holdOf(asked, lag);
+  const isOn = settingAt(asked, ENABLE, to);
+  const { interval } = paceAt(asked, to);
+  const rounds = (isLeader ? 1 : 2) * interval;
+  // Within the ordinary lag only a lock has cost anything, and not if the read is newer than its round.
+  const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
+  const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
+  const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
+  const causes = upTo(hold === null ? [] : [hold], wanted === null ? to + 1 : to);
+  const blame = blameAmong(asked, causes, region);
+  const deed = blame?.reason.root.kind === 'command' ? blame : null;
+  const ordinary = t(
+    'even a healthy {isLeader, select, true {leader lags by up to a round} other {follower lags by one to two rounds}} of {time}, plus travel time',
+    { isLeader, time: duration(interval) },
+  );
+  const because = hold?.effect ?? (isOn ? (isLate ? null : ordinary) : offWords());
+  const clause =
+    because === null ? t('{effect}, and Loom cannot tell why', { effect: statement }) : statement;
+  const claims: Claim[] = [
+    {
+      type: 'safe-ts',
+      store,
+      region,
+      at: to,
+      safeTs,
+      isLate,
+      hold: kind,
+      n: hold?.record.n ?? null,
+    },
+  ];
+  if (deed !== null) claims.push(causedBy(deed.suspect, lag));
+  if (because === null) claims.push({ type: 'cannot-tell', isKept: true });
+  const remarks = hold?.hold === 'lock' ? lockRemarks(asked, hold.record) : [];
+  if (!asked.world.settings[ENABLE] && !isOn)
+    remarks.push(t('Switch it on with: config set resolved-ts.enable true'));
+  if (hold !== null && wanted !== null && to - wanted < rounds)
+    remarks.unshift(t('A read this recent can miss anyway: {ordinary}.', { ordinary }));
+  const plain = { ...reasonOf({ kind: 'none', clause }), because };
+  const reason = deed ? { ...deed.reason, effect: statement, because } : plain;
+  const roots = [answer(null, wanted === null ? reasonSentence(plain) : '', () => causes)];
+  return { reason, remarks, claims, roots, root: deed?.step ?? null, turns: causes.map(stepOf) };
+}
+
+/** Null if the store does not run, or has no such replica. */
+export function whySafeTs(asked: Asked, member: Member): Explanation | null {
+  const { world } = asked;
+  const { region } = member;
+  const replica = world.replicas[member.store]?.[region];
+  if (!replica || world.nodes[member.store]?.status !== 'up') return null;
+  const store = nodeName(member.store);
+  const lag = lagOf(asked, member, world.at, replica.safeTs);
+  const statement =
+    lag.safeTs === 0
+      ? t('{store} has no safe-ts', { store })
+      : t('{store}’s safe-ts is {time} behind', { store, time: duration(lag.to - lag.from) });
+  const { reason, remarks, claims, roots, ...steps } = findingOf(asked, lag, statement);
+  const question = t('What holds back {store}’s safe-ts in Region {region}?', { store, region });
+  const end = stepNow(asked, asSentence(statement), member.store);
+  const chosen = chosenSteps({ ...steps, symptom: null, end });
+  return { brief: { question, reason, remarks, trace: null, ...chosen }, roots, claims };
+}
+
+/** Null unless a replica refused this operation's stale read for its safe-ts, or a leader used its lease instead. */
+export function missedSafeTs(asked: Asked, { op, client, trace }: Journey) {
+  const [chosen] = during(asked, 'client/stale-ts-chosen', trace, having({ op }));
+  if (chosen === undefined) return null;
+  const miss = [
+    ...during(
+      asked,
+      'raftstore/request-refused',
+      trace,
+      ({ event }) => event.error.type === 'DataIsNotReady',
+    ),
+    ...during(asked, 'raftstore/read-served', trace, having({ path: 'local' })),
+  ].find((record) => {
+    const { request } = record.event;
+    const sent =
+      record.event.client === client && callSent(asked, client, request, record)?.event.message;
+    const isStale = sent && 'context' in sent && sent.context.read === 'stale';
+    return isStale && operationOfCall(asked, client, request, record) === op;
+  });
+  if (miss === undefined) return null;
+  const { id, at, event } = miss;
+  const member = { store: id.node, region: event.region };
+  const changed = last(asked, 'raftstore/safe-ts-changed', miss, isOf(member));
+  const isKept = changed !== null && changed.n > (lastStart(asked, member, at)?.n ?? -1);
+  const refusal = 'error' in event && 'safeTs' in event.error ? event.error : null;
+  const lag = lagOf(asked, member, at, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
+  const short = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
+  const store = nodeName(id.node);
+  const statement = t(
+    '{store} {isRefused, select, true {refused the stale read} other {needed its lease for the stale read}}',
+    { store, isRefused: refusal !== null },
+  );
+  const finding = findingOf(asked, lag, statement, lag.from + short);
+  const gap =
+    lag.safeTs === 0
+      ? t('{store} had no safe-ts.', { store })
+      : t('{store}’s safe-ts was {time} behind, and the read asked for a later moment.', {
+          store,
+          time: duration(at - lag.from),
+        });
+  return {
+    ...finding,
+    remarks: [gap, ...finding.remarks],
+    symptom: stepAt(miss, asSentence(statement)),
+  };
+}

@@ -1,0 +1,102 @@
+// Finds the wait that cost an operation the most, and the disturbance behind it.
+
+import type { Micros, RegionId } from '../../../../tikv/ids.ts';
+import { lengthOf, timeOf, within } from '../../../topics/trace/spans.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { blameAmong, blameOn, type Blame } from '../blame/blame.ts';
+import type { Cause } from '../answer/cause.ts';
+import type { Delay } from './delays.ts';
+import { awaitedKey, isHop, longestFirst } from './stretches.ts';
+import {
+  besides,
+  commandOf,
+  disturbances,
+  isFault,
+  isWork,
+  nodesNamed,
+} from '../blame/suspects.ts';
+import type { Suspect } from '../blame/suspects.ts';
+import { treeOf } from '../answer/chain.ts';
+
+interface Dearest {
+  /** The longest wait of the kind that took the most time, and the time of that kind. */
+  readonly delay: Delay;
+  readonly time: Micros;
+  /** The disturbances behind the waits, the dearest first. It is empty if none explains this wait. */
+  readonly suspects: readonly Suspect[];
+}
+
+/** The items with the same key, the group with the most time first. */
+function tally<Item extends Pick<Delay, 'from' | 'to'>>(
+  items: readonly Item[],
+  keyOf: (item: Item) => unknown,
+): [Item, ...Item[]][] {
+  const groups = new Map<unknown, [Item, ...Item[]]>();
+  for (const item of items)
+    if (groups.get(keyOf(item))?.push(item) === undefined) groups.set(keyOf(item), [item]);
+  return [...groups.values()].toSorted((a, b) => timeOf(b) - timeOf(a));
+}
+
+function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dearest | null {
+  const [alike = []] = tally(delays, awaitedKey);
+  const [delay] = longestFirst(alike);
+  const isOpen = alike.some((each) => each.isOpen);
+  return delay ? { delay: { ...delay, isOpen }, time: timeOf(alike), suspects } : null;
+}
+
+/** Of several disturbances, the one on the slow hop's own node or link comes first. */
+function suspectsOf(delay: Delay): Suspect[] {
+  // An ordinary change explains a wait for another request only if it held that request up for half as long.
+  const isSlight = ({ path, cause }: Suspect): boolean =>
+    !isFault(commandOf(cause)) &&
+    path.some(({ took = Infinity }, i) => i > 0 && 2 * took < lengthOf(delay));
+  const all = disturbances(treeOf([delay.cause]).filter((each) => !isSlight(each)));
+  const isOwn = ({ path, cause }: Suspect): boolean =>
+    path.length === 1 && nodesNamed(commandOf(cause)).some((node) => delay.nodes.includes(node));
+  const first = (isHop(delay) ? all.find(isOwn) : undefined) ?? all[0];
+  return first === undefined ? [] : [first, ...besides(first, all)];
+}
+
+/** The dearest wait, with its blame and the fault that is charged for it. Null if the operation never waited. */
+export function dearestDelay(asked: Asked, delays: readonly Delay[], called: RegionId | null) {
+  const dearest = charged(delays);
+  if (dearest === null) return null;
+  const { delay, suspects } = dearest;
+  const [suspect, ...others] = suspects;
+  const region = delay.gap?.region ?? called;
+  if (suspect)
+    return { ...dearest, blame: blameOn(asked, suspect, others, region), fault: suspect };
+  const blame = ordinaryBlame(asked, delay.cause, region);
+  const fault = blame && isFault(commandOf(blame.suspect.cause)) ? blame.suspect : null;
+  // A fault that was found behind this one wait does not explain the others of its kind.
+  return { ...dearest, blame, fault, time: fault ? lengthOf(delay) : dearest.time };
+}
+
+/** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */
+function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
+  const direct = wait.because().filter((each) => isWork(commandOf(each)));
+  return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
+}
+
+/** A wait counts for each of its disturbances, from the moment of that one. */
+function charged(delays: readonly Delay[]): Dearest | null {
+  const longest = longestOf(delays, []);
+  const charges = delays.flatMap((delay) =>
+    suspectsOf(delay).map((suspect) => {
+      const from = isHop(delay) ? delay.from : Math.max(delay.from, suspect.cause.record.at);
+      return { suspect, delay, from, to: delay.to };
+    }),
+  );
+  const [bill, ...lesser] = tally(charges, ({ suspect }) => suspect.cause.record.n);
+  if (longest === null || bill === undefined) return longest;
+  const [{ suspect }] = bill;
+  const waits = bill.map(({ delay }) => delay);
+  // A fault that cost little is not the reason for a long wait that has another one. An ordinary change must cost the most.
+  const weight = isFault(commandOf(suspect.cause)) ? 4 * timeOf(bill) : timeOf(waits);
+  // A discarded attempt does not compete with the waits that it contains.
+  const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
+  if (weight < longest.time - shared) return longest;
+  const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(bill));
+  const rest = others.map(([charge]) => charge.suspect);
+  return longestOf(waits, [suspect, ...besides(suspect, rest)]);
+}

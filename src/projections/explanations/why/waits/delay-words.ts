@@ -1,0 +1,88 @@
+// What a wait was spent on, as a clause.
+
+import { t } from '../../../../language/translate.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { hasManyRegions } from '../../../topics/cluster/questions.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { duration, nameIn, shown } from '../../../state/format.ts';
+import { awaitedWords } from '../../../topics/trace/span-words.ts';
+import { lengthOf } from '../../../topics/trace/spans.ts';
+import type { Cost, Wait } from '../../../topics/trace/trace.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import type { LeaderGap } from '../replicas/leader-gaps.ts';
+import type { Stretch } from './stretches.ts';
+import { fateOf, type Sent } from '../../../topics/trace/calls.ts';
+
+export const regionWords = ({ world }: Asked, region: RegionId): string =>
+  hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
+
+export function gapEffect(asked: Asked, gap: LeaderGap): string {
+  const time = duration(lengthOf(gap));
+  return t(
+    '{region} {isOver, select, true {had} other {has had}} no {kind, select, vacant {leader} other {working leader}} for {time}',
+    { region: regionWords(asked, gap.region), isOver: gap.next !== null, kind: gap.kind, time },
+  );
+}
+
+/** These can be said more exactly than a trace's label says them. */
+const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
+  network: () => t('the network'),
+  disk: () => t('a disk write'),
+  queue: () => t('its earlier request to end'),
+  paused: (node) => t('{node} to resume', { node }),
+  answer: (node) => t('an answer from {node}', { node }),
+  store: (node) => t('an answer from {node}', { node }),
+  majority: (store) => t('{store} to reach a majority', { store }),
+  apply: (store) => t('{store} to apply its log', { store }),
+  lock: (key) => t('the lock on {key}', { key }),
+};
+
+/** `time` may be that of all waits like this one. */
+export function delayEffect({ world }: Asked, stretch: Stretch, time: string): string {
+  const { cost, nodes, facts, isOpen } = stretch;
+  const client = nameIn(world, stretch.client);
+  const node = (cost === 'paused' ? nodes[0] : undefined) ?? stretch.node;
+  if (cost === 'paused' && node === stretch.client)
+    return t('{client} did nothing for {time}', { client, time });
+  if (cost === 'backoff')
+    return t('{client} paused for {time}, as its protocol requires', { client, time });
+  if (cost === 'conflict') {
+    const { error = '' } = facts;
+    return t('{client} lost {time} by having to start over ({error})', { client, time, error });
+  }
+  if (cost === 'route')
+    return t(
+      '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
+      { client, isOpen, time },
+    );
+  const name = facts.lock === undefined ? nameIn(world, node) : shown(facts.lock.key);
+  return t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
+    client,
+    isOver: !isOpen,
+    time,
+    awaited: AWAITED[cost]?.(name) ?? awaitedWords(cost as Wait),
+  });
+}
+
+/** One stretch, as a line of a chain. A slow hop names its own link or disk. */
+export function stretchWords(asked: Asked, stretch: Stretch): string {
+  const { cost, isOpen } = stretch;
+  const time = duration(lengthOf(stretch));
+  const [from = '', to = ''] = stretch.nodes.map((node) => nameIn(asked.world, node));
+  if (cost === 'disk') return t('{node}’s disk took {time} for a write.', { node: from, time });
+  const record = asked.records.numbered(stretch.n);
+  if (cost === 'answer' && record?.event.type === 'client/backed-off') {
+    const node = nameIn(asked.world, stretch.node);
+    return t('{from} spent {time} on retrying, after {node} had not answered.', {
+      from,
+      time,
+      node,
+    });
+  }
+  if (cost !== 'network') return asSentence(delayEffect(asked, stretch, time));
+  const hasArrived = record !== null && fateOf(asked, record as Sent, stretch.to) !== null;
+  return t(
+    'A message from {from} to {to} {state, select, open {has been on its way for} arrived {took} other {had not arrived after}} {time}.',
+    { from, to, state: isOpen ? 'open' : hasArrived ? 'arrived' : 'late', time },
+  );
+}

@@ -1,0 +1,460 @@
+// The reasons for a trace. Only a wait on the deciding path, or a hop that took longer than the settings allow, needs one,
+// and it is sought only within that span's own time and nodes.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import { isPdNode, type Micros, type NodeId } from '../../../../tikv/ids.ts';
+import {
+  deathsIn,
+  during,
+  having,
+  instantAt,
+  last,
+  withId,
+  type Asked,
+  type Member,
+  type RecordOf,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { nodeName, shown } from '../../../state/format.ts';
+import { callId, isRefusal, keyErrorsIn, routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import { traceOf } from '../../../topics/trace/operation-trace.ts';
+import { callsIn, type Leaf } from '../../../topics/trace/parts.ts';
+import { courseOf, isRoutine, type Course } from '../../../topics/trace/path.ts';
+import { lengthOf, timeOf, within } from '../../../topics/trace/spans.ts';
+import type { Trace, TraceSpan } from '../../../topics/trace/trace.ts';
+import { operationsOf, transactionTrace } from '../../../topics/trace/transaction-trace.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { cause, ofKind, type Cause } from '../answer/cause.ts';
+import type { Claim } from '../answer/claims.ts';
+import { cameFirst } from '../causes/conflicts.ts';
+import { stretchWords } from './delay-words.ts';
+import { regionWaits } from '../causes/disk-waits.ts';
+import { lastElection, leaderLost, leadership } from '../causes/elections.ts';
+import { commitOf } from '../replicas/entry.ts';
+import { leaderGaps, type LeaderGap } from '../replicas/leader-gaps.ts';
+import { messagesFor, noMajority } from '../causes/majority.ts';
+import {
+  cutsBetween,
+  diskTroubles,
+  linkTroubles,
+  outages,
+  regionOf,
+  silence,
+  SLOW_DISK,
+  whyStopped,
+} from '../causes/obstacles.ts';
+import { pdOutages } from '../causes/pd-leadership.ts';
+import { recoveryOf } from '../causes/recovery-waits.ts';
+import { refusals } from '../causes/refusals.ts';
+import {
+  callSent,
+  handled,
+  ofCalls,
+  operationOfMessage,
+  requestOf,
+  requestsOf,
+} from '../causes/requests.ts';
+import { routeGaps } from '../causes/routes.ts';
+import { withZonesAt } from '../causes/past-zones.ts';
+import { settingAt } from '../blame/settings.ts';
+import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
+import { commandOf, isFault } from '../blame/suspects.ts';
+import { longestWay } from '../../../topics/cluster/zone.ts';
+import { newLink } from '../../../state/world.ts';
+
+export interface Delay extends Stretch {
+  /** It says what the time was spent on, and leads to the reasons. */
+  readonly cause: Cause;
+  readonly gap: LeaderGap | null;
+  readonly claims: readonly Claim[];
+}
+
+/** An operation with its time measured and explained. */
+export interface Journey extends Course {
+  readonly trace: Trace;
+  /** The calls on the deciding path. */
+  readonly calls: readonly TraceSpan[];
+  readonly delays: readonly Delay[];
+  /** What happened to it besides its delays. */
+  readonly causes: readonly Cause[];
+}
+
+/** Operations that wait for each other ask about each other many times. */
+const known = new WeakMap<Asked, Map<number, Journey | null>>();
+
+/** Null if the operation's start is not on record. */
+export function journeyOf(asked: Asked, op: number): Journey | null {
+  const journeys = known.get(asked) ?? new Map<number, Journey | null>();
+  known.set(asked, journeys);
+  if (!journeys.has(op)) {
+    const course = courseOf(asked, op);
+    journeys.set(op, course && explained(asked, course));
+  }
+  return journeys.get(op) ?? null;
+}
+
+/**
+ * A transaction as one journey, and its `step`: the operation that runs, or else the last. Its operations' waits for each
+ * other cost it no time. Null if its start is not on record.
+ */
+export function transactionJourney(asked: Asked, startTs: number) {
+  const [first, ...rest] = operationsOf(asked, startTs).flatMap(
+    ({ op }) => journeyOf(asked, op) ?? [],
+  );
+  if (first === undefined) return null;
+  const later = rest.map((each) => ({
+    ...each,
+    delays: each.delays.filter(({ cost }) => cost !== 'queue'),
+  }));
+  const all: [Journey, ...Journey[]] = [first, ...later];
+  const step = all.find(({ ended }) => ended === null) ?? later.at(-1) ?? first;
+  const trace = transactionTrace(asked, startTs, all);
+  const delays = all.flatMap((each) => each.delays);
+  return { step, whole: { ...step, trace, calls: callsIn(trace), delays } };
+}
+
+function explained(asked: Asked, course: Course): Journey {
+  const { op, client, death } = course;
+  const trace = traceOf(asked, course);
+  const calls = callsIn(trace);
+  const delays = stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
+  // A refusal that never reached the client changed nothing.
+  const redirects = calls
+    .filter(
+      ({ facts, from }) =>
+        isRefusal(facts.error) && !delays.some((each) => each.from <= from && from < each.to),
+    )
+    .flatMap((call) => refusals(asked, [call]));
+  const [entry] = handled(asked, calls.slice(-1), 'raftstore/proposed');
+  const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
+  const causes = [
+    ...redirects,
+    ...locksRefused(asked, course, delays),
+    ...upTo(ofKind(fate, 'committed', 'replaced'), trace.to),
+    ...(death === null ? [] : whyStopped(asked, death, client)),
+  ];
+  return { ...course, trace, calls, delays, causes };
+}
+
+/** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
+function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
+  if (!isDisk) return longestWay(withZonesAt(asked, at));
+  return microsOf(settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at));
+}
+
+/** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */
+const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'latch', 'store', 'pd', 'answer'];
+
+/** Null if the stretch is ordinary work. */
+function delayOf(
+  asked: Asked,
+  op: number,
+  stretch: Stretch,
+  calls: readonly TraceSpan[],
+): Delay | null {
+  const { cost, from, to, facts } = stretch;
+  const [sender = '', receiver = ''] = stretch.nodes;
+  const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
+  const isUsual = isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from);
+  // A time that is usual between far zones may still be a fault on a short link.
+  if (cost === 'network' ? to - from <= latency + jitter : isUsual) return null;
+  const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
+  const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
+  let found: readonly Cause[] | undefined;
+  const because = (): readonly Cause[] =>
+    (found ??= upTo(reasonsFor(asked, stretch, own, gap), to));
+  const roundTrip = 2 * (longestUsual(asked, false, from) + longestUsual(asked, true, from));
+  const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
+  // A healthy disk is late too, when a write has to wait for the one before it.
+  if ((isShort || isUsual || cost === 'disk') && because().length === 0) return null;
+  const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
+  if (record === null) return null;
+  const { region = null, op: behind = null, lock } = facts;
+  const about = { op, from, to, region, behind, key: lock?.key ?? null };
+  const claims: Claim[] =
+    cost === 'network' || cost === 'disk' ? [] : [{ type: 'waited', wait: cost, ...about }];
+  const head =
+    lock === undefined
+      ? cause(['waited', cost, from], record, stretchWords(asked, stretch), because)
+      : lockCause(asked, record, lock, because);
+  claims.push(...(head.claims ?? []));
+  return { ...stretch, gap, cause: { ...head, took: to - from }, claims };
+}
+
+function reasonsFor(
+  asked: Asked,
+  stretch: Stretch,
+  calls: readonly TraceSpan[],
+  gap: LeaderGap | null,
+): readonly Cause[] {
+  const { cost, client, node: store, nodes, facts, from, to } = stretch;
+  const [first = client, second = client] = nodes;
+  const { region = 0, index, lock } = facts;
+  const span = { from, to };
+  const need = index === undefined ? 'answers' : { index };
+  // The calls of a wait may have begun before it, as one that times out has.
+  const called = {
+    from: Math.min(from, calls[0]?.from ?? from),
+    to,
+    awaited: ofCalls(asked, calls),
+  };
+  switch (cost) {
+    case 'network':
+    case 'disk': {
+      const awaited = ({ n }: Sent): boolean => n === facts.record;
+      const own =
+        cost === 'disk'
+          ? diskTroubles(asked, first, span, SLOW_DISK)
+          : linkTroubles(asked, { from: first, to: second }, { from, to, awaited });
+      if (own.length === 0) return [];
+      if (nodes.includes(client)) return withDetour(asked, calls, own);
+      if (facts.region === undefined) return own;
+      // A slow hop between two stores matters only because no other follower was quicker.
+      return [...own, ...noMajority(asked, { store, region }, span, need)];
+    }
+    case 'paused':
+      return outages(asked, first, span);
+    case 'queue':
+      // Whatever delayed the request ahead has moved its end, even before this one arrived.
+      return [
+        ...faultsOf(asked, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
+        ...requestOf(asked, facts.op ?? 0),
+      ];
+    case 'lock':
+      return lock === undefined ? [] : whyLocked(asked, lock.startTs, span, lock.key);
+    case 'conflict':
+      return conflictOf(asked, stretch);
+    case 'leader':
+      return [
+        ...(gap !== null && gap.to <= to ? gap.causes : leadership(asked, region, to - 1)),
+        ...recoveryOf(asked, region, span),
+      ];
+    case 'answer': {
+      const silent = silence(asked, client, store, called);
+      if (silent.length > 0) return withDetour(asked, calls, silent);
+      return awaitedPeers(asked, { store, region }, { from: called.from, to });
+    }
+    case 'pd': {
+      // The client may have called an earlier leader first.
+      const members = [
+        ...calls.map(({ nodes }) => nodes[1] ?? store),
+        ...requestsOf(asked, calls).map(({ event }) => event.to),
+      ];
+      const troubles = [...new Set(members.filter(isPdNode))].flatMap((pd) => [
+        ...silence(asked, client, pd, called),
+        ...diskTroubles(asked, pd, called, SLOW_DISK),
+      ]);
+      return [...pdOutages(asked, called), ...troubles];
+    }
+    case 'majority':
+    case 'snapshot': {
+      const kept = noMajority(asked, { store: first, region }, span, need);
+      const won = lastElection(asked, region, from);
+      // A leader that is deposed keeps the request until it learns what became of the entry.
+      return kept.length > 0 || won?.id.node !== first ? kept : leaderLost(asked, won, span);
+    }
+    case 'apply':
+    case 'latch':
+    case 'store':
+      if (facts.error !== undefined) return refusals(asked, calls);
+      return [
+        ...regionWaits(asked, region, span),
+        ...diskTroubles(asked, first, span, SLOW_DISK),
+        ...awaitedPeers(asked, { store: first, region }, span),
+        ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
+      ];
+    default:
+      return [...routeGaps(asked, calls), ...refusals(asked, calls)];
+  }
+}
+
+/** A client that has failed at the leader tries the other stores in turn. Their `own` faults cost nothing while the leader is cut off from it. */
+function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
+  const [route] = requestsOf(asked, calls).map((sent) => routeOf(asked, sent));
+  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return own;
+  const won = lastElection(asked, route.event.regionId, route);
+  if (won === null || won.id.node === route.event.to) return own;
+  const client = route.id.node;
+  const leader = won.id.node;
+  const end = instantAt(calls[0].to);
+  const cut = cutsBetween(asked, client, leader, end);
+  if (cut.length === 0 || lastElection(asked, won.event.region, end.to) !== won) {
+    const start = instantAt(route.at);
+    return [...own, ...leaderLost(asked, won, start), ...silence(asked, client, leader, start)];
+  }
+  const sentence = t('The leader was still out of reach when this call to another store ended.');
+  return [cause('fact', route, sentence, () => cut)];
+}
+
+/** The same causes without any command that came after the wait, or any old fault that PD only balances out. */
+export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
+  return causes.flatMap((each) => {
+    const { kind, record, act } = each;
+    if (kind === 'action' && record.at >= to) return [];
+    const balances = act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
+    const counts = (one: Cause): boolean => !balances || !isFault(commandOf(one));
+    return { ...each, because: () => upTo(each.because().filter(counts), to) };
+  });
+}
+
+/** A leader waits for its majority, and a follower that serves a read for its leader. */
+function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
+  const won = lastElection(asked, member.region, span.from);
+  if (won === null || won.id.node === member.store) return noMajority(asked, member, span);
+  const awaited = (sent: Sent): boolean => {
+    const { message } = sent.event;
+    const isRead = message.type === 'raft' && message.message.msgType.startsWith('MsgReadIndex');
+    return isRead
+      ? message.regionId === member.region
+      : messagesFor(member.region, { index: 0 })(sent);
+  };
+  const silent = silence(asked, member.store, won.id.node, { ...span, awaited });
+  return silent.length > 0 ? silent : noMajority(asked, { ...member, store: won.id.node }, span);
+}
+
+/** A latch is released as its holder is answered. */
+function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch): Cause[] {
+  const isAnswer = ({ event: { from, message } }: Sent): boolean =>
+    from === store && 'result' in message && regionOf(message) === facts.region;
+  const [only, ...others] = isOpen ? [] : during(asked, 'network/sent', { from: to, to }, isAnswer);
+  if (only === undefined || others.length > 0) return [];
+  // A transaction's heartbeats carry the number of the request that took its first lock.
+  const call = callSent(asked, only.event.to, callId(only), only);
+  return call === null || isRoutine(call) ? [] : requestOf(asked, operationOfMessage(asked, only));
+}
+
+/** The error that made a transfer start over is in the last answer that refused it. */
+function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
+  const end = asked.records.numbered(facts.record ?? -1);
+  const answers = during(asked, 'network/sent', { from, to }, ({ event }) => event.to === client);
+  const error = answers.flatMap(keyErrorsIn).findLast(({ kind }) => kind === facts.error);
+  return error === undefined || end === null ? [] : cameFirst(asked, error, end);
+}
+
+type Lock = NonNullable<Leaf['facts']['lock']>;
+
+function lockCause(
+  asked: Asked,
+  record: Cause['record'],
+  { key, startTs }: Lock,
+  because: Cause['because'],
+): Cause {
+  const sentence = t('{key} was locked by transaction {txn}.', {
+    key: shown(key),
+    txn: txnLabel(asked.world, startTs),
+  });
+  // A client hears of a lock only when the store's answer arrives.
+  const { at } =
+    record.event.type === 'client/lock-met'
+      ? (withId(asked, 'network/sent', record, record.cause) ?? record)
+      : record;
+  const op = lockingOf(asked, startTs, at, key)?.event.op ?? null;
+  return {
+    ...cause('locked', record, sentence, because),
+    claims: [{ type: 'holds', key, startTs, op, at }],
+  };
+}
+
+/** A lock can end a request without any wait: the client knows what became of its owner, or waiting would be a deadlock. */
+function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): Cause[] {
+  const { op, started, to } = course;
+  const span = { from: started.at, to };
+  const [locking] = during(asked, 'client/txn-locking', span, ({ event }) => event.op === op);
+  const startTs = locking?.event.startTs;
+  const [met] = [
+    ...during(asked, 'txn/deadlock-found', span, ({ event }) => event.startTs === startTs),
+    ...during(asked, 'client/lock-met', span, ({ event }) => event.op === op),
+  ];
+  if (met === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
+  const { key, lockTs } = met.event;
+  const because = (): Cause[] =>
+    ofKind(whyLocked(asked, lockTs, { from: met.at, to: met.at }, key), 'action');
+  return [lockCause(asked, met, { key, startTs: Number(lockTs) }, because)];
+}
+
+/** What first killed a node during this time. */
+export function deathOf(asked: Asked, node: NodeId, span: Span): Cause[] {
+  const [death] = deathsIn(asked, node, span);
+  return death === undefined ? [] : whyStopped(asked, death, node);
+}
+
+/**
+ * The delays of other operations in this time. A kind counts if it took a quarter as long as the wait for them, and half as
+ * long as their longest kind.
+ */
+function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros): Cause[] {
+  const delays = ops
+    .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
+    .filter(({ from, to }) => from <= span.to && to >= span.from)
+    // The requests of one transaction wait for each other.
+    .filter(({ cost, facts }) => cost !== 'queue' || !ops.includes(facts.op ?? 0));
+  const parts = within(delays, span);
+  const shareOf = ({ cost }: Delay): Micros => timeOf(parts.filter((part) => part.cost === cost));
+  const most = Math.max(
+    ...delays.filter(({ cost }) => cost !== 'conflict' && cost !== 'queue').map(shareOf),
+    0,
+  );
+  const dear = delays.filter((each) => 4 * shareOf(each) >= Math.max(wait, 2 * most));
+  const longest = new Set(longestFirst(dear));
+  return dear.filter((each) => longest.has(each)).map((each) => each.cause);
+}
+
+/** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
+function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[] {
+  const trace = journeyOf(asked, ops.at(-1) ?? 0)?.trace;
+  const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
+  return calls.flatMap((call) => {
+    const [client = '', store = ''] = call.nodes;
+    const wait = {
+      from: call.from,
+      to: Math.min(call.to, span.to),
+      awaited: ofCalls(asked, [call]),
+    };
+    return silence(asked, client, store, wait);
+  });
+}
+
+/** The record with which a transaction asked for the lock that it had at this moment. */
+function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Bytes) {
+  const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
+    event.startTs === startTs && (key === undefined || event.keys.includes(key));
+  const locking = last(asked, 'client/txn-locking', at, isOfKey);
+  const prewriting = last(asked, 'client/txn-prewriting', at, isOfKey);
+  if (locking === null || prewriting === null) return locking ?? prewriting;
+  // A prewrite only replaces a pessimistic lock, unless another client had removed that lock.
+  const isOurs = having({ startTs, key: key ?? '' });
+  const taken = last(asked, 'mvcc/lock-written', prewriting, isOurs);
+  const isThere = ({ n, id }: JournalRecord): boolean => id.node === taken?.id.node && n > taken.n;
+  const again = last(asked, 'mvcc/lock-written', at, (each) => isOurs(each) && isThere(each));
+  const isGone = (each: RecordOf<'mvcc/lock-removed'>) => isThere(each) && each.event.key === key;
+  const since = { from: locking.at, to: (again ?? prewriting).at };
+  return during(asked, 'mvcc/lock-removed', since, isGone).length > 0 ? prewriting : locking;
+}
+
+/**
+ * Why a transaction held its locks during this time: the request that took them, and what kept it from finishing. With a
+ * `key`, it is about the request that locked that key.
+ */
+export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
+  const locking = lockingOf(asked, startTs, span.from, key);
+  if (locking === null || startTs === 'max') return [];
+  const client = locking.id.node;
+  const ops = operationsOf(asked, startTs).map(({ op }) => op);
+  const kept = deathOf(asked, client, { from: locking.at, to: span.to });
+  if (kept.length === 0)
+    kept.push(
+      ...outages(asked, client, span),
+      ...faultsOf(asked, ops, span, lengthOf(span)),
+      ...stuckCleanups(asked, ops, span),
+    );
+  const sentence = t('{client} set out to take the lock, and was later held up.', {
+    client: nodeName(client),
+  });
+  return [
+    ...(kept.length === 0 ? [] : [cause('held-up', locking, sentence, () => kept)]),
+    ...requestOf(asked, locking.event.op),
+  ];
+}

@@ -1,0 +1,34 @@
+// Says so if the stores that were killed left a Region without a majority. Its time without a leader only follows from that.
+
+import { t } from '../../../../language/translate.ts';
+import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
+import type { Blame } from '../blame/blame.ts';
+import { regionWords } from './delay-words.ts';
+import { regionAt } from '../causes/majority.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { commandOf, nodesNamed, repairOf } from '../blame/suspects.ts';
+
+export function lostMajority(
+  asked: Asked,
+  { suspect, others }: Blame,
+  region: RegionId,
+): string | null {
+  const { at } = suspect.cause.record;
+  const kills = [suspect.cause, ...others].filter(
+    (each) =>
+      commandOf(each)?.type === 'kill' &&
+      each.record.at <= at &&
+      (repairOf(asked, each)?.at ?? Infinity) > at,
+  );
+  const down = kills.flatMap((kill) => nodesNamed(commandOf(kill)));
+  if (down[0] === undefined || kills[0] !== suspect.cause) return null;
+  const peers = regionAt(asked, { store: down[0], region }, at)?.peers ?? [];
+  // With learners or in a joint configuration, one count does not tell what a majority is.
+  if (peers.some(({ role }) => role !== 'Voter')) return null;
+  const left = peers.filter(({ storeId }) => !down.includes(storeNode(storeId))).length;
+  if (left === 0 || 2 * left > peers.length) return null;
+  return t(
+    '{region} lost its majority: only {left} of {all} replicas {left, plural, one {was} other {were}} left',
+    { region: regionWords(asked, region), left, all: peers.length },
+  );
+}

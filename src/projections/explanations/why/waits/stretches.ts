@@ -1,0 +1,63 @@
+// Joins the spans of a deciding path into stretches that each need one reason.
+
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { leavesOf, type Leaf } from '../../../topics/trace/parts.ts';
+import { lengthOf } from '../../../topics/trace/spans.ts';
+import type { Trace, TraceSpan } from '../../../topics/trace/trace.ts';
+
+/** Neighboring spans that count as the same wait, one slow hop, or a discarded attempt with all the waits in it. */
+export interface Stretch extends Leaf {
+  readonly client: NodeId;
+  /** The node that the client had called. */
+  readonly node: NodeId;
+}
+
+export const isHop = ({ cost }: Leaf): boolean => cost === 'network' || cost === 'disk';
+
+/** A chain lists only the ten longest waits, so that it has room left for their reasons. */
+export const longestFirst = <Item extends Stretch>(stretches: readonly Item[]): Item[] =>
+  stretches.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 10);
+
+/** Stretches with the same key waited for the same thing, so one sentence can add them up. */
+export function awaitedKey(stretch: Stretch): string {
+  const { cost, nodes, facts, node } = stretch;
+  const particulars: Partial<Record<Leaf['cost'], unknown>> = {
+    lock: facts.lock?.key,
+    paused: nodes[0],
+    conflict: facts.error,
+    leader: facts.region,
+  };
+  const isGeneral = isHop(stretch) || ['queue', 'pd', 'route'].includes(cost);
+  return JSON.stringify([cost, isGeneral ? null : (particulars[cost] ?? node)]);
+}
+
+const continues = (before: Stretch, next: Stretch): boolean =>
+  !isHop(next) &&
+  before.to === next.from &&
+  awaitedKey(before) === awaitedKey(next) &&
+  before.facts.op === next.facts.op &&
+  before.facts.lock?.startTs === next.facts.lock?.startTs;
+
+/** A discarded attempt is a stretch as a whole. A slow hop in it still has its own reason. */
+function outsideAttempt(leaf: Leaf): Leaf[] {
+  if (leaf.cost !== 'conflict') return [leaf];
+  return leaf.kind === 'wait' ? [] : [{ ...leaf, cost: leaf.kind === 'disk' ? 'disk' : 'network' }];
+}
+
+export function stretchesOf(trace: Trace, calls: readonly TraceSpan[]): Stretch[] {
+  const { client, spans } = trace;
+  const stretches: Stretch[] = [];
+  for (const leaf of leavesOf(trace).flatMap(outsideAttempt)) {
+    const { facts, from, to, isOpen } = leaf;
+    const call =
+      calls.find(({ n }) => n === facts.record) ?? calls.findLast((each) => each.from <= from);
+    const next = { ...leaf, client, node: call?.nodes[1] ?? client };
+    const before = stretches.at(-1);
+    if (before && continues(before, next)) stretches.splice(-1, 1, { ...before, to, isOpen });
+    else stretches.push(next);
+  }
+  const attempts = spans
+    .filter(({ kind }) => kind === 'attempt')
+    .map((span): Stretch => ({ ...span, cost: 'conflict', client, node: client }));
+  return [...attempts, ...stretches];
+}

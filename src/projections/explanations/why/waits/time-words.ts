@@ -1,0 +1,96 @@
+// What a trace shows by itself, without any search for reasons.
+
+import { t } from '../../../../language/translate.ts';
+import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
+import { zonePair } from '../../../topics/cluster/zone-words.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { counted, duration, nodeName, seconds, series } from '../../../state/format.ts';
+import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
+import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
+import type { Trace } from '../../../topics/trace/trace.ts';
+import type { Journey } from './delays.ts';
+import { handled } from '../causes/requests.ts';
+import { withZonesAt } from '../causes/past-zones.ts';
+
+/** `It took 0.73 s, nearly all on the network` */
+export function shareWords(trace: Trace): string {
+  const total = lengthOf(trace);
+  const time = seconds(total);
+  const took =
+    trace.end === 'open'
+      ? t('It has taken {time} so far', { time })
+      : t('It took {time}', { time });
+  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
+  if (most === undefined || 2 * most.time <= total) return took;
+  const share = most.time === total ? 'all' : 10 * most.time >= 9 * total ? 'nearly' : 'most';
+  return t(
+    '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
+    { took, share, cost: most.cost, part: most.label },
+  );
+}
+
+/** The time of the messages that went from one zone to another, and took no longer than that distance does. */
+export function distanceWords(asked: Asked, trace: Trace): string[] {
+  const crossings = leavesOf(trace).flatMap(({ cost, from, to, nodes, n }) => {
+    const { geography } = withZonesAt(asked, from, n);
+    const [a, b] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
+    if (cost !== 'network' || a === undefined || b === undefined || a === b) return [];
+    const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
+    return to - from <= latency + jitter ? { from, to, pair: zonePair(a, b) } : [];
+  });
+  const zones = series([...new Set(crossings.map(({ pair }) => pair))]);
+  const time = duration(timeOf(crossings));
+  return zones === '' ? [] : [t('Distance alone cost {time}, {zones}.', { time, zones })];
+}
+
+/** A refusal that only sends the client elsewhere is followed by at most one lookup. */
+export function roundTripWords(trace: Trace): string[] {
+  const calls = callsIn(trace);
+  if (calls.length < 2 || trace.end !== 'ended') return [];
+  const wasted = calls.filter(
+    ({ kind }, i) => kind === 'failed' || (kind === 'lookup' && calls[i - 1]?.kind === 'failed'),
+  ).length;
+  const count = counted(calls.length);
+  const trips = t('{client} made {count} round trips in a row.', {
+    client: nodeName(trace.client),
+    count,
+  });
+  const errors = calls.flatMap(({ facts }) => facts.error ?? []);
+  if (wasted === 0 || !errors.every((error) => OUTDATED.has(error))) return [trips];
+  const words = t(
+    '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',
+    { count: wasted },
+  );
+  return [trips, words];
+}
+
+const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'RegionNotFound']);
+
+export const hasReplicated = ({ trace }: Journey): boolean =>
+  leavesOf(trace).some(({ facts }) => facts.index !== undefined);
+
+/** How an operation went that waited for nothing. Null if it made several calls to stores, or one in vain. */
+export function calmWords(asked: Asked, journey: Journey): string | null {
+  const { ended, calls } = journey;
+  const client = nodeName(journey.client);
+  if (calls.some(({ kind }) => kind === 'failed')) return null;
+  if (ended === null)
+    return t('Nothing has gone wrong so far: {client} is waiting for an answer', { client });
+  const [only, ...more] = calls.filter(
+    ({ facts, kind }) => facts.region !== undefined && kind !== 'lookup',
+  );
+  if (only === undefined)
+    return calls.length === 0
+      ? t('Nothing went wrong: {client} needed no other node for this', { client })
+      : t('Nothing went wrong: {client} only had to ask PD', { client });
+  if (more.length > 0 || only.children.some(({ isDeciding }) => !isDeciding)) return null;
+  const store = nodeName(only.nodes[1] ?? '');
+  if (hasReplicated(journey))
+    return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
+  const path = handled(asked, [only], 'raftstore/read-served').at(-1)?.event.path;
+  if (path === undefined) return null;
+  return t(
+    'Nothing went wrong: {store} {path, select, stale {answered alone, from its own data} local {answered at once, under its lease} replica {had to ask its leader how far to apply} other {had to confirm that it is still the leader}}',
+    { store, path },
+  );
+}

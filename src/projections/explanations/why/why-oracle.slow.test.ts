@@ -1,0 +1,96 @@
+// Asks Why about everything in random runs, and has the oracle check each answer. LOOM_WHY_RUNS sets the number of runs, and
+// LOOM_WHY_SEED the first seed. If LOOM_WHY_SCRIPTS names a folder, it gets a script for each false answer.
+
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { reasonSentence } from './answer/brief.ts';
+import { why } from './why.ts';
+import {
+  flawsOf,
+  flawsOfClaim,
+  isForecast,
+  PD_DUE_WITHIN,
+} from '../../../testing/harness/oracles/why-oracle.ts';
+import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { FIRST_STALE_SEED, subjectsOf, whyRun } from '../../../testing/harness/drivers/why-runs.ts';
+import { askedOf } from '../../../lab/why-asked.ts';
+
+const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
+const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
+/** These runs have rare cases, such as a read beside the queue, retries after a lock, or a lock in an answer on its way. */
+const RARE = process.env['LOOM_WHY_RUNS']
+  ? []
+  : [
+      133,
+      1036,
+      1256,
+      2098,
+      2251,
+      2303,
+      2321,
+      7059,
+      7069,
+      22_025,
+      30_015,
+      30_183,
+      30_199,
+      20_077,
+      20_093,
+      20_123,
+      20_154,
+      21_205,
+      21_213,
+      21_270,
+      21_283,
+      100_019,
+      100_075,
+      100_077,
+      100_087,
+      100_111,
+      100_115,
+      ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
+    ];
+const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
+
+test('no answer is false, and few say that Loom cannot tell', async () => {
+  const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
+  const wrong: string[] = [];
+  for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE]) {
+    const truth = new Truth();
+    const forecasts: (() => string[])[] = [];
+    let askedAt = 0;
+    for await (const { lab, records, script, isOver } of whyRun(seed)) {
+      const { now } = lab.conductor;
+      const asked = askedOf(lab.world, lab.journal, now);
+      truth.follow(records);
+      for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
+        const answer = why(asked, subject);
+        const flaws = flawsOf(subject, answer, truth, now);
+        counts.answers += 1;
+        counts.claims += answer.claims.length;
+        if (answer.claims.some(({ type }) => type === 'cannot-tell')) counts.cannotTell += 1;
+        for (const claim of answer.claims.filter(isForecast))
+          forecasts.push(() =>
+            flawsOfClaim(claim, truth, now).map(
+              (flaw) => `Seed ${seed} at ${now}, ${line}: ${flaw}`,
+            ),
+          );
+        if (flaws.length === 0) continue;
+        counts.false += 1;
+        const sentence = reasonSentence(answer.brief.reason);
+        wrong.push([`Seed ${seed} at ${now}, ${line}: ${sentence}`, ...flaws].join('\n  '));
+        if (SCRIPTS) writeFileSync(`${SCRIPTS}/${seed}-${now}.loom`, `${script.join('\n')}\n`);
+      }
+      askedAt = now;
+      if (!isOver) continue;
+      await lab.pass(PD_DUE_WITHIN + 1_000_000);
+      truth.follow(records);
+    }
+    const refuted = forecasts.flatMap((check) => check());
+    counts.false += refuted.length;
+    wrong.push(...refuted);
+  }
+  if (process.env['LOOM_WHY_RUNS']) console.log(counts);
+  expect(wrong.join('\n')).toBe('');
+  expect(counts.cannotTell).toBeLessThanOrEqual(counts.answers * 0.02);
+}, 3_600_000);

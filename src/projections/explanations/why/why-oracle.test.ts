@@ -1,0 +1,196 @@
+// Shows that the oracle rejects false answers. Each case has a sentence that Why once gave, written down as the claims that it
+// made. The oracle must reject those, and accept what Why answers now.
+
+import { expect, test } from 'vitest';
+import type { Claim } from './answer/claims.ts';
+import type { WhySubject } from './answer/subject.ts';
+import { why } from './why.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import {
+  flawsOf,
+  flawsOfAsserted,
+  PD_DUE_WITHIN,
+} from '../../../testing/harness/oracles/why-oracle.ts';
+import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import { flawsOfTrace } from '../../../testing/harness/oracles/why-oracle-waits.ts';
+import { askedOf } from '../../../lab/why-asked.ts';
+
+const STILL = {
+  'schedule.leader-schedule-limit': 0,
+  'schedule.region-schedule-limit': 0,
+  'coprocessor.region-max-keys': 1000,
+  'coprocessor.region-max-size': 100_000,
+};
+const LED_BY_S1 = ['wait 400ms', 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 'wait 2s'];
+
+/** Runs the lines, and checks that the present answer is accepted. `flaws` judges another answer to the same question. */
+async function asking(subject: WhySubject, lines: readonly string[]) {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(3, { settings: STILL }, (more) => void records.push(...more));
+  await runAll(lab, [...LED_BY_S1, ...lines]);
+  const { now } = lab.conductor;
+  const truth = new Truth().follow(records);
+  const answer = why(askedOf(lab.world, lab.journal, now), subject);
+  expect(flawsOf(subject, answer, truth, now)).toEqual([]);
+  const flaws = (claims: readonly Claim[], blamed: readonly number[] = []): string =>
+    flawsOfAsserted(subject, { claims, blamed }, truth, now).join('\n');
+  const op = (number: number) => truth.operations.get(number)!;
+  const startOf = (name: string): number =>
+    truth.all('client/txn-begun').find(({ event }) => event.name === name)!.event.startTs;
+  const later = async (): Promise<void> => {
+    await lab.pass(PD_DUE_WITHIN + 1_000_000);
+    truth.follow(records);
+  };
+  return { truth, now, answer, flaws, op, startOf, later };
+}
+
+test('“You asked c1 to write kim = 1, and nothing has written that key since”, after a batch', async () => {
+  const key = { type: 'key', key: 'kim', space: 'raw' } as const;
+  const lines = ['put kim 1', 'wait 1s', 'c2: batch-put joe 2 kim 2', 'wait 1s'];
+  const { truth, flaws } = await asking(key, lines);
+  const { region, index } = truth.writesOf('raw', 'kim')[0]!;
+  const wrote = { ...key, type: 'wrote', value: '1', region, index, op: 1, startTs: null } as const;
+  expect(flaws([wrote])).toMatch(/another entry wrote last[^]*another operation wrote/);
+  expect(flaws([])).toBe('it claims no writer');
+});
+
+test('“c1 had to wait for S2”, because of a kill after the commit was answered', async () => {
+  const { truth, flaws, op } = await asking({ type: 'transaction', name: 'T' }, [
+    'split n --txn',
+    'wait 2s',
+    'transfer-leader r1 s2',
+    'wait 1s',
+    'begin as T',
+    'put amy 1',
+    'put tom 1',
+    'commit',
+    'wait until {op(4).ended}',
+    'destroy s2',
+    'wait 3s',
+  ]);
+  const command = truth.all('command/given').at(-1)!.n;
+  const { from, to } = op(4).calls.find(({ store }) => store === 's2')!;
+  const flawed = flaws([{ type: 'caused', command, from, to }], [command]);
+  expect(flawed).toMatch(/the command came afterward[^]*a command that came after the end/);
+});
+
+test('“You asked c1 to commit its transaction, and c2 waited 0.17 s for the lock”', async () => {
+  const { truth, flaws, op, startOf } = await asking({ type: 'operation', op: 4 }, [
+    'begin pessimistic as T',
+    'lock amy',
+    'wait 600ms',
+    'c2: begin pessimistic',
+    'c2: lock amy',
+    'wait 1400ms',
+    'commit',
+    'wait 2s',
+  ]);
+  const from = truth.all('client/lock-met')[0]!.at;
+  const about = { op: 4, wait: 'lock', key: 'amy', region: 1, behind: null } as const;
+  const flawed = flaws([
+    { type: 'took', op: 4, from: op(4).from, to: op(4).to },
+    { type: 'waited', ...about, from, to: from + 170_000 },
+    { type: 'holds', key: 'amy', startTs: startOf('T'), op: 5, at: from },
+  ]);
+  expect(flawed).toMatch(/another operation asked for the lock[^]*leaves out a part of the wait/);
+});
+
+test('“Warning: amy is not locked”, after its statement ran again', async () => {
+  const { now, flaws } = await asking({ type: 'key', key: 'amy' }, [
+    'split n --txn',
+    'wait 2s',
+    'begin pessimistic',
+    'lock tom',
+    'wait 600ms',
+    'c2: begin pessimistic',
+    'c2: lock amy tom',
+    'wait 700ms',
+    'put tom 1',
+    'commit',
+    'wait 3s',
+  ]);
+  const free = { type: 'holds', key: 'amy', startTs: null, op: null, at: now } as const;
+  expect(flaws([free])).toMatch(/it was locked/);
+});
+
+test('“Nothing has gone wrong so far”, while the majority waits for a held snapshot', async () => {
+  const { flaws } = await asking({ type: 'operation', op: 1 }, [
+    'kill s2',
+    'load uniform 20/s for 3s',
+    'wait 4s',
+    'hold snapshot-chunk',
+    'restart s2',
+    'wait 1s',
+    'kill s3',
+    'put kim 1',
+    'wait 1200ms',
+  ]);
+  expect(flaws([{ type: 'calm', op: 1 }])).toMatch(/a fault slowed a call/);
+});
+
+test('“S1 had to get it onto a majority of the disks”, for a swap that did not match', async () => {
+  const { flaws, answer, truth, now } = await asking({ type: 'operation', op: 1 }, [
+    'cas kim 5 6',
+    'wait 1s',
+  ]);
+  expect(flaws([{ type: 'replicated', op: 1, isSo: true }])).toMatch(/it proposed no entry/);
+
+  const trace = answer.brief.trace!;
+  const withHole = { ...trace, spans: trace.spans.slice(1) };
+  expect(flawsOfTrace(withHole, true, truth, now)).toEqual([
+    'the deciding spans do not cover the trace',
+  ]);
+});
+
+test('“Its lock on amy expired, and another transaction wrote the key”, which only locked it', async () => {
+  const { flaws, answer } = await asking({ type: 'operation', op: 6 }, [
+    'begin pessimistic',
+    'lock amy',
+    'put amy 1',
+    'wait 600ms',
+    'pause c1',
+    'wait 7s',
+    'c2: begin pessimistic',
+    'c2: lock amy',
+    'wait 2500ms',
+    'resume c1',
+    'commit',
+    'wait 1s',
+  ]);
+  const preceded = { type: 'preceded', op: 6, key: 'amy' } as const;
+  expect(answer.claims).toContainEqual({ ...preceded, by: 'lock' });
+  expect(flaws([{ ...preceded, by: 'commit' }])).toMatch(/the key has had no such commit/);
+});
+
+test('“PD moves one leader at a time”, while placement rules keep every leader on S1', async () => {
+  const { flaws, answer, truth, later } = await asking({ type: 'route', region: 1 }, [
+    'store label s1 zone=east',
+    'store label s2 zone=west',
+    'store label s3 zone=west',
+    'config placement-rules set front leader=1 zone=east',
+    'config placement-rules set back voter=2 zone=west',
+    'config set schedule.leader-schedule-limit 4',
+    'split-at-leader r1 d h n s',
+    'wait 25s',
+  ]);
+  await later();
+  expect(truth.all('pd/operator-created')).toEqual([]);
+  expect(answer.claims).toContainEqual({ type: 'pd-idle', region: 1 });
+  expect(flaws(answer.claims)).toBe('');
+  expect(flaws([{ type: 'pd-due', region: 1 }])).toMatch(/PD created no operator/);
+});
+
+test('an open operation is not calm once a store has refused it, although the refusal still travels', async () => {
+  const { answer } = await asking({ type: 'operation', op: 5 }, [
+    'begin pessimistic',
+    'lock amy',
+    'wait 600ms',
+    'c2: begin',
+    'c2: put amy 1',
+    'wait 200ms',
+    'c2: commit',
+    "wait until {seen('txn/prewrite-rejected')}",
+  ]);
+  expect(answer.claims).not.toContainEqual({ type: 'calm', op: 5 });
+});

@@ -1,0 +1,109 @@
+// Why something is as it is. One search gives a tree: its roots are the answer, with the rule that blocks or decided, and the
+// rest is the chain. The engine wrote its verdicts into the journal, so nothing is decided again here.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import { t } from '../../../language/translate.ts';
+import type { RecordId } from '../../../sim/record-id.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { atNow, type Asked } from '../../topics/journal/search.ts';
+import { reasonedRule } from '../../topics/rules/rule-words.ts';
+import { clock, series } from '../../state/format.ts';
+import { reasonSentence, type Brief } from './answer/brief.ts';
+import { chainOf, type Step } from './answer/chain.ts';
+import type { Claim } from './answer/claims.ts';
+import { whyEntry } from './replicas/entry.ts';
+import { whyEvent, whyMessage } from './event.ts';
+import type { Explanation } from './blame/explanation.ts';
+import { whyKey } from './clients/key.ts';
+import { whyClient, whyOperation } from './clients/operation.ts';
+import { whyMember, whyRoute } from './pd/answers.ts';
+import { writtenAnswers } from './blame/rule-causes.ts';
+import { whySafeTs } from './safe-ts/safe-ts.ts';
+import { whyRegion, whyStore, whyVote } from './store.ts';
+import type { WhySubject } from './answer/subject.ts';
+import { whyTransaction } from './clients/transaction.ts';
+import { whyLink } from './replicas/why-down.ts';
+
+export interface WhyAnswer {
+  readonly brief: Brief;
+  /** The roots. One without a record comes from the present state. */
+  readonly reasons: readonly {
+    readonly sentence: string;
+    readonly rule: string | null;
+    readonly record: RecordId | null;
+    readonly at: Micros | null;
+  }[];
+  readonly chain: readonly Step[];
+  readonly claims: readonly Claim[];
+}
+
+const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
+  store: (subject, asked) => whyStore(asked, subject),
+  vote: (subject, asked) => whyVote(asked, subject),
+  'safe-ts': (subject, asked) => whySafeTs(asked, subject) ?? whyStore(asked, subject),
+  entry: (subject, asked) => whyEntry(asked, subject),
+  region: ({ region }, asked) => whyRegion(asked, region),
+  link: (subject, asked) => whyLink(asked, subject),
+  message: ({ sent }, asked) => whyMessage(asked, sent),
+  event: ({ n }, asked) => whyEvent(asked, n),
+
+  route: (subject, asked) => whyRoute(asked, subject.region),
+  member: (subject, asked) => whyMember(asked, subject.member),
+
+  key: ({ key, space }, asked) => whyKey(asked, key, space),
+
+  client: ({ client }, asked) => whyClient(asked, client),
+  operation: ({ op }, asked) => whyOperation(asked, op),
+  transaction: ({ name }, asked) => whyTransaction(asked, name),
+};
+
+/** Never empty. */
+export function why(question: Asked, subject: WhySubject): WhyAnswer {
+  const asked = atNow(question);
+  const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
+  const { brief, roots: own, claims } = byType(SUBJECTS, subject, asked);
+  const roots = [
+    ...own,
+    ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
+  ];
+  // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
+  const causes = roots.toReversed().flatMap((root) => root.because());
+  const chain = chainOf(causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
+  return {
+    brief,
+    reasons: roots
+      .filter(({ sentence }) => sentence !== '')
+      .map(({ sentence, rule = null, record }) => ({
+        sentence,
+        rule,
+        record: record?.id ?? null,
+        at: record?.at ?? null,
+      })),
+    chain: chain.steps,
+    claims: [...claims, ...roots.flatMap((root) => root.claims ?? []), ...chain.claims],
+  };
+}
+
+/** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
+export function whyText({ brief, reasons, chain }: WhyAnswer): string {
+  const answer = reasons.flatMap(({ sentence, rule, record, at }) => {
+    const sources = [
+      ...(rule === null ? [] : [t('rule {rule}', { rule })]),
+      ...(record === null || at === null
+        ? []
+        : [t('record {id}, at {time}', { id: `${record.node}#${record.n}`, time: clock(at) })]),
+    ];
+    return [
+      sentence,
+      ...(rule === null ? [] : [`  ${reasonedRule(rule)}`]),
+      ...(sources.length === 0 ? [] : [`  ${series(sources)}`]),
+    ];
+  });
+  const steps = chain.map(
+    ({ depth, at, sentence }) => `${'  '.repeat(depth + 1)}${clock(at)}  ${sentence}`,
+  );
+  const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
+  const first = reasonSentence(brief.reason);
+  const details = first === answer[0] ? answer.slice(1) : answer;
+  return [first, ...brief.remarks, ...details, ...heading, ...steps].join('\n');
+}

@@ -1,0 +1,157 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import type { World } from '../../state/world.ts';
+import { openRowsOf, timeLeft } from './cards.ts';
+import { columnsOf } from './columns.ts';
+import { overviewOf } from './overview.ts';
+import { regionWords } from './region-words.ts';
+import { partitionVerdict } from './partition-verdict.ts';
+import { rowNames, shortKey, tableOf } from './rows.ts';
+
+function opened(world: World, more = {}) {
+  const open = tableOf(world).rows.map(({ startKey }) => startKey);
+  const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], detail: 'usual' as const };
+  return openRowsOf(world, world.at, { ...options, ...more });
+}
+
+test('no key stands in a row that seems to exclude it, and chosen and locked keys get the tiles', async () => {
+  const lab = await labOf();
+  const puts = ['ann', 'bob', 'joe', 'zoe'].map((key) => `put ${key} 1`);
+  await runAll(lab, ['wait 4s', 'begin', ...puts, 'commit', 'wait 1s', 'split r', 'wait 2s']);
+  await runAll(lab, ['begin pessimistic as A', 'lock zoe', 'wait 1s']);
+  const { rows, cards } = opened(lab.world, { chosen: [boundOf('txn', 'joe')] });
+  expect(rows.map((row) => [row.space, rowNames(row)[0], row.more])).toEqual([
+    ['raw', 'before r', 0],
+    ['raw', 'from r on', 0],
+    ['txn', 'all keys', 2],
+  ]);
+  const tiles = [
+    { key: 'joe', owner: null },
+    { key: 'zoe', owner: 'A' },
+  ];
+  expect(cards.filter(({ region }) => region === 1)).toMatchObject(
+    ['s1', 's2', 's3'].map((store) => ({ store, parts: [{ tiles: [] }, { tiles }] })),
+  );
+  expect(shortKey('customer-000123', 7)).toBe('cu…0123');
+});
+
+test('a partition has its sides, running timers, and then a doomed entry', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  const timer = () => timeLeft(world, world.replicas['s1']![1]!, world.at, false);
+  const doomed = () =>
+    opened(world).cards.flatMap(({ store, log }) =>
+      log.filter((cell) => cell.isDoomed).map(({ label }) => `${store} ${label}`),
+    );
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
+  expect(timer()).toBeNull();
+  await runAll(lab, ['partition s3,c1|s1,s2,c2,pd1', 'put ann 2', 'wait 600ms']);
+  expect(timer()?.left).toBeGreaterThan(0);
+  expect(doomed()).toEqual([]);
+  expect(columnsOf(world, world.at, 1)).toMatchObject({
+    faults: [],
+    groups: [
+      { company: expect.stringContaining('c2'), captions: expect.arrayContaining(['a majority']) },
+      { company: 'with c1', captions: expect.arrayContaining(['no majority']) },
+    ],
+  });
+  await runAll(lab, ['wait 4s']);
+  expect(doomed()).toEqual(['s3 ann = 2']);
+  const secret = opened(world, { detail: 'logs', hidesDoom: true }).cards[2]!;
+  expect(secret.notes).toContain('was the leader');
+  expect(JSON.stringify(secret)).not.toMatch(/"doomed"|"isDoomed":true|lost/);
+});
+
+test('each side of a partition says what it can do, until the logs agree again', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  const told = () => [
+    ...columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []),
+    partitionVerdict(world, 1)
+      .parts.map(({ text }) => text)
+      .join(''),
+  ];
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
+  expect(told()[1]).toBe('Can only wait');
+  await lab.run('config set client.lease-reads true');
+  expect(told()).toEqual([
+    'Can go on',
+    'Can read for now',
+    'The leader, S3, has 1 of 3 stores on its side.',
+  ]);
+  await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
+  expect(told()).toEqual(['Can only wait', 'Can only wait', 'No store is the leader.']);
+  await runAll(lab, ['heal', 'wait 6s']);
+  expect(told()).toEqual(['S2 is the leader, and the log of S1 differs from its own.']);
+  await runAll(lab, ['restart s1', 'wait 3s']);
+  expect(told()).toEqual(['S2 is the leader, and all 3 logs agree.']);
+});
+
+test('a lesson before PD has every client with its cut links, and PD only while it is down', async () => {
+  const lab = await labOf();
+  const overview = () => overviewOf(lab.world, lab.world.at, 1, 'clients');
+  await runAll(lab, ['wait 4s', 'isolate c1', 'cut s2 c2']);
+  expect(overview().clients.map(({ doing }) => doing)).toEqual(['cut off', 'no link to S2']);
+  expect(overview().faults.flatMap(({ from, to }) => [from, to])).toContain('c2');
+  expect(overview().pd).toBeNull();
+  await runAll(lab, ['kill pd1', 'load uniform 5/s', 'wait 2500ms']);
+  expect(overview().pd?.status).toBe('down');
+  expect(overview().clients[0]?.steps).toMatchObject([{ words: 'A request has waited 2 s' }]);
+});
+
+test.each([[['put ann 1']], [['begin', 'put ann 1', 'commit']]])(
+  '%j is news until the next command',
+  async (lines) => {
+    const lab = await labOf();
+    const said = () => regionWords(lab.world, lab.world.at, 1, 'usual').sentences;
+    await runAll(lab, ['wait 4s', 'kill s1', ...lines, 'wait 2s']);
+    expect(said()).toEqual(['S2 and S3 have the new write.', 'Two of three are a majority.']);
+    await runAll(lab, ['get ann', 'wait 1s']);
+    expect(said().join()).not.toContain('new write');
+  },
+);
+
+test('a write that was acknowledged without a sync is not said to be on disk', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'mutate M06 on', 'kill s1', 'disk s2 slow 2s', 'put joe 30']);
+  await runAll(lab, ["wait until {key('joe').value == '30'}"]);
+  const tiles = opened(lab.world).cards.flatMap(({ parts }) => parts[0]!.tiles);
+  expect(tiles.map(({ state, instead }) => instead ?? state)).toEqual([
+    'missing',
+    'memory',
+    'committed',
+  ]);
+});
+
+test('a follower’s lock is decided only once the leader has applied its commit', async () => {
+  const lab = await labOf();
+  const ann = () =>
+    opened(lab.world).cards.map(({ parts }) => {
+      const { state, fate, value } = parts[0]!.tiles[0]!;
+      return `${value} ${fate ?? state}`;
+    });
+  await runAll(lab, ['wait 4s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 3s']);
+  await runAll(lab, ['move 30 ann bob as A', "wait until {txn('A').phase == 'committing'}"]);
+  await runAll(lab, ['hold MsgAppendResponse', 'wait 200ms']);
+  expect(ann()).toEqual(['100 locked', '100 locked', '100 locked']);
+  await runAll(lab, [
+    'hold MsgAppend',
+    'hold MsgHeartbeat',
+    'release MsgAppendResponse',
+    'wait 100ms',
+  ]);
+  expect(ann()).toEqual(['100 decided', '100 decided', '70 committed']);
+  await runAll(lab, ['kill s1', 'isolate s2']);
+  expect(ann()).toEqual(['100 locked', '100 locked', '70 committed']);
+});
+
+test('a plain card has a tile for a chosen key that no store has', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
+  const { cards } = opened(lab.world, { detail: 'plain', chosen: [boundOf('raw', 'joe')] });
+  expect(cards[0]?.parts[0]?.tiles).toMatchObject([
+    { key: 'ann' },
+    { key: 'joe', state: 'absent' },
+  ]);
+});

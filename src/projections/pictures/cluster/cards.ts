@@ -1,0 +1,470 @@
+// What the open rows show: the keys that fit, and a card for each replica with its own values, locks and log.
+
+import { t } from '../../../language/translate.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
+import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
+import { covers } from '../../../tikv/raftstore/merge.ts';
+import { regionHolds, type Bounds } from '../../../tikv/raftstore/region.ts';
+import {
+  snapshotReceivers,
+  heartbeatDue,
+  isAlive,
+  leaderOf,
+  leadersOf,
+  leaseOf,
+  newestTerm,
+  replicasOf,
+  termSpans,
+} from '../../topics/cluster/questions.ts';
+import { cutFrom } from '../../topics/cluster/reach.ts';
+import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry.ts';
+import {
+  asksForVotes,
+  lagOf,
+  replicaStatus,
+  roleOf,
+  type ReplicaStatus,
+} from '../../topics/raft/replica-status.ts';
+import { standingWord } from '../../topics/raft/replica-words.ts';
+import { nodeName } from '../../state/format.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { Campaign, Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { LAG_THAT_ALARMS } from '../../topics/status/alarms.ts';
+import { lastLeadership } from '../../topics/status/region-status.ts';
+import { txnLabel } from '../../topics/transactions/txn-words.ts';
+import { entryLabel } from './entry-label.ts';
+import { type Fate, fateOf, overrules } from './fate.ts';
+import type { HeldKey, KeyName, ListedKey, Remark, SmallPrint } from './parts.ts';
+import { leavingStore } from './remarks.ts';
+import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
+import { replicasOn, tableOf, type Row } from './rows.ts';
+import { FRESH_FOR } from './store-keys.ts';
+import { txnNotes, type TxnNotes } from './txn-notes.ts';
+
+export interface Tile extends KeyName, HeldKey, TxnNotes {
+  readonly bound: Bytes;
+  /** The name of the transaction that holds the lock. */
+  readonly owner: string | null;
+  /** The Region is about to split just before this key. */
+  readonly isAfterSplit: boolean;
+  /** These words take the place of a value that the replica lacks. */
+  readonly instead: string | null;
+  /** Where a transaction is the subject, the leader's tile is large, and a follower's is small and pale. */
+  readonly emphasis?: 'strong' | 'weak';
+  readonly fate: Fate | null;
+  /** Its decided value is drawn without the old one, because the moment until it is applied is beside the point. */
+  readonly isCalm?: boolean;
+  readonly print?: SmallPrint;
+  /** What a reader found when it asked about this key's lock. */
+  readonly check?: string | null;
+}
+
+export interface LogCell {
+  readonly index: number;
+  readonly state: EntryState;
+  readonly label: string;
+  /** A newer term has committed without it, so it will be overwritten. */
+  readonly isDoomed: boolean;
+}
+
+/** Its bounds are those of the neighboring open rows that it covers. */
+export interface Card extends Bounds {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly status: ReplicaStatus;
+  readonly role: string;
+  /** What else matters about it now, the most important first. */
+  readonly notes: readonly string[];
+  readonly isFrozen: boolean;
+  /** These words take the place of tiles if it has none. */
+  readonly instead: string;
+  /** A topic without tiles shows this instead. */
+  readonly amount?: Remark;
+  /** How much of a snapshot has arrived, from 0 to 1. */
+  readonly received: number | null;
+  /** This leader's snapshot has arrived, and is being installed. */
+  readonly snapshotFrom: NodeId | null;
+  readonly log: readonly LogCell[];
+  /** It names the entries that it lacks and that the leader's log no longer has. */
+  readonly gap: string | null;
+  readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
+}
+
+export const withTiles = (card: Card, change: (tile: Tile) => Tile | []): Card => ({
+  ...card,
+  parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.flatMap(change) })),
+});
+
+export interface OpenRow extends Row {
+  /** The number of keys that have no tile. */
+  readonly more: number;
+  /** If this is false, `more` is only a lower bound. */
+  readonly isComplete: boolean;
+  /** The store that leads, or else the one that led last. */
+  readonly lastLeader: NodeId | null;
+  /** These nodes cannot talk to that leader. */
+  readonly cutOff: readonly NodeId[];
+  /** How many keys its Region has, and at how many it is split. */
+  readonly size?: { readonly count: number; readonly limit: number };
+}
+
+export interface OpenRows {
+  readonly rows: readonly OpenRow[];
+  readonly cards: readonly Card[];
+}
+
+/**
+ * A plain card has none of Raft's words except the roles. With `logs`, its log gets room before its keys do. With `numbers`,
+ * it also has terms, indexes and timers at all times.
+ */
+export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
+
+export interface CardOptions {
+  /** The start keys of the open rows. */
+  readonly open: readonly Bytes[];
+  /** How many tiles and log cells a card has room for. */
+  readonly tiles: number;
+  readonly cells: number;
+  /** A coming cut takes the room of this many tiles. */
+  readonly perCut?: number;
+  /** These encoded keys get a tile before all others. */
+  readonly chosen: readonly Bytes[];
+  /** Clients are working with these encoded keys. */
+  readonly inUse: readonly Bytes[];
+  readonly detail: Detail;
+  readonly marksNews?: boolean;
+  /** A question is still to come, and a write that is marked as doomed would answer it. */
+  readonly hidesDoom?: boolean;
+  /** A question is open that was written for another picture, so a card shows its state and draws no conclusion. */
+  readonly isBare?: boolean;
+}
+
+export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
+  const table = tableOf(world);
+  const rows: OpenRow[] = [];
+  const cards: Card[] = [];
+  for (const [i, row] of table.rows.entries()) {
+    if (!options.open.includes(row.startKey)) continue;
+    const all = listedKeys(world, row, options);
+    const cuts = splitKeys(world, row.region);
+    const keys = keysThatFit(all, cuts, options);
+    const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
+    rows.push({
+      ...row,
+      more: all.length - keys.length,
+      isComplete: isListComplete(world, row),
+      lastLeader: leader?.store ?? null,
+      cutOff: leader ? cutFrom(world, leader.store) : [],
+    });
+    for (const [store, column] of table.replicas) {
+      const replica = column[i];
+      if (replica === undefined) continue;
+      const tiles = (replica.initialized ? keys : []).map((key, k): Tile => {
+        const before = keys[k - 1]?.bound ?? key.bound;
+        const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
+        return tonedDown({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
+      });
+      const part = { row: row.startKey, tiles };
+      const at = cards.findLastIndex((card) => card.store === store);
+      const above = cards[at];
+      const { startKey, endKey } = row;
+      if (above?.region === replica.region && above.endKey === startKey)
+        cards[at] = { ...above, endKey, parts: [...above.parts, part] };
+      else cards.push({ ...faceOf(world, replica, options), startKey, endKey, parts: [part] });
+    }
+  }
+  return { rows, cards };
+}
+
+/** On a plain card, a chosen key that no store has gets a tile too, so that its loss can be seen. */
+function listedKeys(world: World, row: Row, { tiles, detail, chosen }: CardOptions) {
+  const held = tiles === 0 ? [] : keysIn(world, row);
+  const bound = chosen.find((it) => regionHolds(row, it) && held.every((key) => key.bound !== it));
+  const name = bound && detail === 'plain' && row.space === null && keyOfBound(bound);
+  if (!name) return held;
+  const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
+  return [...held, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
+}
+
+function tonedDown(tile: Tile, options: CardOptions): Tile {
+  const { marksNews = true, hidesDoom, isBare } = options;
+  const { state, fate, lock } = tile;
+  if (isBare) return { ...tile, fate: null, news: [], role: [], isNextRead: false };
+  if (hidesDoom && fate === 'doomed' && !lock) return { ...tile, fate: null };
+  if (marksNews) return tile;
+  if (state === 'committed') return { ...tile, state: 'applied' };
+  return fate === 'decided' && !lock ? { ...tile, isCalm: true } : tile;
+}
+
+function splitKeys(world: World, region: RegionId): readonly Bytes[] {
+  const state = world.regions[region];
+  // A new leader knows nothing of what the old one had asked PD for.
+  return state?.splitAsked?.version === state?.region.epoch.version &&
+    state?.splitAsked?.term === newestTerm(world, region)
+    ? (state?.splitAsked?.keys ?? [])
+    : [];
+}
+
+function keysThatFit(
+  all: readonly ListedKey[],
+  cuts: readonly Bytes[],
+  { tiles: room, perCut = 0, chosen, inUse }: CardOptions,
+): readonly ListedKey[] {
+  const tiles = Math.max(Math.min(2, room), room - perCut * cuts.length);
+  if (all.length <= tiles) return all;
+  const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
+  const ranked = all.map((key, place) => {
+    const reasons = [
+      chosen.includes(key.bound),
+      key.isLocked,
+      afterCuts.includes(place) || afterCuts.includes(place + 1),
+      inUse.includes(key.bound),
+      key.isChanging,
+      true,
+    ];
+    const fromCut = Math.min(all.length, ...afterCuts.map((cut) => Math.abs(place + 0.5 - cut)));
+    return { key, place, fromCut, rank: reasons.indexOf(true) };
+  });
+  return ranked
+    .toSorted(
+      (a, b) => a.rank - b.rank || a.fromCut - b.fromCut || b.key.changedAt - a.key.changedAt,
+    )
+    .slice(0, tiles)
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ key }) => key);
+}
+
+function tileOf(
+  world: World,
+  now: Micros,
+  replica: Replica,
+  { space, key, bound }: ListedKey,
+): Omit<Tile, 'isAfterSplit'> {
+  const holds = ({ initialized, described }: Replica): boolean =>
+    initialized && described !== null && regionHolds(described, bound);
+  // A store that was down during a merge has the row's keys in several replicas, or lacks some.
+  const holder = holds(replica) ? replica : replicasOn(world, replica.store).find(holds);
+  const held: HeldKey = holder
+    ? heldKey(world, holder, { space, key }, now)
+    : { state: 'absent', value: null };
+  const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
+  const fate = fateOf(world, holder ?? replica, { space, key, ...held });
+  const notes = txnNotes(world, now, holder ?? replica, { space, key, state: held.state, fate });
+  const instead = lackWords(world, holder ?? replica, { space, key }, held);
+  return { space, key, bound, ...held, ...notes, owner, instead, fate };
+}
+
+function lackWords(
+  world: World,
+  replica: Replica,
+  name: KeyName,
+  { state }: HeldKey,
+): string | null {
+  if (state === 'not-kept')
+    return mayBeLost(world, replica, name) ? t('may be lost') : t('not kept');
+  const leader = state === 'absent' ? leaderOf(world, replica.region) : null;
+  const isBehind = leader !== null && leader.applied > replica.applied;
+  return isBehind && heldKey(world, leader, name, world.at).value !== null ? t('missing') : null;
+}
+
+function faceOf(
+  world: World,
+  replica: Replica,
+  { cells, detail, hidesDoom, isBare }: CardOptions,
+): Omit<Card, keyof Bounds | 'parts'> {
+  const { store, region, arriving, installing, initialized } = replica;
+  const isUp = isAlive(world, store);
+  const isGone = world.nodes[store]?.status === 'destroyed';
+  const status = replicaStatus(replica, isUp);
+  const group = replicasOf(world, region);
+  const sender = leadersOf(world, region).find((each) => snapshotReceivers(each).includes(store));
+  const { term, lastIndex: index } = replica.disk;
+  const onDisk =
+    detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
+  const whole = initialized ? logOf(world, replica, group, cells) : [];
+  const log = hidesDoom ? whole.map((cell) => ({ ...cell, isDoomed: false })) : whole;
+  const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
+  const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];
+  const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
+  return {
+    store,
+    region,
+    status,
+    role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
+    notes:
+      !initialized || isBare
+        ? []
+        : [...fate, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
+    isFrozen: isUp && replica.mergingInto !== undefined,
+    instead: emptyWords(world, replica, isUp && arrived === 1),
+    snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
+    received: isUp ? arrived : null,
+    log,
+    gap:
+      detail === 'numbers' && initialized && !isGone && !isBare ? gapWords(world, replica) : null,
+  };
+}
+
+/** It names an entry that will be overwritten, or that just was. */
+function lossWords(world: World, { log: { removed } }: Replica, doomed?: string): string[] {
+  if (doomed !== undefined) return [t('{entry} will be lost', { entry: doomed })];
+  const [gone] = removed !== null && world.at < removed.at + FRESH_FOR ? removed.entries : [];
+  return gone ? [t('{entry} was replaced', { entry: entryLabel(gone.content) })] : [];
+}
+
+function gapWords(world: World, replica: Replica): string | null {
+  const next = lastIndexOf(world, replica) + 1;
+  const first = leaderOf(world, replica.region)?.log.firstIndex ?? 0;
+  return next < first
+    ? t('It needs entry {next}, but the leader’s log begins at {first}.', { next, first })
+    : null;
+}
+
+function emptyWords(
+  world: World,
+  { initialized, described }: Replica,
+  hasSnapshot: boolean,
+): string {
+  if (hasSnapshot) return t('snapshot arrived');
+  if (!initialized || described === null) return t('no data yet');
+  return isListComplete(world, described) ? t('no keys') : t('not kept');
+}
+
+/** It is false while the replica has its Region's newest range. */
+function rangeNote(world: World, { described, region }: Replica): string | false {
+  const newest = world.regions[region]?.region;
+  if (described === null || newest === undefined) return false;
+  if (!covers(newest, described)) return t('not split yet');
+  return !covers(described, newest) && t('not merged yet');
+}
+
+/** An empty replica does not know its role yet, but its Region's members do. */
+function roleWord(world: World, replica: Replica, detail: Detail): string {
+  const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
+  const isNewLearner = !replica.initialized && peer?.role === 'Learner';
+  const role = isNewLearner ? 'learner' : roleOf(replica);
+  // A beginner has not met the pre-vote.
+  return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : standingWord(role);
+}
+
+function notesOf(
+  world: World,
+  replica: Replica,
+  group: readonly Replica[],
+  detail: Detail,
+): string[] {
+  const hasNumbers = detail === 'numbers';
+  const { store, region, campaign, term, commit, votedFor } = replica;
+  const terms = group
+    .filter((each) => each.initialized && isAlive(world, each.store))
+    .map((each) => each.term);
+  // A replica that has been removed stays until it hears of that.
+  const isRemoved =
+    world.regions[region]?.region.peers.every(({ id }) => id !== replica.peer) === true;
+  const isLeaving = isRemoved || leavingStore(world, region) === store;
+  const isOld = terms.some((other) => other > term);
+  const count = lagOf(replica, leaderOf(world, region));
+  return [
+    campaign !== null &&
+      t('needs {count, plural, one {# vote} other {# votes}}', { count: votesMissing(campaign) }),
+    replica.mergingInto !== undefined && t('frozen'),
+    rangeNote(world, replica),
+    detail === 'logs' && hasSteppedDown(world, replica) && t('was the leader'),
+    isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
+    (hasNumbers ||
+      detail === 'logs' ||
+      (detail === 'usual' && terms.some((other) => other !== term))) &&
+      (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
+    count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
+    hasNumbers &&
+      votedFor !== null &&
+      votedFor !== store &&
+      replica.leader === null &&
+      t('voted for {store}', { store: nodeName(votedFor) }),
+    hasNumbers && logWords(replica),
+    hasNumbers && t('commit {index}', { index: commit }),
+  ].filter((note) => note !== false);
+}
+
+const hasSteppedDown = (world: World, { store, region, term, role }: Replica): boolean =>
+  role !== 'leader' &&
+  termSpans(world, region).some((it) => it.leader === store && it.term === term);
+
+const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): string =>
+  first > RAFT_INIT_LOG_INDEX + 1 && first <= index
+    ? t('log {first}–{index}', { first, index })
+    : t('log to {index}', { index });
+
+/** In a joint configuration, this is what the set lacks that is further from its majority. */
+function votesMissing({ votes, majorities }: Campaign): number {
+  const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
+  const missing = majorities.map(
+    ({ voters, needed }) => needed - won.filter(({ peer }) => voters.includes(peer)).length,
+  );
+  return Math.max(0, ...missing);
+}
+
+/** All replicas of a Region show the same indexes, so that an entry has the same place on each. */
+function logOf(
+  world: World,
+  replica: Replica,
+  group: readonly Replica[],
+  cells: number,
+): LogCell[] {
+  const last = Math.max(...group.map((each) => lastIndexOf(world, each)));
+  const oldest = Math.min(
+    ...group.flatMap((each) => (each.initialized ? each.log.firstIndex : [])),
+  );
+  const first = Math.max(oldest, last - cells + 1);
+  return Array.from({ length: last - first + 1 }, (_, i) => {
+    const index = first + i;
+    const state = entryState(world, replica, index);
+    const entry = state === 'missing' ? null : entryAt(replica.log, index);
+    if (entry === null) return { index, state, label: '', isDoomed: false };
+    const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
+    return { index, state, label: entryLabel(entry.content), isDoomed };
+  });
+}
+
+export interface TimeLeft {
+  readonly kind: 'timer' | 'lease';
+  readonly left: Micros;
+  readonly share: number;
+}
+
+/** What is left of an election timer or a leader's lease. Unless `isAlways` is set, it is null while heartbeats come. */
+export function timeLeft(
+  world: World,
+  replica: Replica,
+  now: Micros,
+  isAlways: boolean,
+): TimeLeft | null {
+  const { store, region, leader, timer, sleep } = replica;
+  const status = replicaStatus(replica, world.nodes[store]?.status === 'up');
+  const running = (kind: TimeLeft['kind'], from: Micros, to: Micros): TimeLeft | null =>
+    now < to ? { kind, left: to - now, share: Math.min(1, (to - now) / (to - from)) } : null;
+  if (status === 'leader') {
+    const lease = isAlways ? leaseOf(world, replica, now) : null;
+    return lease?.state === 'valid' ? running('lease', lease.from, lease.until) : null;
+  }
+  if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))
+    return null;
+  const leading = leaderOf(world, region);
+  // A voter has to wait for one message before it knows that its candidate has won.
+  const isTold =
+    leader !== null ||
+    world.flights.some(
+      (it) =>
+        it.region === region &&
+        it.from === leading?.store &&
+        it.to === store &&
+        it.doomed === null &&
+        it.heldAt === null,
+    );
+  const isOverdue =
+    leading === null || !isTold || (leader !== null && now > (heartbeatDue(world, replica) ?? now));
+  return isAlways || isOverdue ? running('timer', timer.setAt, timer.endsAt) : null;
+}

@@ -1,0 +1,251 @@
+// What a client's card says: its request, the steps of its transaction, and what it waits for.
+
+import { clippedToLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import { LOAD_TXN } from '../../../tikv/client/load.ts';
+import { isRaw } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { moveOf } from '../../topics/bank/transfer.ts';
+import { backOffShort } from '../../topics/clients/failure-words.ts';
+import { operationStatus } from '../../topics/clients/operation-status.ts';
+import { answerWords } from '../../topics/clients/outcome-words.ts';
+import { loadName, requestWords } from '../../topics/clients/request-words.ts';
+import { cutWords } from '../../topics/cluster/reach-words.ts';
+import { isWrite } from '../../fold/fold-clients.ts';
+import { answerWords as programAnswerWords } from '../../topics/programs/wire-words.ts';
+import { fateOf } from '../../topics/programs/wire.ts';
+import type { Exchange } from '../../state/program.ts';
+import type { ClientState, Operation } from '../../state/clients.ts';
+import { duration, listed, nodeName } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import { isSetupOp, SETUP_TXN } from '../../state/samples.ts';
+import type { World } from '../../state/world.ts';
+import { txnState } from '../../topics/transactions/transaction.ts';
+import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
+import { brief } from './entry-label.ts';
+import type { ClientCard, Step } from './parts.ts';
+import { fewKeys, keysNamed } from './txn-stages.ts';
+import { failureNote, stepOf, txnWork, type Work } from './txn-work.ts';
+import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
+
+const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
+/** Under a load, a person's own request keeps the card for this long after it has ended. */
+const STAYS: Micros = 3_000_000;
+const LONGEST_DOING = 44;
+const LONGEST_ANSWER = 32;
+
+export function clientCard(world: World, node: NodeId, now: Micros): ClientCard {
+  const status = world.nodes[node]?.status ?? 'down';
+  const client = world.clients[node];
+  const work = (client && workOf(world, client, now)) ?? {
+    ...NO_WORK,
+    doing: cutWords(world, node) ?? t('is idle'),
+  };
+  // A transaction stays on the card long after its end, and must not hide why the next one would fail.
+  const cut = work.startTs !== null && client?.open.length === 0 ? cutWords(world, node) : null;
+  const doing =
+    status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
+  // An answer may be waiting for a paused client.
+  const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
+  return { ...work, node, status, waits, doing: clippedToLetters(doing, LONGEST_DOING) };
+}
+
+function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {
+  // The writes that filled a new cluster do show, because they tell where its keys came from.
+  const isAsked = ({ op, request }: Operation): boolean =>
+    !isLoadOp(op) && (request.type === 'put' || !isSetupOp(world, op));
+  const asked = open.filter(isAsked);
+  // The statements of a transaction run in order, but raw requests run side by side.
+  const operation =
+    asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isAsked);
+  const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
+  const txn = world.transactions.list.findLast(
+    ({ client, name, begunAt }) =>
+      client === node && name !== LOAD_TXN && (name !== SETUP_TXN || begunAt <= endedAt),
+  );
+  if (world.program?.client === node && world.program.newest.sentAt > endedAt)
+    return programWork(world, world.program.newest);
+  const isOld = endedAt <= Math.max(now - STAYS, load?.since ?? 0) && txn?.endedAt !== null;
+  if (load !== null && (isOld || operation === undefined))
+    return {
+      ...NO_WORK,
+      steps: [loadStep(open, now)],
+      doing: t('runs a load: {kind}, {rate} a second', {
+        kind: loadName(load.load),
+        rate: load.load.rate,
+      }),
+    };
+  if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
+  if (isOutdated(world, operation)) return null;
+  if (isStaleRead(operation.request)) return staleWork(world, operation);
+  if (txn !== undefined && belongsTo(world, operation, txn))
+    return withoutSetup(txnWork(world, operation, txn), txn);
+  const isStarting =
+    operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
+  return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
+}
+
+/** The answer of a read would be taken for the present, although a later transaction writes its keys. */
+const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
+  request.type === 'read' &&
+  transactions.list.some(
+    ({ begunAt, buffer }) =>
+      begunAt > (endedAt ?? Infinity) && buffer.some(([key]) => request.keys.includes(key)),
+  );
+
+/** A wait is counted in whole seconds, so that the card does not change in every frame. */
+function loadStep([oldest]: readonly Operation[], now: Micros): Step {
+  const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
+  if (seconds < 1) return stepOf(t('waiting less than 1 s'), 'done', t('under 1 s'));
+  return stepOf(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
+}
+
+/** Lessons and the bank open their accounts under this name. Its steps would give away how a transfer works. */
+function withoutSetup(work: Work, txn: Transaction): Work {
+  if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
+  const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
+  return { ...work, doing, steps: [stepOf(t('done'), 'done')] };
+}
+
+function belongsTo(
+  world: World,
+  { request, endedAt, outcome }: Operation,
+  txn: Transaction,
+): boolean {
+  if (request.type === 'move') return moveOf(world, txn) === request;
+  if (isRaw(request) || request.type === 'gc' || (request.type === 'read' && request.at !== null))
+    return false;
+  if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
+  if (request.type === 'begin' && outcome?.status !== 'ok') return false;
+  return txn.endedAt === null || (endedAt !== null && endedAt <= txn.endedAt);
+}
+
+/** Loom sees only the single calls of an outside program. */
+export function programWork(world: World, call: Exchange): Work {
+  const fate = fateOf(call);
+  const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
+  if (fate === 'open') return { ...work, steps: [waitingStep(call.to)] };
+  const words = clippedToLetters(programAnswerWords(world, call), LONGEST_ANSWER);
+  const step = fate === 'ok' ? stepOf(t('done'), 'done') : stepOf(t('failed'), 'failed');
+  return { ...work, steps: [{ ...step, words }] };
+}
+
+const waitingStep = (node: NodeId): Step =>
+  stepOf(t('waiting for {node}', { node: nodeName(node) }), 'running', t('waiting'));
+
+function requestWork(world: World, operation: Operation): Work {
+  const { request, client, endedAt } = operation;
+  const space = isRaw(request) ? 'raw' : 'txn';
+  const keys = keysNamed(request).map((key) => ({ space, key }) as const);
+  const work = {
+    ...NO_WORK,
+    doing: requestDoing(operation),
+    keys,
+    steps: [requestStep(operation)],
+  };
+  if (endedAt !== null) return work;
+  const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
+  if (lock !== undefined) {
+    const steps = [
+      stepOf(t('waits for {holder}', { holder: lock.holder.name }), 'blocked', t('waiting')),
+    ];
+    return {
+      ...work,
+      steps,
+      waits: [{ kind: 'waits', words: t('waits'), step: 0, ...lock.place }],
+    };
+  }
+  const node = silentNode(world, operation);
+  const status = operationStatus(operation);
+  if (node === null) return status.kind === 'waiting' ? { ...work, asked: status.store } : work;
+  const steps = work.steps.map((step): Step => ({ ...step, state: 'blocked' }));
+  return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
+}
+
+/** A stale read is there to save time, so its answer says how long it took, and which store gave or refused it. */
+function staleWork(world: World, operation: Operation): Work {
+  const { outcome, startedAt, endedAt } = operation;
+  const work = requestWork(world, operation);
+  const store = notReadyStore(operation);
+  const refusals =
+    store === undefined
+      ? []
+      : [stepOf(t('{store} not ready', { store: nodeName(store) }), 'failed', t('not ready'))];
+  const step = refusals.length;
+  if (endedAt === null || outcome?.status !== 'ok' || outcome.result.type !== 'read') {
+    const waits = work.waits.map((wait) => ({ ...wait, step }));
+    return { ...work, steps: [...refusals, ...work.steps], waits };
+  }
+  const { pairs } = outcome.result;
+  const found = work.keys.length === 1 && pairs[0] ? brief(pairs[0][1]) : answerWords(outcome);
+  const answer = pairs.length === 0 ? t('not found') : clippedToLetters(found, 20);
+  const words = t('{answer}, after {time}', { answer, time: duration(endedAt - startedAt) });
+  return {
+    ...work,
+    steps: [...refusals, { words, shortWords: clippedToLetters(answer, 10), state: 'done' }],
+    waits: servedAloneBy(operation)
+      .filter((node) => !isOutOfReach(world, operation.client, node))
+      .map((node) => ({ kind: 'served', words: t('answered alone'), step, node })),
+  };
+}
+
+function requestDoing({ request, endedAt, outcome }: Operation): string {
+  const isOpen = endedAt === null;
+  if (isOpen || outcome?.status === 'ok') {
+    if (request.type === 'put') {
+      const key = brief(request.key);
+      const value = brief(request.value);
+      return isOpen
+        ? t('writes {key} = {value}', { key, value })
+        : t('wrote {key} = {value}', { key, value });
+    }
+    if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
+      const keys = fewKeys(keysNamed(request));
+      if (isStaleRead(request)) return t('stale read: {keys}', { keys });
+      return isOpen ? t('reads {keys}', { keys }) : t('has read {keys}', { keys });
+    }
+  }
+  return t('asked to {operation}', { operation: requestWords(request) });
+}
+
+function requestStep(operation: Operation): Step {
+  const status = operationStatus(operation);
+  switch (status.kind) {
+    case 'asking-pd':
+      return stepOf(t('waiting for PD'), 'running', t('waiting'));
+    case 'waiting':
+      return waitingStep(status.store);
+    case 'retrying':
+      return stepOf(
+        backOffShort(status.backoff.kind, status.backoff.error),
+        'blocked',
+        t('waiting'),
+      );
+    case 'abandoned':
+    case 'unknown':
+      return stepOf(t('outcome unknown'), 'blocked', t('unknown'));
+    case 'failed':
+      return stepOf(failureNote(status.outcome), 'failed', t('failed'));
+    case 'ok': {
+      const { result } = status.outcome;
+      const words = clippedToLetters(answerWords(status.outcome), LONGEST_ANSWER);
+      if (result.type === 'cas' && !result.succeeded) return stepOf(words, 'failed', t('no swap'));
+      if (isWrite(operation.request)) return stepOf(words, 'committed', t('done'));
+      if (result.type === 'get' && result.value !== null)
+        return stepOf(
+          t('= {value}', { value: words }),
+          'done',
+          t('= {value}', { value: brief(result.value) }),
+        );
+      if (result.type === 'read' && result.pairs.length === 2)
+        return {
+          words,
+          shortWords: listed(result.pairs.map(([, it]) => brief(it))),
+          state: 'done',
+        };
+      // The answer of a read begins with a key or a value, which keeps its case.
+      return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
+    }
+  }
+}

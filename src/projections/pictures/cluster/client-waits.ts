@@ -1,0 +1,125 @@
+// What holds a client up: the lock of another transaction, or a node that does not answer.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { operationStatus } from '../../topics/clients/operation-status.ts';
+import { pdNode } from '../../topics/cluster/pd-group.ts';
+import { canTalk } from '../../topics/cluster/reach.ts';
+import { reachesMajority } from '../../topics/cluster/region-map.ts';
+import type { Operation } from '../../state/clients.ts';
+import type { Flight } from '../../state/messages.ts';
+import { versionsOn, type Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { regionStatus } from '../../topics/status/region-status.ts';
+import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-home.ts';
+import { lockedKeys } from '../../topics/transactions/transaction.ts';
+import type { Wait } from './parts.ts';
+
+export interface LockWait {
+  readonly client: NodeId;
+  readonly key: Bytes;
+  readonly holder: Transaction;
+  readonly place: Pick<Wait, 'node' | 'lock'>;
+}
+
+/** Every wait for a lock that is still there. A read outside a transaction is known only to the holder that it met. */
+export function lockWaits(world: World): LockWait[] {
+  const { list } = world.transactions;
+  // An optimistic prewrite does not wait for a transaction that began later. It fails.
+  const waiters = list.flatMap(({ client, waits, conflict, pessimistic }) =>
+    waits === null || (!pessimistic && conflict?.startTs === waits.lockTs)
+      ? []
+      : { client, ...waits },
+  );
+  return list.flatMap((holder) => {
+    const readers = holder.met.filter(
+      ({ client, op, status }) =>
+        (status ?? 'alive') === 'alive' &&
+        world.clients[client]?.open.some((each) => each.op === op && each.request.type === 'read'),
+    );
+    const met = [...waiters.filter(({ lockTs }) => lockTs === holder.startTs), ...readers];
+    return met.flatMap(({ client, key }) => {
+      const place = lockedKeys(holder).includes(key)
+        ? placeOfLock(world, key, holder.startTs)
+        : null;
+      return place === null ? [] : { client, key, holder, place };
+    });
+  });
+}
+
+/** A store that has this lock, which is the leader's if possible. */
+export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait['place'] | null {
+  const region = regionOfKey(world, key);
+  const node = [leaderOfKey(world, key) ?? '', ...Object.keys(world.transactions.versions)].find(
+    (store) => versionsOn(world.transactions, store, key)?.lock?.startTs === startTs,
+  );
+  return region === null || node === undefined ? null : { node, lock: { region, key } };
+}
+
+export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>
+  world.nodes[node]?.status !== 'up' || !canTalk(world, client, node);
+
+/** Finds the request or the answer of a call to a store, if it is held, lost, or waits at a paused node. */
+function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
+  const since = world.nodes[client]?.bootedAt ?? 0;
+  const isMeant = ({ kind, from, to, message, sentAt }: Flight): boolean =>
+    (kind === 'client' ? from === client : kind === 'client-answer' && to === client) &&
+    'id' in message &&
+    message.id === call &&
+    sentAt >= since;
+  return (
+    world.flights.find((flight) => flight.heldAt !== null && isMeant(flight)) ??
+    world.losses.findLast(({ flight }) => isMeant(flight))?.flight ??
+    Object.values(world.nodes)
+      .flatMap(({ waiting }) => waiting)
+      .find(isMeant)
+  );
+}
+
+/** The node that leaves an open operation without an answer. It is null while the calls only take their usual time. */
+export function silentNode(world: World, operation: Operation): NodeId | null {
+  const { client, tries = [] } = operation;
+  const status = operationStatus(operation);
+  if (status.kind === 'retrying')
+    return 'node' in status.backoff.error ? status.backoff.error.node : null;
+  if (status.kind === 'asking-pd')
+    return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
+  // Calls to several Regions run side by side, and only the newest for each key is still awaited.
+  const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
+  const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
+    if (failure !== undefined) return false;
+    if (stuckFlight(world, client, call) !== undefined) return true;
+    if (isAnswered) return false;
+    if (isOutOfReach(world, client, store)) return true;
+    // A store answers these without a write and without a majority.
+    if (isStaleRead || type === 'get-store-safe-ts') return false;
+    if (world.nodes[store]?.diskFault.type === 'stuck') return true;
+    return (
+      world.replicas[store]?.[region]?.role === 'leader' && !reachesMajority(world, region, store)
+    );
+  });
+  return stuck?.store ?? null;
+}
+
+/** The same for the commits that follow the primary's, which belong to no operation. */
+export function silentAfterCommit(world: World, txn: Transaction): NodeId | null {
+  const { client } = txn;
+  const locked = lockedKeys(txn);
+  for (const { call, does, keys } of txn.calls) {
+    const key = does === 'commit' ? keys.find((each) => locked.includes(each)) : undefined;
+    if (key === undefined) continue;
+    const flight = stuckFlight(world, client, call);
+    // Nobody waits for this commit, and a held message says itself that it is held.
+    if (flight?.heldAt) continue;
+    if (flight !== undefined) return flight.from === client ? flight.to : flight.from;
+    const leader = world.clients[client]?.cache[regionOfKey(world, key) ?? 0]?.leader ?? null;
+    if (leader !== null && isOutOfReach(world, client, leader)) return leader;
+  }
+  return null;
+}
+
+/** The Region of one of these transactional keys has no leader that can commit. */
+export const lacksLeader = (world: World, keys: readonly Bytes[]): boolean =>
+  keys.some(
+    (key) => !['led', 'rivals'].includes(regionStatus(world, regionOfKey(world, key) ?? 0).kind),
+  );

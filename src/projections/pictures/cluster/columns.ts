@@ -1,0 +1,171 @@
+// The columns of the picture: the stores, the sides or zones that they stand in, and the links that differ from the rest.
+
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { leadersOf, leaseOf, storesOf } from '../../topics/cluster/questions.ts';
+import { groupsOf, holdsMajority, mapRegions } from '../../topics/cluster/region-map.ts';
+import { mishapWords } from '../../topics/network/link-words.ts';
+import type { LinkState, NodeStatus } from '../../state/cluster.ts';
+import { duration, nameIn, namesIn, series } from '../../state/format.ts';
+import { linkKey, newLink, type World } from '../../state/world.ts';
+import type { StoreRemark, Tone } from './parts.ts';
+import { storeRemark } from './remarks.ts';
+import { replicasOn } from './rows.ts';
+
+export interface StoreHead {
+  readonly node: NodeId;
+  readonly status: NodeStatus;
+  readonly remark: StoreRemark | null;
+  readonly replicas: number;
+}
+
+export interface StoreGroup {
+  readonly stores: readonly NodeId[];
+  /** Its captions, from the longest to the shortest. */
+  readonly captions: readonly string[];
+  /** What this side can do with the one Region that is shown, in a long and a short wording. */
+  readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
+  /** These clients and members of PD can reach this side, or live in this zone. */
+  readonly actors?: readonly NodeId[];
+  /** It names the clients and PD's members on this side, unless every side has them all. */
+  readonly company?: string;
+  readonly zone?: string | null;
+}
+
+/** The way between two zones, which are given by their places among the groups. */
+export interface ZoneLink {
+  readonly from: number;
+  readonly to: number;
+  readonly delay: Micros;
+  readonly isCut: boolean;
+}
+
+export interface LinkFault {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** A cut link has the tone of a fault. */
+  readonly tone: Tone;
+  readonly words: string;
+}
+
+export const joins = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean =>
+  (from === a && to === b) || (from === b && to === a);
+
+export interface Columns {
+  readonly heads: readonly StoreHead[];
+  readonly groupedBy: 'nothing' | 'side' | 'zone';
+  readonly groups: readonly StoreGroup[];
+  /** In a partition, only the stores of one side hear each other. */
+  readonly sides?: readonly (readonly NodeId[])[];
+  readonly zoneLinks?: readonly ZoneLink[];
+  /** What the groups show already is left out. */
+  readonly faults: readonly LinkFault[];
+  /** The gaps between zones then have no words of their own. */
+  readonly hasDelaysOnArcs?: boolean;
+}
+
+/** With `only`, the captions of a partition's sides are about that Region. */
+export function columnsOf(world: World, now: Micros, only: RegionId | null): Columns {
+  const heads = storesOf(world).map((node) => ({
+    node,
+    status: world.nodes[node]?.status ?? 'down',
+    remark: storeRemark(world, node),
+    replicas: replicasOn(world, node).length,
+  }));
+  const sides = groupsOf(world);
+  if (sides.length < 2) {
+    const groups = [{ stores: storesOf(world), captions: [] }];
+    return { heads, groupedBy: 'nothing', groups, faults: faultsOf(world, () => null) };
+  }
+  const groups = sides.map((side) => sideOf(world, now, side, only));
+  const members = groups.map(({ stores, actors = [] }) => [...stores, ...actors]);
+  const faults = faultsOf(world, (from, to) =>
+    members.some((side) => side.includes(from) && side.includes(to)) ? null : 'all',
+  );
+  return { heads, groupedBy: 'side', groups, sides, faults };
+}
+
+function sideOf(
+  world: World,
+  now: Micros,
+  stores: readonly NodeId[],
+  only: RegionId | null,
+): StoreGroup {
+  const regions = only === null ? mapRegions(world).map(({ id }) => id) : [only];
+  const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
+  const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
+  const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
+  const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
+  // A count of stores would read as the reason for the majority, which is counted among a Region's voters.
+  const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
+  const side = {
+    stores,
+    ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
+    actors: companyOf(world, stores),
+    captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
+  };
+  const everyone = Object.keys(world.nodes).length - storesOf(world).length;
+  if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
+  const nodes = namesIn(world, side.actors);
+  return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
+}
+
+function abilityOf(
+  world: World,
+  now: Micros,
+  stores: readonly NodeId[],
+  region: RegionId,
+): NonNullable<StoreGroup['ability']> {
+  if (holdsMajority(world, region, stores))
+    return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'commit' };
+  const isLeased = leadersOf(world, region).some(
+    (leader) => stores.includes(leader.store) && leaseOf(world, leader, now)?.state === 'valid',
+  );
+  return isLeased && world.settings['client.lease-reads']
+    ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'lock' }
+    : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };
+}
+
+/** The nodes other than stores that have an open link to one of these stores. */
+const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
+  Object.values(world.nodes)
+    .filter(({ kind }) => kind !== 'store')
+    .map(({ id }) => id)
+    .filter((node) => stores.some((store) => ways(world, node, store).some(({ cut }) => !cut)));
+
+export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
+  [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
+
+/** `shown` says what the groups show of a link already: all of it, its latency, or nothing. */
+export function faultsOf(
+  world: World,
+  shown: (from: NodeId, to: NodeId) => 'all' | Micros | null,
+): LinkFault[] {
+  const nodes = Object.keys(world.nodes);
+  return nodes.flatMap((from, i) =>
+    nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
+      const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
+      if (links.length === 0) return [];
+      const drawn = shown(from, to);
+      if (drawn === 'all') return [];
+      const usual = newLink(world, from, to).latency;
+      const words = faultWords(world, links, drawn ?? usual);
+      const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
+      const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'lock' : 'plain';
+      return words === '' ? [] : { from, to, tone, words };
+    }),
+  );
+}
+
+function faultWords(world: World, links: readonly LinkState[], usual: Micros): string {
+  const said = links.map((link) => {
+    const delay = link.latency === usual ? [] : [duration(link.latency)];
+    return link.cut ? t('cut') : series([...delay, ...mishapWords(link)]);
+  });
+  if (said[0] === said[1]) return said[0] ?? '';
+  return series(
+    links.flatMap(({ from, to }, i) =>
+      said[i] === '' ? [] : `${nameIn(world, from)} → ${nameIn(world, to)} ${said[i]}`,
+    ),
+  );
+}

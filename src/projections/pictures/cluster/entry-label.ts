@@ -1,0 +1,63 @@
+// The one label that a log entry has, in every picture and on its way to a follower.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { clippedToLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { shown } from '../../state/format.ts';
+
+const LONGEST_KEY = 9;
+
+const clipped = (bytes: Bytes, most: number): string => clippedToLetters(shown(bytes), most);
+
+/** Clips a key or a value, so that a long one leaves room for the words around it. */
+export const brief = (bytes: Bytes): string => clipped(bytes, LONGEST_KEY);
+
+/** Names one key, and counts several. */
+export const briefKeys = (keys: readonly Bytes[]): string =>
+  keys.length === 1
+    ? brief(keys[0] ?? '')
+    : t('{count, plural, one {# key} other {# keys}}', { count: keys.length });
+
+const ADMIN_COMMANDS: Readonly<Record<string, () => string>> = {
+  'change-peer': () => t('change members'),
+  'compact-log': () => t('compact the log'),
+  'compute-hash': () => t('hash (context: a log entry)'),
+  'verify-hash': () => t('verify (context: a log entry)'),
+  'batch-split': () => t('split (context: a log entry)'),
+  'prepare-merge': () => t('freeze (context: a log entry)'),
+  'commit-merge': () => t('merge (context: a log entry)'),
+  'rollback-merge': () => t('thaw (context: a log entry)'),
+};
+
+const TXN_STEPS = {
+  prewrite: () => t('lock (context: a log entry)'),
+  lock: () => t('lock (context: a log entry)'),
+  commit: () => t('commit'),
+  rollback: () => t('undo (context: a log entry)'),
+  push: () => t('push (context: a log entry)'),
+  unlock: () => t('unlock (context: a log entry)'),
+};
+
+const LABELS: ByType<EntryContent, string, [most: number]> = {
+  empty: () => t('no-op'),
+  put: ({ key, value }, most) => `${clipped(key, most)} = ${clipped(value, most)}`,
+  delete: ({ key }, most) => t('delete {keys}', { keys: clipped(key, most) }),
+  cas: ({ key }, most) => t('swap {key}', { key: clipped(key, most) }),
+  batch: ({ writes }) =>
+    writes.every(([, value]) => value === null)
+      ? t('delete {keys}', { keys: briefKeys(writes.map(([key]) => key)) })
+      : t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
+  'delete-range': () => t('delete a range'),
+  txn: ({ does, keys }) =>
+    does === 'collect'
+      ? t('collect garbage')
+      : t('{operation} {key}', { operation: TXN_STEPS[does](), key: briefKeys(keys) }),
+  // A rare command goes by TiKV's name.
+  admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
+};
+
+/** `ann = 5`, `lock ann`, `split`, `no-op`. A raw key and its value each keep `most` letters. */
+export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
+  byType(LABELS, content, most);

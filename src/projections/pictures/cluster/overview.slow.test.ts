@@ -1,0 +1,65 @@
+// The picture's model on journals of the real engine: locks, who waits for whom, and what is kept between changes.
+
+import { expect, test } from 'vitest';
+import { equalPlain } from '../../../base/plain.ts';
+import {
+  deadlockFixture,
+  deadStoreFixture,
+  txnFixture,
+} from '../../../testing/fixtures/cluster-fixtures.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
+import { foldRecord } from '../../fold/fold.ts';
+import { keepWorld } from '../../state/copy-on-write.ts';
+import { newWorld, type World } from '../../state/world.ts';
+import { clusterSentence } from '../../topics/status/alarm-words.ts';
+import { alarmsOf } from '../../topics/status/alarms.ts';
+import { openRowsOf } from './cards.ts';
+import { overviewOf } from './overview.ts';
+
+function pictureOf(world: World) {
+  const overview = overviewOf(world, world.at, null);
+  const open = overview.rows.map(({ startKey }) => startKey);
+  const options = { open, tiles: 8, cells: 3, chosen: [], inUse: [], detail: 'numbers' as const };
+  return { ...overview, ...openRowsOf(world, world.at, options) };
+}
+
+const waitsIn = (world: World): string[] =>
+  pictureOf(world).clients.flatMap(({ node, waits }) =>
+    waits.map(({ kind, lock }) => `${node} ${kind} ${lock?.key}`),
+  );
+
+test('one transaction is committed, one is about to commit, and one waits for it', async () => {
+  const { records, at } = await txnFixture();
+  const world = worldOf({ records });
+  expect(clusterSentence(world, alarmsOf(world, at))).toBe(
+    'A is committed. C waits for B, which is about to commit.',
+  );
+  expect(waitsIn(world)).toEqual(['c2 holds max', 'c3 waits max']);
+  // The lock on ann remains only on the replicas that have not applied its commit.
+  const locked = pictureOf(world)
+    .cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles))
+    .flatMap(({ key, owner }) => (owner === null ? [] : `${owner} ${key}`));
+  expect(new Set(locked)).toEqual(new Set(['A ann', 'A joe', 'B max', 'B pam', 'B tom', 'C dan']));
+  expect(locked.filter((lock) => lock === 'A joe')).toHaveLength(3);
+});
+
+test('a deadlock shows both waits, and who has to give way', async () => {
+  const { records, at } = await deadlockFixture();
+  const world = worldOf({ records });
+  expect(clusterSentence(world, alarmsOf(world, at))).toBe(
+    'A and B wait for each other, which is a deadlock. B closed the circle, so B has to give way.',
+  );
+  expect(waitsIn(world).filter((wait) => wait.includes('waits'))).toEqual([
+    expect.stringMatching(/^c1/),
+    expect.stringMatching(/^c2/),
+  ]);
+});
+
+test('what is kept between changes follows splits, moves, a kill and an election', async () => {
+  const world = newWorld();
+  for (const record of (await deadStoreFixture()).records) {
+    foldRecord(world, record);
+    if (record.n % 97 !== 0) continue;
+    expect(equalPlain(pictureOf(world), pictureOf(keepWorld(world))), `${record.n}`).toBe(true);
+  }
+});

@@ -1,0 +1,61 @@
+// The part of the picture that does not depend on which rows are open: columns, clients, PD, and every row as a stripe.
+
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import type { World } from '../../state/world.ts';
+import { clientCard } from './client-card.ts';
+import type { Move } from './parts.ts';
+import { pdCard } from './pd-card.ts';
+import { movesOf } from './remarks.ts';
+import { FRESH_FOR } from './store-keys.ts';
+import { rowAt, tableOf } from './rows.ts';
+import { storesOverview, type Overview } from './stores-overview.ts';
+import { zoneColumns } from './zone-columns.ts';
+import { pdMembers } from '../../topics/cluster/pd-group.ts';
+
+export type { Overview };
+
+/** Who is drawn beside the stores. With `clients`, PD appears only as a group or while it is not running. */
+export type Cast = 'all' | 'clients' | 'stores';
+
+/** A finished move stays for a moment, so that the old replica does not just vanish. */
+function movesAt({ pd }: World, now: Micros): Move[] {
+  const done = pd.ended.filter(
+    (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,
+  );
+  return [...done, ...Object.values(pd.operators)].flatMap(({ plan }) => {
+    const { added, removed } = movesOf(plan);
+    return removed.flatMap((from, i) =>
+      added[i] ? { region: plan.regionId, from, to: added[i] } : [],
+    );
+  });
+}
+
+/** With `only`, it has the rows of that Region alone. */
+export function overviewOf(
+  world: World,
+  now: Micros,
+  only: RegionId | null,
+  cast: Cast = 'all',
+): Overview {
+  const stores = storesOverview(world, now, only);
+  const { rows } = tableOf(world);
+  const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
+  const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
+  const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
+  const pd = cast === 'stores' ? null : pdCard(world, now);
+  const isPdNews = pd?.members.length !== 0 || pd.status !== 'up';
+  const shown = {
+    clients: cast === 'stores' ? [] : clients,
+    pd: cast === 'all' || isPdNews ? pd : null,
+  };
+  const members = shown.pd === null ? [] : pdMembers(world);
+  return {
+    ...stores,
+    ...shown,
+    ...zoneColumns(world, stores, [...shown.clients.map(({ node }) => node), ...members]),
+    moves: movesAt(world, now),
+    inUse,
+    eventful: [...new Set([...stores.eventful, ...used])],
+  };
+}

@@ -1,0 +1,165 @@
+// What the picture of the cluster says about each thing. These are plain data without geometry, so every layout shares them.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import type { MemberRole } from '../../topics/cluster/pd-group.ts';
+import type { NodeStatus } from '../../state/cluster.ts';
+
+/** Each tone has one color everywhere in the picture. */
+export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
+
+export interface KeyName {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+}
+
+/** A key that at least one store has, in its data, under a lock or in its log. */
+export interface ListedKey extends KeyName {
+  /** The encoded key, which compares with the bounds of Regions. */
+  readonly bound: Bytes;
+  readonly isLocked: boolean;
+  /** A write to it is in some log and not applied there, or the running stores disagree about its value. */
+  readonly isChanging: boolean;
+  readonly changedAt: Micros;
+}
+
+export type KeyState =
+  | 'absent'
+  | 'applied'
+  /** A write to the key is in this replica's log, and is not applied yet. */
+  | 'memory'
+  | 'disk'
+  | 'locked'
+  /** It was just committed, and readers now get this value. */
+  | 'committed'
+  /** A write was just rolled back, or was cut from this replica's log. */
+  | 'undone'
+  /** The World no longer knows what this replica holds. */
+  | 'not-kept';
+
+/** A key as one replica has it. */
+export interface HeldKey {
+  readonly state: KeyState;
+  /** The applied value. It is null if there is none. */
+  readonly value: Bytes | null;
+  /** The value that waits in the log or behind the lock, or that was undone. Null is a delete. */
+  readonly next?: Bytes | null;
+  readonly lock?: { readonly startTs: number; readonly isPrimary: boolean };
+}
+
+/** What one transaction has left on a key of one replica. */
+export interface SmallPrint {
+  readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
+  /** The key was rolled back without ever having been locked. */
+  readonly wasMissing?: boolean;
+  /** Each line has its wordings, the longest first. */
+  readonly lines: readonly (readonly string[])[];
+}
+
+/** A state in a word or two, such as “no leader” under a Region's name or “disk full” in a store's head. */
+export interface Remark<Kind extends string = string> {
+  readonly kind: Kind;
+  readonly words: string;
+  readonly tone: Tone;
+  /** How full its meter is, from 0 to 1. */
+  readonly share?: number;
+}
+
+export type RegionRemark = Remark<
+  | 'no-majority'
+  | 'no-leader'
+  | 'two-leaders'
+  | 'frozen'
+  | 'splitting'
+  | 'moving'
+  | 'hot'
+  | 'short'
+  | 'new'
+  | 'asleep'
+  | 'filling'
+>;
+
+export type StoreRemark = Remark<
+  | 'down'
+  | 'destroyed'
+  | 'paused'
+  | 'disk'
+  | 'lying'
+  | 'clock'
+  | 'cut-off'
+  | 'retiring'
+  | 'evicted'
+  | 'load'
+>;
+
+/** PD moves a Region's replica from one store to another. */
+export interface Move {
+  readonly region: RegionId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/** One step of a request or a transaction. */
+export interface Step {
+  readonly words: string;
+  /** A narrow card uses these words. */
+  readonly shortWords: string;
+  readonly state: 'to-do' | 'running' | 'blocked' | 'done' | 'committed' | 'failed';
+}
+
+/** What a client waits for, or a lock of its own that another client waits for or that it left when it died. */
+export interface Wait {
+  /** `served` leads to a store that has answered a stale read alone. */
+  readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
+  readonly words: string;
+  /** The index of the step that it belongs to. */
+  readonly step: number;
+  readonly node: NodeId;
+  /** A lock is a transactional key on that store's replica of a Region. */
+  readonly lock?: { readonly region: RegionId; readonly key: Bytes };
+}
+
+export interface ClientCard {
+  /** It is empty for a program that has no node yet. */
+  readonly node: NodeId;
+  /** Without a name, the card shows the node's id. */
+  readonly name?: string;
+  readonly status: NodeStatus;
+  /** It continues the client's name: “moves 30 from ann to zoe”. */
+  readonly doing: string;
+  /** The transaction that the steps belong to. */
+  readonly startTs: number | null;
+  /** There are at most five, and none before the first request. */
+  readonly steps: readonly Step[];
+  readonly waits: readonly Wait[];
+  /** The store that owes it an answer to a single request. */
+  readonly asked?: NodeId;
+  /** The keys that its request or transaction is about. */
+  readonly keys: readonly KeyName[];
+}
+
+export interface PdCard {
+  /** The member that stands for PD. */
+  readonly node: NodeId;
+  readonly status: NodeStatus;
+  readonly doing: string;
+  readonly tone: Tone;
+  /** It is empty unless PD is a group. */
+  readonly members: readonly PdMember[];
+}
+
+export interface PdMember {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly status: NodeStatus;
+  readonly role: MemberRole;
+  /** Its role or its fault, in a word. */
+  readonly words: string;
+}
+
+export interface MessageLook {
+  /** Heartbeats and routine reports have none, and are drawn as ticks. */
+  readonly words: string | null;
+  readonly tone: Tone;
+}

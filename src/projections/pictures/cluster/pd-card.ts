@@ -1,0 +1,105 @@
+// What PD's card says: the most urgent of the things that PD is doing.
+
+import { t } from '../../../language/translate.ts';
+import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
+import {
+  isPdGroup,
+  memberRole,
+  pdLeader,
+  pdMembers,
+  pdNode,
+} from '../../topics/cluster/pd-group.ts';
+import { storesOf } from '../../topics/cluster/questions.ts';
+import { canTalk } from '../../topics/cluster/reach.ts';
+import { evictedStores } from '../../topics/pd/evicted-stores.ts';
+import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
+import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import { withoutRoom, type OperatorState } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import type { PdCard, PdMember, Tone } from './parts.ts';
+import { movesOf } from './remarks.ts';
+
+/** A refusal stays on the card for this long. */
+const REFUSAL_STAYS: Micros = 3_000_000;
+
+export function pdCard(world: World, now: Micros): PdCard {
+  const node = pdNode(world);
+  const members = isPdGroup(world) ? pdMembers(world).map((each) => memberOf(world, each)) : [];
+  const [doing, tone] = doingOf(world, node, now);
+  return { node, status: world.nodes[node]?.status ?? 'down', doing, tone, members };
+}
+
+function memberOf(world: World, node: NodeId): PdMember {
+  const status = world.nodes[node]?.status ?? 'down';
+  const role = memberRole(world, node);
+  const isAlone = pdMembers(world).every((other) => other === node || !canTalk(world, node, other));
+  const words =
+    isAlone && status === 'up' && role !== 'leader' ? t('cut off') : memberWords(world, node);
+  return { node, name: nameIn(world, node), status, role, words };
+}
+
+function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
+  const { pd } = world;
+  if (pdLeader(world) === null) {
+    if (!isPdGroup(world)) return [memberWords(world, node), 'fault'];
+    return canElect(world) ? [t('no leader'), 'election'] : [t('no majority'), 'fault'];
+  }
+  if (pd.bootstrapped && !storesOf(world).some((store) => canTalk(world, node, store)))
+    return [t('cannot reach any store'), 'fault'];
+  // The target of a merge has an operator of its own, which only waits.
+  const [oldest, ...others] = Object.values(pd.operators).filter(
+    ({ plan }) => !plan.steps.some((step) => step.type === 'MergeRegion' && step.isPassive),
+  );
+  if (oldest !== undefined) return [operatorWords(oldest, others.length), 'replication'];
+  if (pd.refused !== null && now - pd.refused.at < REFUSAL_STAYS)
+    return [t('refused a command'), 'fault'];
+  const stuck = withoutRoom(pd)[0]?.store.node;
+  if (stuck !== undefined)
+    return [t('has no store for {store}’s replicas', { store: nodeName(stuck) }), 'lock'];
+  const evicted = [...evictedStores(world)].map(storeNode);
+  if (evicted.length > 0)
+    return [t('keeps leaders off {stores}', { stores: nodeNames(evicted) }), 'lock'];
+  return [
+    pd.given === 0
+      ? t('no moves under way')
+      : t('last timestamp: {given, number}', { given: pd.given }),
+    'plain',
+  ];
+}
+
+function operatorWords({ plan, step }: OperatorState, others: number): string {
+  const doing = planLabel(plan);
+  const steps = plan.steps.length;
+  if (others > 0) return t('{doing} (+{others} more)', { doing, others });
+  if (steps === 1) return doing;
+  return t('{doing}: step {step} of {steps}', { doing, step: Math.min(step + 1, steps), steps });
+}
+
+function planLabel(plan: OperatorPlan): string {
+  const region = plan.regionId;
+  const last = plan.steps.at(-1);
+  if (last?.type === 'MergeRegion')
+    return t('merges Region {region} into {target}', { region, target: last.to.id });
+  if (last?.type === 'SplitRegion') return t('splits Region {region}', { region });
+  const { added, removed } = movesOf(plan);
+  const from = nodeNames(removed);
+  const to = nodeNames(added);
+  if (added.length > 0)
+    return removed.length > 0
+      ? t('moves Region {region} from {from} to {to}', { region, from, to })
+      : t('copies Region {region} to {to}', { region, to });
+  if (removed.length > 0) return t('removes Region {region} from {from}', { region, from });
+  if (last?.type !== 'TransferLeader')
+    return t('changes the voters of Region {region}', { region });
+  // If several stores will do, the leader chooses among them.
+  return (last.toStores?.length ?? 1) > 1
+    ? t('asks {store} to hand over Region {region}', {
+        region,
+        store: nodeName(storeNode(last.fromStore)),
+      })
+    : t('wants {store} to lead Region {region}', {
+        region,
+        store: nodeName(storeNode(last.toStore)),
+      });
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { overviewOf } from './overview.ts';
+import { actorLines, linkLines, storeLines } from './picture-text.ts';
+
+test('a listener hears each store, what a client did, a cut link and a partition', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  const overview = () => overviewOf(world, world.at, 1);
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s', 'cut s1 s2']);
+  expect(actorLines(overview())[0]).toContain('c1: wrote ann = 1');
+  expect(linkLines(world, overview())).toEqual(['Link between S1 and S2: S1 → S2 cut']);
+  await runAll(lab, ['isolate s1']);
+  expect(linkLines(world, overview())).toEqual([
+    'The network is split: S1 on one side, S2 and S3 on another',
+  ]);
+  await runAll(lab, ['heal', 'kill s1']);
+  expect(storeLines(world, overview(), 1)).toEqual([
+    'S1, down, on disk, log to 7, term 6',
+    'S2, follower, term 6, log to 7, commit 7',
+    'S3, leader, term 6, log to 7, commit 7',
+  ]);
+});

@@ -1,0 +1,99 @@
+// The things of the picture as lines of text, for paper and for screen readers.
+
+import { t } from '../../../language/translate.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { duration, nameIn, nodeName, nodeNames, series } from '../../state/format.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { World } from '../../state/world.ts';
+import { openRowsOf, timeLeft, type Card } from './cards.ts';
+import type { Overview } from './overview.ts';
+
+/** Each store with its replica of one Region: `S3, leader, term 6, log to 9, commit 9`. */
+export function storeLines(world: World, { heads, rows }: Overview, region: RegionId): string[] {
+  const { cards } = openRowsOf(world, world.at, {
+    open: rows.filter((row) => row.region === region).map(({ startKey }) => startKey),
+    tiles: 0,
+    cells: 0,
+    chosen: [],
+    inUse: [],
+    detail: 'numbers',
+  });
+  return heads.map(({ node, status, remark }) => {
+    const card = cards.find(({ store }) => store === node);
+    const replica = card === undefined ? [t('no replica')] : [card.role, ...card.notes];
+    const state = remark === null ? [] : [remark.words];
+    return series([
+      nodeName(node),
+      ...(status === 'up' ? [replica, state] : [state, replica]).flat(),
+    ]);
+  });
+}
+
+/** The clients, and then PD. */
+export const actorLines = ({ clients, pd }: Overview): string[] => [
+  ...clients.map(({ node, doing, steps }) => {
+    const reached = steps.filter(({ state }) => state !== 'to-do').map(({ words }) => words);
+    return t('Client {name}: {does}', { name: node, does: series([doing, ...reached]) });
+  }),
+  ...(pd === null ? [] : [t('Placement driver: {does}', { does: pd.doing })]),
+  ...(pd?.members ?? []).map(({ name, words }) =>
+    t('Placement driver {name}, {state}', { name, state: words }),
+  ),
+];
+
+/** The sides of a partition, and the links that differ from the rest. */
+export function linkLines(
+  world: World,
+  { groups, groupedBy, faults, zoneLinks = [] }: Overview,
+): string[] {
+  const sides = series(
+    groups.map((group, i) => {
+      const stores = nodeNames(group.stores);
+      return i === 0 ? t('{stores} on one side', { stores }) : t('{stores} on another', { stores });
+    }),
+  );
+  const members = (group: number): string => {
+    const { stores = [], actors = [] } = groups[group] ?? {};
+    return series([...stores, ...actors].map(nodeName));
+  };
+  return [
+    ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
+    ...zoneLinks.map(({ from, to, delay, isCut }) =>
+      t('Link between {a} and {b}: {words}', {
+        a: members(from),
+        b: members(to),
+        words: isCut ? t('cut') : duration(delay),
+      }),
+    ),
+    ...faults.map(({ from, to, words }) =>
+      t('Link between {a} and {b}: {words}', {
+        a: nameIn(world, from),
+        b: nameIn(world, to),
+        words,
+      }),
+    ),
+  ];
+}
+
+interface EntryLine {
+  readonly words: string;
+  /** This replica does not know it to be committed. */
+  readonly isOpen: boolean;
+}
+
+export function logLines(world: World, { store, region, log }: Card): EntryLine[] {
+  const replica = world.replicas[store]?.[region];
+  return log.flatMap(({ index, state, label }) => {
+    const entry = replica && state !== 'missing' ? entryAt(replica.log, index) : null;
+    if (entry === null) return [];
+    const words = t('#{index} term {term}: {what}', { index, term: entry.term, what: label });
+    return { words, isOpen: state === 'memory' || state === 'disk' };
+  });
+}
+
+/** A replica has this line once its leader's heartbeats have stopped. */
+export function timerLine(world: World, { store, region }: Card): string[] {
+  const replica = world.replicas[store]?.[region];
+  const time = replica && timeLeft(world, replica, world.at, false);
+  return time ? [t('asks in {time}', { time: duration(time.left) })] : [];
+}

@@ -1,0 +1,110 @@
+// The picture agrees with the engines throughout storms. LOOM_STORMS sets how many run, and LOOM_SEED the first seed.
+
+import { afterAll, expect, test } from 'vitest';
+import { startInMemory } from '../../../lab/in-memory.ts';
+import { Conductor } from '../../../sim/conductor.ts';
+import { planOf } from '../../../sim/recording.ts';
+import { NO_SPLITS } from '../../../storm/run/quiet-pd.ts';
+import { KEYS_KEPT } from '../../state/mvcc.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
+import { runToBreach, type StormPlan } from '../../../storm/profiles/kinds.ts';
+import type { StormResult } from '../../../storm/run/storm-run.ts';
+import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
+import { comparePicture } from '../../../testing/harness/oracles/picture-oracle.ts';
+
+const KINDS = [
+  'swarm',
+  'power',
+  'bank',
+  'splits',
+  'members',
+  'recovery',
+  'swarm',
+  'garbage',
+  'swarm',
+  'liars',
+] as const;
+
+function runKind(
+  kind: StormPlan['profile'] | 'swarm' | 'recovery',
+  seed: number,
+): Promise<StormResult> {
+  if (kind === 'swarm') return runSwarmOnce(seed, []);
+  if (kind === 'recovery') return runLostMajority({ seed, isRunOnce: true });
+  return runToBreach({ seed, profile: kind, seconds: kind === 'splits' ? 10 : 30, stores: 4 });
+}
+
+const count = process.env['LOOM_STORMS'];
+const first = Number(process.env['LOOM_SEED'] ?? 1);
+const storms = Array.from(
+  { length: Number(count ?? 6) },
+  (_, i) => [KINDS[(first + i) % KINDS.length]!, first + i] as const,
+);
+// In these two, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
+if (count === undefined) storms.push(['members', 94], ['members', 5044]);
+// In this one, the only store that has applied a write restarts.
+if (count === undefined) storms.push(['liars', 71399]);
+const totals: Record<string, number> = {};
+
+test.each(storms)(
+  'every card and tile is true in the %s storm of seed %d',
+  { timeout: 120_000 },
+  async (kind, seed) => {
+    const { faults, counts } = await comparePicture((await runKind(kind, seed)).recording);
+    for (const [what, n] of Object.entries(counts)) totals[what] = (totals[what] ?? 0) + n;
+    expect(faults.slice(0, 3)).toEqual([]);
+    expect(counts['cards']).toBeGreaterThan(0);
+  },
+);
+
+const pairsOf = (length: number, value: string): [string, string][] =>
+  Array.from({ length }, (_, i) => [`k${i}`, value]);
+
+test('batches, swaps, deleted ranges and long values are true through power cuts, and on stored disks', async () => {
+  const hosts = memoryHosts();
+  const lab = await startInMemory({ hosts });
+  await runAll(lab, ['put ann 1', 'wait 3s', 'split k3', 'wait 1s']);
+  const requests: ClientRequest[] = [
+    { type: 'batch-put', pairs: pairsOf(150, '1') },
+    { type: 'cas', key: 'k1', previous: '1', value: '2' },
+    { type: 'cas', key: 'k1', previous: '1', value: '3' },
+    { type: 'delete-range', from: 'k10', to: 'k5' },
+    { type: 'delete-range', from: '', to: 't3', space: 'txn' },
+  ];
+  for (const [i, request] of requests.entries()) {
+    await runAll(lab, ['begin', `put t${i} ${'long'.repeat(80)}`, 'commit', 'wait 400ms']);
+    await lab.conductor.give({ type: 'request', client: 'c1', request });
+    await runAll(lab, ['wait 400ms', 'kill s2', 'wait 100ms', 'restart s2', 'wait 1s']);
+  }
+  await runAll(lab, ['isolate s3', 'put ann 2', 'wait 3s']);
+  const recording = lab.conductor.recording();
+  const base = hosts.images();
+  const next = await Conductor.start({
+    ...planOf(recording),
+    base,
+    hosts: memoryHosts({ images: base }),
+  });
+  await next.advance(4_000_000);
+  for (const each of [recording, next.recording()]) {
+    const { faults, counts } = await comparePicture(each, 200_000);
+    expect(faults.slice(0, 3)).toEqual([]);
+    expect(counts['applied']).toBeGreaterThan(1000);
+    expect(counts['not-kept']).toBeUndefined();
+  }
+});
+
+test('past the limits a tile is not kept, and never wrong', async () => {
+  const lab = await startInMemory({ cluster: { settings: NO_SPLITS } });
+  const puts = pairsOf(KEYS_KEPT + 20, '1').map(([key, value]) => `put ${key} ${value}`);
+  await runAll(lab, ['wait 3s', 'begin', ...puts, 'commit', 'wait 3s', 'move 1 k0 k1', 'wait 2s']);
+  const { faults, counts } = await comparePicture(lab.conductor.recording(), 200_000);
+  expect(faults.slice(0, 3)).toEqual([]);
+  expect(counts['not-kept']).toBeGreaterThan(0);
+});
+
+afterAll(() => {
+  if (count !== undefined) process.stdout.write(`${JSON.stringify(totals)}\n`);
+});

@@ -1,0 +1,242 @@
+// The one state that the picture shows under a Region's name, or in a store's head.
+
+import { t } from '../../../language/translate.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
+import { storeStatus } from '../../topics/cluster/store-status.ts';
+import { evictedStores } from '../../topics/pd/evicted-stores.ts';
+import { culpritOf } from '../../topics/rules/written-words.ts';
+import type { NodeState } from '../../state/cluster.ts';
+import { duration, nodeName } from '../../state/format.ts';
+import { operatorOn } from '../../state/pd.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
+import { regionStatus, type RegionStatus } from '../../topics/status/region-status.ts';
+import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
+
+/** A Region counts as new for this long after its split. */
+const NEW_FOR: Micros = 3_000_000;
+/** A meter appears once it is this full. */
+const METER_FROM = 0.5;
+
+const remark = <Kind extends string>(
+  kind: Kind,
+  words: string,
+  tone: Tone,
+  share?: number,
+): Remark<Kind> =>
+  share === undefined ? { kind, words, tone } : { kind, words, tone, share: Math.min(1, share) };
+
+/** Hundreds of Regions share a few remarks, and formatting a message costs more than finding it again. */
+type Once = (key: string | number, make: () => RegionRemark) => RegionRemark;
+
+export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
+  const made = new Map<string | number, RegionRemark>();
+  const once: Once = (key, make) => {
+    const found = made.get(key) ?? make();
+    made.set(key, found);
+    return found;
+  };
+  const plans = new Map(Object.values(world.pd.operators).map(({ plan }) => [plan.regionId, plan]));
+  const { noSpare, reduced } = shortfallsOf(world);
+  const short = new Map([...noSpare, ...reduced].map((each) => [each.region.id, each]));
+  const fresh = new Set(
+    world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
+  );
+  const remarks = new Map<RegionId, RegionRemark>();
+  for (const { region } of Object.values(world.regions)) {
+    const { id } = region;
+    const status = regionStatus(world, id);
+    const leader = 'leader' in status ? status.leader : null;
+    const found =
+      leadRemark(status) ??
+      changeRemark(leader, plans.get(id)) ??
+      heatRemark(world, id) ??
+      shortRemark(world, short.get(id), once) ??
+      (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
+      (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
+      fillRemark(world, id, once);
+    if (found !== null) remarks.set(id, found);
+  }
+  return remarks;
+}
+
+function leadRemark(status: RegionStatus): RegionRemark | null {
+  switch (status.kind) {
+    case 'no-majority':
+      return remark('no-majority', t('no majority'), 'fault');
+    case 'forced':
+      return remark('no-majority', t('forced leader'), 'fault');
+    case 'leaderless':
+      return remark('no-leader', t('no leader'), 'election');
+    case 'electing':
+      return remark(
+        'no-leader',
+        status.leader === null ? t('no leader') : t('electing'),
+        'election',
+      );
+    case 'impaired':
+      if (status.impairment === 'paused') return remark('no-leader', t('leader paused'), 'fault');
+      if (status.impairment === 'cut-off') return remark('no-leader', t('leader cut off'), 'fault');
+      return status.impairment === 'disk-stuck'
+        ? remark('no-leader', t('leader stuck'), 'fault')
+        : null;
+    case 'rivals': {
+      const words = t('{count, plural, =2 {two leaders} other {# leaders}}', {
+        count: status.rivals.length + 1,
+      });
+      return remark('two-leaders', words, status.isSameTerm ? 'fault' : 'election');
+    }
+    default:
+      return null;
+  }
+}
+
+function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): RegionRemark | null {
+  if (leader === null) return null;
+  if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'replication');
+  // PD keeps its operator until it hears of the split, which is over by then.
+  const isOrdered =
+    plan?.steps[0]?.type === 'SplitRegion' &&
+    plan.regionEpoch.version === leader.described?.epoch.version;
+  if (isOrdered || hasSplitToApply(leader))
+    return remark('splitting', t('splitting'), 'replication');
+  if (plan === undefined) return null;
+  const { added, removed } = movesOf(plan);
+  const named = added[0] ?? removed[0];
+  if (named === undefined) return null;
+  const store = nodeName(named);
+  if (added.length === 0) return remark('moving', t('leaving {store}', { store }), 'replication');
+  const words =
+    removed.length > 0 ? t('moving to {store}', { store }) : t('copying to {store}', { store });
+  return remark('moving', words, 'replication');
+}
+
+const hasSplitToApply = ({ log, applied }: Replica): boolean =>
+  log.lastIndex > applied &&
+  log.entries
+    .slice(applied - log.lastIndex)
+    .some(({ content }) => content.type === 'admin' && content.command === 'batch-split');
+
+/** The meter is the Region's share of all bytes that are read and written, as PD last heard. */
+function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
+  if (pd.flow[id]?.hot !== true) return null;
+  const rateOf = (each: RegionId): number =>
+    (pd.flow[each]?.writtenBytesRate ?? 0) + (pd.flow[each]?.readBytesRate ?? 0);
+  const total = Object.values(regions).reduce((sum, { region }) => sum + rateOf(region.id), 0);
+  const rate = rateOf(id);
+  return remark('hot', t('hot: {rate, number} B/s', { rate }), 'fault', rate / Math.max(1, total));
+}
+
+function shortRemark(
+  world: World,
+  short: Availability | undefined,
+  once: Once,
+): RegionRemark | null {
+  if (short === undefined) return null;
+  const count = short.working.length;
+  const voters = short.voters.length;
+  // A voter that is cut off or has a full disk is still up.
+  const isAllDown =
+    short.voters.filter((store) => world.nodes[store]?.status === 'up').length === count;
+  return once(`${count}/${voters}/${isAllDown}`, () =>
+    remark(
+      'short',
+      isAllDown
+        ? t('{count} of {voters} are up', { count, voters })
+        : t('{count} of {voters} working', { count, voters }),
+      'lock',
+    ),
+  );
+}
+
+function fillRemark(
+  { pd, settings, regions }: World,
+  id: RegionId,
+  once: Once,
+): RegionRemark | null {
+  const flow = pd.flow[id];
+  const state = regions[id];
+  if (flow === undefined || state === undefined) return null;
+  const most = settings['coprocessor.region-max-keys'];
+  // What PD heard before a split or a merge is about another range.
+  const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
+  const keys = state.data.length;
+  const measured = Math.max(
+    flow.approximateKeys / most,
+    flow.approximateSize / settings['coprocessor.region-max-size'],
+  );
+  const share = Math.max(keys / most, isCurrent ? measured : 0);
+  if (share < METER_FROM) return null;
+  // TiKV counts every version of a transactional key, so only a count of raw keys agrees with the tiles.
+  if (share === keys / most && keys <= most)
+    return once(-keys, () =>
+      remark('filling', t('{keys, number} of {most, number} keys', { keys, most }), 'plain', share),
+    );
+  const percent = Math.min(100, Math.floor(share * 100));
+  return once(percent, () =>
+    remark('filling', t('{percent}% full', { percent }), 'plain', percent / 100),
+  );
+}
+
+/** The stores on which these steps add and remove replicas. */
+export const movesOf = ({
+  steps,
+}: Pick<OperatorPlan, 'steps'>): { added: NodeId[]; removed: NodeId[] } => ({
+  added: steps.flatMap((step) => (step.type === 'AddLearner' ? storeNode(step.toStore) : [])),
+  removed: steps.flatMap((step) => (step.type === 'RemovePeer' ? storeNode(step.fromStore) : [])),
+});
+
+/** The store whose replica the Region's operator will remove next. */
+export function leavingStore(world: World, region: RegionId): NodeId | null {
+  const operator = operatorOn(world.pd, region);
+  return (
+    operator && (movesOf({ steps: operator.plan.steps.slice(operator.step) }).removed[0] ?? null)
+  );
+}
+
+export function storeRemark(world: World, store: NodeId): StoreRemark | null {
+  const node = world.nodes[store];
+  if (node === undefined) return null;
+  const { kind } = storeStatus(world, store);
+  if (kind === 'destroyed') return remark(kind, t('destroyed'), 'fault');
+  if (kind === 'down' && node.panic !== null)
+    return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
+  if (kind === 'down') return remark(kind, t('down'), 'fault');
+  if (kind === 'paused') return remark(kind, t('paused'), 'lock');
+  if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');
+  if (kind === 'retiring') return remark(kind, t('retiring'), 'lock');
+  if (kind === 'retired') return remark('retiring', t('retired'), 'plain');
+  if (node.diskFault.type !== 'none') return DISKS[node.diskFault.type]();
+  if (evictedStores(world).has(node.number)) return remark('evicted', t('evicted'), 'lock');
+  return clockRemark(node) ?? spaceRemark(world, node);
+}
+
+const DISKS: Readonly<Record<Exclude<NodeState['diskFault']['type'], 'none'>, () => StoreRemark>> =
+  {
+    slow: () => remark('disk', t('slow disk'), 'lock'),
+    stuck: () => remark('disk', t('disk stuck'), 'fault'),
+    lying: () => remark('lying', t('lying disk'), 'fault'),
+    'almost-full': () => remark('disk', t('disk almost full'), 'lock'),
+    full: () => remark('disk', t('disk full'), 'fault', 1),
+  };
+
+function clockRemark({ clock: { offset, ppm } }: NodeState): StoreRemark | null {
+  if (ppm !== 0) return remark('clock', t('clock skewed'), 'lock');
+  if (offset === 0) return null;
+  const skew = (offset > 0 ? '+' : '−') + duration(Math.abs(offset));
+  return remark('clock', t('clock {skew}', { skew }), 'lock');
+}
+
+function spaceRemark({ pd }: World, { number }: NodeState): StoreRemark | null {
+  const { capacityBytes = 0, availableBytes = 0 } = pd.stats[number] ?? {};
+  const share = capacityBytes > 0 ? 1 - availableBytes / capacityBytes : 0;
+  if (share < METER_FROM) return null;
+  return remark(
+    'disk',
+    t('disk {percent}% full', { percent: Math.floor(share * 100) }),
+    'lock',
+    share,
+  );
+}

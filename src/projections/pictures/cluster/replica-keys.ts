@@ -1,0 +1,336 @@
+// The keys of a range, and what each replica itself holds of them.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds, regionsOverlap, type Bounds } from '../../../tikv/raftstore/region.ts';
+import { isAlive, leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import type { Own } from '../../state/copy-on-write.ts';
+import { isVersion, type KeyVersions } from '../../state/mvcc.ts';
+import type { Replica } from '../../state/raft.ts';
+import { writesIn } from '../../state/recovery.ts';
+import { SETUP_TXN } from '../../state/samples.ts';
+import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../../state/stored.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
+import type { HeldKey, KeyName, ListedKey } from './parts.ts';
+import {
+  FRESH_FOR,
+  isNews,
+  newsOf,
+  pendingOn,
+  rowOn,
+  undoneOn,
+  untilInputsChange,
+  valueIn,
+  versionsOf,
+  waitingIn,
+} from './store-keys.ts';
+
+type Holder = Replica & { readonly described: Bounds };
+
+/** A destroyed disk has no entry in `stored`. */
+const hasData = (world: StableWorld, replica: Replica): replica is Holder =>
+  replica.initialized && replica.described !== null && replica.store in world.stored;
+
+const holdersOf = untilChange((world) =>
+  Object.values(world.replicas).map((replicas) => Object.values(replicas)),
+);
+
+const holdersIn = (world: World, range: Bounds): Holder[] =>
+  holdersOf(world).flatMap((replicas) =>
+    replicas.filter(
+      (each): each is Holder =>
+        regionsOverlap(each.described ?? range, range) && hasData(world, each),
+    ),
+  );
+
+/** It has restarted from before changes that the world can no longer take back, and has yet to apply them again. */
+const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
+  applied < (stored[store]?.forgotten[region] ?? 0);
+
+/** A store can apply an entry before its own log has it on disk. After a power loss, only the restart tells what is left. */
+export const mayBeLost = (
+  world: World,
+  { store, peer, applied, disk }: Replica,
+  name: KeyName,
+): boolean =>
+  applied > disk.lastIndex &&
+  !isAlive(world, store) &&
+  world.stored[store]!.changes.some(
+    (each) =>
+      each.peer === peer &&
+      each.index > disk.lastIndex &&
+      each.before.key === name.key &&
+      spaceOf(each.before) === name.space,
+  );
+
+const lockIn = (row: Row | undefined): KeyVersions['lock'] =>
+  row && 'lock' in row ? row.lock : null;
+
+const isPresent = (row: Row): boolean => lockIn(row) !== null || valueIn(row) !== null;
+
+type Listed = Own<ListedKey>;
+
+const newListed = (space: KeyName['space'], key: Bytes): Listed => ({
+  space,
+  key,
+  bound: boundOf(space, key),
+  isLocked: false,
+  isChanging: false,
+  changedAt: 0,
+});
+
+/** One replica's rows of one key space, in key order. */
+interface Column {
+  readonly rows: readonly Row[];
+  readonly range: Bounds;
+  readonly isRunning: boolean;
+}
+
+const appliedKeys = untilInputsChange<readonly ListedKey[]>();
+
+/** Every key of the range that some replica has applied, locked, waiting in its log or just undone, in key order. */
+export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
+  const holders = holdersIn(world, range);
+  const [raw = [], txn = []] = (['raw', 'txn'] as const).map((space) => {
+    const columns = holders.map(({ store, described }): Column => {
+      const rows: Row[] =
+        space === 'raw'
+          ? rawRowsIn(world.stored[store]!.raw, range)
+          : rowsIn(versionsOf(world, store), range);
+      return { rows: rowsIn(rows, described), range: described, isRunning: isAlive(world, store) };
+    });
+    const inputs = ([] as unknown[]).concat(...columns.flatMap((each) => Object.values(each)));
+    return appliedKeys(`${space} ${range.startKey}`, inputs, () => mergeColumns(columns));
+  });
+  const { converted } = world.samples;
+  const listed = raw.filter(({ key }) => !converted.includes(key)).concat(txn);
+  for (const holder of holders) {
+    const add = (more: Listed, isNew: boolean): void => {
+      const { bound } = more;
+      if (more.space === 'raw' && converted.includes(more.key)) return;
+      if (!regionHolds(range, bound) || !regionHolds(holder.described, bound)) return;
+      const place = countWhile(listed, (each) => each.bound < bound);
+      const known = listed[place];
+      if (known?.bound === bound)
+        listed[place] = {
+          ...known,
+          isChanging: known.isChanging || more.isChanging,
+          changedAt: Math.max(known.changedAt, more.changedAt),
+        };
+      else if (isNew) listed.splice(place, 0, more);
+    };
+    for (const key of converted) {
+      const row = rowOn(world, holder.store, { space: 'raw', key });
+      if (row !== undefined) add({ ...newListed('txn', key), changedAt: row.changedAt }, true);
+    }
+    for (const space of ['raw', 'txn'] as const) {
+      for (const [key, { value }] of pendingOn(world, holder)[space])
+        add({ ...newListed(space, key), isChanging: true }, value !== null);
+      for (const [key, { at }] of undoneOn(world, holder)[space])
+        if (world.at < at + FRESH_FOR) add({ ...newListed(space, key), changedAt: at }, true);
+    }
+  }
+  return listed;
+}
+
+/** Walks all columns side by side, which spares a map and a sort of thousands of keys. */
+function mergeColumns(columns: readonly Column[]): ListedKey[] {
+  const listed: ListedKey[] = [];
+  const cursors = columns.map((column) => ({ column, place: 0 }));
+  for (;;) {
+    let first: Row | undefined;
+    for (const { column, place } of cursors) {
+      const row = column.rows[place];
+      if (row !== undefined && (first === undefined || row.key < first.key)) first = row;
+    }
+    if (first === undefined) return listed;
+    const key = newListed(spaceOf(first), first.key);
+    let exists = false;
+    let seen: Bytes | null | undefined;
+    for (const cursor of cursors) {
+      const { rows, range, isRunning } = cursor.column;
+      const row = rows[cursor.place]?.key === first.key ? rows[cursor.place++] : undefined;
+      const value = row === undefined ? null : valueIn(row);
+      exists ||= value !== null;
+      key.isLocked ||= lockIn(row) !== null;
+      key.changedAt = Math.max(key.changedAt, row?.changedAt ?? 0);
+      if (!isRunning || (row === undefined && !regionHolds(range, key.bound))) continue;
+      key.isChanging ||= seen !== undefined && seen !== value;
+      seen = value;
+    }
+    if (exists || key.isLocked) listed.push(key);
+  }
+}
+
+/** It is false if the world's limits may have dropped keys of this range. */
+export const isListComplete = (world: World, range: Bounds): boolean =>
+  !holdersIn(world, range).some(
+    (holder) =>
+      isUnknown(world, holder) ||
+      holder.log.firstKept > holder.applied + 1 ||
+      world.stored[holder.store]!.gaps.some((gap) => regionsOverlap(gap, range)),
+  );
+
+/** A converted sample is one key. A replica shows the raw key's value until it has a version, and the conversion is not news. */
+export function heldKey(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+  const held = heldInSpace(world, replica, name, now);
+  const { space, key } = name;
+  if (space === 'raw' || !world.samples.converted.includes(key)) return held;
+  const isSetup = (startTs: number | 'max'): boolean => txnOf(world, startTs)?.name === SETUP_TXN;
+  const version = rowAt(versionsOf(world, replica.store), key)?.writes.find(isVersion);
+  if (version !== undefined) {
+    const news = held.state === 'committed' ? version : held.lock;
+    return news && isSetup(news.startTs) ? { state: 'applied', value: held.value } : held;
+  }
+  const { value } = heldInSpace(world, replica, { space: 'raw', key }, now);
+  return value === null ? held : { state: 'applied', value };
+}
+
+/** Whether the replica holds the key's range, and the world still knows what it has there. */
+export const isKeyKnown = (world: World, replica: Replica, name: KeyName): boolean =>
+  hasData(world, replica) &&
+  regionHolds(replica.described, boundOf(name.space, name.key)) &&
+  heldInSpace(world, replica, name, world.at).state !== 'not-kept';
+
+/** A key whose value is not kept still has its `lock` and `next`, if those are known. */
+function heldInSpace(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+  const { space, key } = name;
+  const { store } = replica;
+  const bound = boundOf(space, key);
+  if (!hasData(world, replica) || !regionHolds(replica.described, bound))
+    return { state: 'absent', value: null };
+  if (isUnknown(world, replica) || mayBeLost(world, replica, name))
+    return { state: 'not-kept', value: null };
+  const row = rowOn(world, store, name);
+  const value = row === undefined ? null : valueIn(row);
+  const versions = row && 'lock' in row ? row : undefined;
+  const isKept =
+    value !== null ||
+    versions?.writes.find(isVersion)?.writeType === 'Delete' ||
+    !(versions?.dropped || world.stored[store]!.gaps.some((gap) => regionHolds(gap, bound)));
+  if (versions?.lock) {
+    const next = waitingIn(versions);
+    const lock = {
+      startTs: Number(versions.lock.startTs),
+      isPrimary: versions.lock.primary === key,
+    };
+    return {
+      state: isKept ? 'locked' : 'not-kept',
+      value,
+      lock,
+      ...(next !== undefined && { next }),
+    };
+  }
+  if (!isKept) return { state: 'not-kept', value };
+  const pending = pendingOn(world, replica)[space].get(key);
+  if (pending !== undefined) {
+    const state =
+      pending.entry.index > Math.min(replica.persistedIndex, replica.disk.lastIndex)
+        ? 'memory'
+        : 'disk';
+    if (state === 'disk' || isAlive(world, store)) return { state, value, next: pending.value };
+  }
+  const isFresh =
+    row !== undefined &&
+    value !== null &&
+    isAlive(world, store) &&
+    isJustCommitted(world, store, row, now);
+  const undone = undoneOn(world, replica)[space].get(key);
+  // The write that has replaced a lost one is the later news.
+  const isReplaced = isFresh && space === 'raw' && row.changedAt >= (undone?.at ?? 0);
+  if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value && !isReplaced)
+    return { state: 'undone', value, next: undone.value };
+  return { state: value === null ? 'absent' : isFresh ? 'committed' : 'applied', value };
+}
+
+function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): boolean {
+  const { key, changedAt } = row;
+  const isRecent = now < changedAt + FRESH_FOR;
+  const first = isRecent ? newsOf(world)['lock' in row ? 'commit' : 'raw'].get(key) : undefined;
+  const content = isNews(world, store, changedAt, first) ? first?.content : undefined;
+  if (!('lock' in row))
+    return (
+      content !== undefined &&
+      writesIn(content).findLast(([each]) => each === key)?.[1] === row.value
+    );
+  const { startTs, commitTs } = row.writes.find(isVersion)!;
+  if (!(content?.type === 'txn' && content.startTs === startTs) && !unfinished(world).has(startTs))
+    return false;
+  // A lock whose transaction has passed its commit point already decides what readers get.
+  return !Object.keys(world.stored).some((other) => {
+    const theirs = rowAt(versionsOf(world, other), key);
+    if (theirs === undefined) return false;
+    const owner =
+      waitingIn(theirs) === undefined
+        ? undefined
+        : world.transactions.list.findLast((txn) => txn.startTs === theirs.lock?.startTs);
+    return (
+      Number(theirs.writes.find(isVersion)?.commitTs) > Number(commitTs) ||
+      (owner !== undefined &&
+        owner.committedAt !== null &&
+        (owner.commitTs ?? Infinity) > Number(commitTs) &&
+        owner.startTs !== startTs)
+    );
+  });
+}
+
+/** Each store's locks, with the Region that has the key today. */
+const locksOf = untilChange((world) => {
+  const map = mapRegions(world);
+  return Object.entries(world.transactions.versions).map(([store, rows]) => ({
+    store,
+    locks: rows
+      .filter(({ lock }) => lock !== null)
+      .flatMap(({ key, lock }) => {
+        const region = regionAt(map, boundOf('txn', key));
+        return region === null ? [] : { region, startTs: lock!.startTs };
+      }),
+  }));
+});
+
+/** The transactions that have a lock on a leader or, without one, on a replica that has applied as much as any other. */
+const unfinished = untilChange((world) => {
+  const decides = (store: NodeId, region: RegionId): boolean => {
+    const leader = leaderOf(world, region);
+    if (leader !== null) return leader.store === store;
+    const applied = world.replicas[store]?.[region]?.applied ?? 0;
+    return replicasOf(world, region).every(
+      (other) => other.applied <= applied || !isAlive(world, other.store),
+    );
+  };
+  const found = new Set<number | 'max'>();
+  for (const { store, locks } of locksOf(world))
+    for (const { region, startTs } of locks)
+      if (!found.has(startTs) && decides(store, region)) found.add(startTs);
+  return found;
+});
+
+/** For each store, the Regions in whose range it has a lock. */
+export const lockedRegions = untilChange(
+  (world): ReadonlyMap<NodeId, ReadonlySet<RegionId>> =>
+    new Map(
+      locksOf(world).map(({ store, locks }) => [store, new Set(locks.map(({ region }) => region))]),
+    ),
+);
+
+/** Whether any keys of each kind exist. A converted sample counts as transactional, even on a store that lags. */
+export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
+  raw: Object.entries(world.stored).some(
+    ([store, { raw }]) =>
+      raw.length > 0 &&
+      Object.values(world.replicas[store] ?? {}).some(
+        ({ described }) =>
+          described &&
+          described.startKey < TXN_KEYS.startKey &&
+          rawRowsIn(raw, described).some(({ key }) => !world.samples.converted.includes(key)),
+      ),
+  ),
+  txn:
+    world.samples.converted.length > 0 ||
+    Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)),
+}));

@@ -1,0 +1,131 @@
+// The rows of the picture in key order, and the replica that each store has in each row. A row is usually one Region. A
+// Region has more rows where it crosses from raw to transactional keys, or where a running store still has a border in it.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { cutsAround } from '../../../base/printable.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import { fittingLength, lengthInLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf, upperBoundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import type { Bounds, Region } from '../../../tikv/raftstore/region.ts';
+import { isAlive, storesOf } from '../../topics/cluster/questions.ts';
+import {
+  keyText,
+  mapped,
+  mapRegions,
+  withKind,
+  type MappedRegion,
+} from '../../topics/cluster/region-map.ts';
+import type { Replica } from '../../state/raft.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { keySpacesOf } from './replica-keys.ts';
+
+export interface Row extends Bounds {
+  readonly region: RegionId;
+  /** It is null unless the cluster has keys or borders of both kinds. */
+  readonly space: KeySpace | null;
+}
+
+export interface Table {
+  readonly rows: readonly Row[];
+  /** For each store, its replica in each row. A replica that has missed a split is in several rows. */
+  readonly replicas: ReadonlyMap<NodeId, readonly (Replica | undefined)[]>;
+}
+
+const RAW_END = upperBoundOf('raw', '');
+const TXN_START = boundOf('txn', '');
+
+/** A destroyed store has none, unless a screen has put back what its disk last held. */
+export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
+  world.nodes[store]?.status === 'destroyed' && !(store in world.stored)
+    ? []
+    : Object.values(world.replicas[store] ?? {});
+
+/** The index of the row that holds an encoded key. */
+export const rowAt = (rows: readonly Bounds[], bound: Bytes): number =>
+  countWhile(rows, ({ startKey }) => startKey <= bound) - 1;
+
+export const tableOf = untilChange((world): Table => {
+  const rows = rowsOf(world);
+  const firstRows = new Map(rows.map(({ startKey }, i) => [startKey, i]));
+  const columnOf = (store: NodeId): (Replica | undefined)[] => {
+    const column = rows.map((): Replica | undefined => undefined);
+    for (const replica of replicasOn(world, store)) {
+      const range = replica.initialized ? replica.described : world.regions[replica.region]?.region;
+      if (!range) continue;
+      const first = firstRows.get(range.startKey) ?? Math.max(0, rowAt(rows, range.startKey));
+      for (let i = first, row = rows[i]; row !== undefined; row = rows[++i]) {
+        if (range.endKey !== '' && row.startKey >= range.endKey) break;
+        if (claimOf(replica, row) > claimOf(column[i], row)) column[i] = replica;
+      }
+    }
+    return column;
+  };
+  return { rows, replicas: new Map(storesOf(world).map((store) => [store, columnOf(store)])) };
+});
+
+/** A message can create an empty replica of a new Region while the store's old replica still holds those keys. */
+const claimOf = (replica: Replica | undefined, { region }: Row): number =>
+  replica === undefined ? -1 : 2 * Number(replica.initialized) + Number(replica.region === region);
+
+function rowsOf(world: StableWorld): Row[] {
+  const regions = mapRegions(world).map(({ region }) => region);
+  const borders = new Set(regions.map(({ startKey }) => startKey));
+  if (borders.size === 0) return [];
+  for (const store of storesOf(world).filter((each) => isAlive(world, each)))
+    for (const { described, initialized } of replicasOn(world, store))
+      if (initialized && described !== null) borders.add(described.startKey).add(described.endKey);
+  const { raw, txn } = keySpacesOf(world);
+  const known = [...borders];
+  const hasBoth =
+    (raw || known.some((bound) => bound !== '' && bound < RAW_END)) &&
+    (txn || known.some((bound) => bound > TXN_START));
+  if (hasBoth && !known.some((bound) => bound >= RAW_END && bound <= TXN_START))
+    known.push(RAW_END);
+  const starts = known.toSorted();
+  return starts.flatMap((startKey, i): Row | [] => {
+    const region = regions[rowAt(regions, startKey)];
+    if (region === undefined) return [];
+    const space = hasBoth ? (startKey < RAW_END ? 'raw' : 'txn') : null;
+    return { region: region.id, startKey, endKey: starts[i + 1] ?? '', space };
+  });
+}
+
+/** A Region's ends for a text outside the rows, where no caption tells their kind. */
+export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
+  const { from, to } = mapped(region);
+  return tableOf(world).rows[0]?.space
+    ? { from: withKind(region.startKey, from), to: withKind(region.endKey, to) }
+    : { from, to };
+}
+
+/** A border as people write its key, in the room of so many letters. It is null at either end of a kind of keys. */
+export function borderText(bound: Bytes, letters: number): string | null {
+  const isEdge = bound === '' || (bound >= RAW_END && bound <= TXN_START);
+  return isEdge ? null : shortKey(keyText(bound), letters) || null;
+}
+
+/** Long keys usually differ at their ends, so the middle is left out. */
+export function shortKey(name: string, letters: number): string {
+  if (lengthInLetters(name) <= letters) return name;
+  const start = fittingLength(name, Math.floor((letters - 1) / 3), 'start');
+  const end = name.length - fittingLength(name, Math.max(1, letters - 1 - start), 'end');
+  return `${name.slice(0, cutsAround(name, start).before)}…${name.slice(cutsAround(name, end).after)}`;
+}
+
+/** The names of a row, from the longest to the shortest. None of them seems to include the row's end. */
+export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
+  [40, 9, 7, 5].flatMap((letters, i) => {
+    const from = borderText(startKey, letters);
+    const to = borderText(endKey, letters);
+    const whole = rangeName({ from, to });
+    return from === null ? whole : [...(i === 0 ? [whole] : []), t('from {from}', { from })];
+  });
+
+/** The whole name of a range whose ends are already in words. */
+export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
+  return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
+}

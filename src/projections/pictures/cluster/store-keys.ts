@@ -1,0 +1,159 @@
+// Looks up what one store has applied, has waiting in a log, or has just undone. The answers last until the world changes.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { isAlive } from '../../topics/cluster/questions.ts';
+import { entriesAfter, loggedWrites, type Written } from '../../topics/raft/logged-writes.ts';
+import { isVersion, newestValue, type KeyVersions } from '../../state/mvcc.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { AppliedEntry } from '../../state/recovery.ts';
+import { pageOf, rowAt, type Row } from '../../state/stored.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import type { KeyName } from './parts.ts';
+
+/** A key is drawn as just committed or just undone for this long. */
+export const FRESH_FOR: Micros = 2_000_000;
+
+/** Like `untilChange`, with one answer for each subject. */
+function forEachUntilChange<Subject, Answer>(
+  work: (world: StableWorld, subject: Subject) => Answer,
+): (world: StableWorld, subject: Subject) => Answer {
+  const answersOf = untilChange(() => new Map<Subject, Answer>());
+  return (world, subject) => {
+    const answers = answersOf(world);
+    if (!answers.has(subject)) answers.set(subject, work(world, subject));
+    return answers.get(subject)!;
+  };
+}
+
+const ANSWERS_KEPT = 64;
+
+/** A fold replaces a row that changes. So an answer is good for any world that has the very same rows. */
+export function untilInputsChange<Answer>(): (
+  name: string,
+  inputs: readonly unknown[],
+  work: () => Answer,
+) => Answer {
+  const kept = new Map<string, readonly [readonly unknown[], Answer]>();
+  return (name, inputs, work) => {
+    const known = kept.get(name);
+    if (known?.[0].length === inputs.length && known[0].every((each, i) => each === inputs[i]))
+      return known[1];
+    if (kept.size > ANSWERS_KEPT) kept.clear();
+    const answer = work();
+    kept.set(name, [inputs.slice(), answer]);
+    return answer;
+  };
+}
+
+const sortedRows = untilInputsChange<readonly KeyVersions[]>();
+
+/** A store's transactional rows in key order. */
+export const versionsOf = forEachUntilChange(({ transactions }, store: NodeId) => {
+  const rows = transactions.versions[store] ?? [];
+  return sortedRows(store, rows, () => rows.toSorted((a, b) => (a.key < b.key ? -1 : 1)));
+});
+
+export function rowOn(world: World, store: NodeId, { space, key }: KeyName): Row | undefined {
+  const pages = world.stored[store]?.raw ?? [];
+  return rowAt<Row>(
+    space === 'txn' ? versionsOf(world, store) : (pages[pageOf(pages, key)] ?? []),
+    key,
+  );
+}
+
+export const valueIn = (row: Row): Bytes | null => ('lock' in row ? newestValue(row) : row.value);
+
+/** The value behind the lock. Null is a delete, and undefined means that the lock changes nothing. */
+export function waitingIn({ lock, values }: KeyVersions): Bytes | null | undefined {
+  if (lock?.lockType !== 'Put') return lock?.lockType === 'Delete' ? null : undefined;
+  return lock.shortValue ?? values.find(({ startTs }) => startTs === lock.startTs)?.value;
+}
+
+/** A list that is ordered by time, from `span` before its last item on. */
+function endOf<Each extends { readonly at: Micros }>(list: readonly Each[], span: Micros): Each[] {
+  return list.slice(countWhile(list, ({ at }) => at < list.at(-1)!.at - span));
+}
+
+/** For each key, the newest write, commit and rollback, as the first store applied it. It tells news from catching up. */
+export const newsOf = untilChange(({ recovery }) => {
+  const news = {
+    raw: new Map<Bytes, AppliedEntry>(),
+    commit: new Map<Bytes, AppliedEntry>(),
+    rollback: new Map<Bytes, AppliedEntry>(),
+  };
+  for (const entry of endOf(recovery.applied, 2 * FRESH_FOR)) {
+    const { content, before } = entry;
+    for (const [key] of before) news.raw.set(key, entry);
+    if (content.type === 'txn' && (content.does === 'commit' || content.does === 'rollback'))
+      for (const key of content.keys) news[content.does].set(key, entry);
+  }
+  return news;
+});
+
+/** The store applied the entry at `at`, soon after the first store did, and not again after a restart. */
+export const isNews = (
+  world: StableWorld,
+  store: NodeId,
+  at: Micros,
+  first?: AppliedEntry,
+): boolean =>
+  first !== undefined &&
+  at >= first.at &&
+  at < first.at + FRESH_FOR &&
+  first.at >= (world.nodes[store]?.bootedAt ?? 0);
+
+type BySpace<Each> = Readonly<Record<KeyName['space'], ReadonlyMap<Bytes, Each>>>;
+
+/** The newest write to each key that is in the replica's log, and that it has not applied. */
+export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<Written> => {
+  const entries = entriesAfter(world, replica, replica.applied);
+  const txn = new Map<Bytes, Written>();
+  for (const entry of entries) {
+    const { content } = entry;
+    if (content.type !== 'txn' || content.does !== 'prewrite') continue;
+    // The journal names only a prewrite's keys, so the values come from its client.
+    const owner = world.transactions.list.findLast(({ startTs }) => startTs === content.startTs);
+    const keys = new Set(content.keys);
+    for (const [key, value] of owner?.buffer ?? [])
+      if (keys.has(key)) txn.set(key, { value, entry });
+  }
+  return { raw: loggedWrites(world, replica, entries), txn };
+});
+
+export interface Undone {
+  readonly value: Bytes | null;
+  readonly at: Micros;
+}
+
+const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
+  const undone = new Map<Bytes, Undone>();
+  const { rollback } = newsOf(world);
+  for (const { before, at } of endOf(world.stored[store]?.changes ?? [], FRESH_FOR)) {
+    if (!('lock' in before) || !isNews(world, store, at, rollback.get(before.key))) continue;
+    const value = waitingIn(before);
+    const row = rowAt(versionsOf(world, store), before.key);
+    const isUnchanged =
+      row?.lock === null &&
+      row.writes.find(isVersion)?.startTs === before.writes.find(isVersion)?.startTs;
+    if (
+      value !== undefined &&
+      isUnchanged &&
+      row.writes.find(isVersion)?.startTs !== before.lock?.startTs
+    )
+      undone.set(before.key, { value, at });
+  }
+  return undone;
+});
+
+/** The raw writes that were last cut from the replica's log, and the prewrites that its store has lately rolled back. */
+export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Undone> => {
+  const { store, log } = replica;
+  const raw = new Map<Bytes, Undone>();
+  if (!isAlive(world, store)) return { raw, txn: raw };
+  const { entries = [], at = 0 } = log.removed ?? {};
+  for (const [key, { value }] of loggedWrites(world, replica, entries)) raw.set(key, { value, at });
+  return { raw, txn: rolledBackOn(world, store) };
+});

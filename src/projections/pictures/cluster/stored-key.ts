@@ -1,0 +1,56 @@
+// What a key's Region has of it now. A replica that is down or behind may still have a value or a lock that is long gone.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import { isKeyKnown } from './replica-keys.ts';
+import { entryAt } from '../../state/log-window.ts';
+import { newestValue, versionsOn, type KeyVersions } from '../../state/mvcc.ts';
+import type { Replica } from '../../state/raft.ts';
+import { pageOf, rowAt } from '../../state/stored.ts';
+import type { World } from '../../state/world.ts';
+
+export interface StoredKey extends Pick<KeyVersions, 'lock' | 'writes'> {
+  readonly store: NodeId;
+  readonly value: Bytes | null;
+}
+
+/** The key on a replica that has applied all that any has, the leader first. Null if there is none, or its row is not kept. */
+export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey | null {
+  const region = regionAt(mapRegions(world), boundOf(space, key));
+  if (region === null) return null;
+  const applied = world.regions[region]?.applied ?? Infinity;
+  const store = [leaderOf(world, region), ...replicasOf(world, region)].find(
+    (replica) =>
+      replica !== null &&
+      replica.applied >= applied &&
+      !undoes(world, { region, index: replica.applied, term: termAt(replica) }) &&
+      isKeyKnown(world, replica, { space, key }),
+  )?.store;
+  if (store === undefined) return null;
+  if (space === 'raw') {
+    const pages = world.stored[store]?.raw ?? [];
+    const value = rowAt(pages[pageOf(pages, key)] ?? [], key)?.value ?? null;
+    return { store, value, lock: null, writes: [] };
+  }
+  const versions = versionsOn(world.transactions, store, key);
+  const { lock = null, writes = [] } = versions ?? {};
+  return { store, value: versions && newestValue(versions), lock, writes };
+}
+
+const termAt = ({ log, applied, term }: Replica): number => entryAt(log, applied)?.term ?? term;
+
+/** Whether an applied entry is gone: with every disk that had it, or because a later leader lacks it. */
+export function undoes(
+  world: World,
+  { region, index, term }: { region: RegionId; index: number; term: number },
+): boolean {
+  const peers = world.regions[region]?.region.peers;
+  if (peers?.every(({ storeId }) => world.nodes[storeNode(storeId)]?.status === 'destroyed'))
+    return true;
+  const leader = leaderOf(world, region);
+  if (leader === null || leader.term <= term) return false;
+  return index > leader.log.lastIndex || (entryAt(leader.log, index)?.term ?? term) !== term;
+}

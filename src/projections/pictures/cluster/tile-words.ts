@@ -1,0 +1,69 @@
+// A key's tile in words, for a screen reader and for paper.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { series, shown } from '../../state/format.ts';
+import type { Tile } from './cards.ts';
+
+export const nextWords = (next: Bytes | null): string =>
+  next === null ? t('deleted') : shown(next);
+
+const lockWords = ({ lock, owner, print, check }: Tile): (string | false)[] => [
+  owner !== null && t('locked by {owner}', { owner }),
+  lock?.isPrimary === true && print?.kind !== 'lock' && t('primary'),
+  ...(print?.lines ?? []).flatMap((wordings) => wordings.slice(0, 1)),
+  check ?? false,
+];
+
+/** `zoe, 100, locked by A`. */
+export function spokenTile(tile: Tile): string {
+  const { key, state, value, next = null, instead } = tile;
+  const change = nextWords(next);
+  const parts = [
+    shown(key),
+    state === 'not-kept' ? instead : value === null ? t('no value') : shown(value),
+    ...lockWords(tile),
+    state === 'memory' && t('in the log, in memory: {change}', { change }),
+    state === 'disk' && t('in the log, on disk: {change}', { change }),
+    state === 'committed' && t('just committed'),
+    state === 'undone' && t('a write was just undone'),
+  ];
+  return series(parts.filter((part) => typeof part === 'string'));
+}
+
+/** `ann = 100 → 70, locked by A, primary`. */
+export function tileLine(tile: Tile): string {
+  const { key, state, value, next } = tile;
+  const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
+  const change = next !== undefined && state !== 'undone' ? ` → ${nextWords(next)}` : '';
+  const parts = [
+    `${shown(key)} = ${held}${change}`,
+    ...lockWords(tile),
+    (state === 'memory' || state === 'disk') && t('not applied yet'),
+  ];
+  return series(parts.filter((part) => typeof part === 'string'));
+}
+
+/** One value is large, and the other is small beside it. Once a write is decided, its value is the large one. */
+export function valuesOf({
+  state,
+  value,
+  next,
+  instead,
+  fate,
+  isNextRead,
+  isCalm,
+}: Tile): Record<'before' | 'main' | 'after', string> {
+  if (fate === 'decided' || isNextRead)
+    return {
+      before: value === null || isCalm ? '' : `${shown(value)}→`,
+      main: nextWords(next ?? null),
+      after: '',
+    };
+  const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
+  // An undone write did not necessarily start from the value that the key has now.
+  if (state === 'undone' && next !== undefined)
+    return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
+  const after = next === undefined ? '' : `→${nextWords(next)}`;
+  return { before: '', main, after };
+}

@@ -1,0 +1,269 @@
+// The keys of the newest transaction that writes: what each lock or record says, who has checked it, and what follows.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { rich, t } from '../../../../language/translate.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import { isAlive } from '../../../topics/cluster/questions.ts';
+import { verdict, type Verdict } from '../../figures/kit/figure.ts';
+import { listed, series, shown } from '../../../state/format.ts';
+import {
+  newestValue,
+  ordinalOf,
+  type KeyVersions,
+  type LockRow,
+  type Transaction,
+} from '../../../state/mvcc.ts';
+import { rowAt } from '../../../state/stored.ts';
+import type { World } from '../../../state/world.ts';
+import { versionsOfKey } from '../../../topics/transactions/key-home.ts';
+import { txnOf } from '../../../topics/transactions/transaction.ts';
+import { withTiles, type Card, type Tile } from '../cards.ts';
+import { brief } from '../entry-label.ts';
+import type { ClientCard, SmallPrint, Step } from '../parts.ts';
+import { versionsOf } from '../store-keys.ts';
+import { stepOf } from '../txn-work.ts';
+import type { Topic } from './topic.ts';
+
+const MOST_KEYS = 6;
+
+const newestWriter = ({ transactions }: World): Transaction | undefined =>
+  transactions.list.findLast(({ asked }) => asked.length > 0);
+
+const keysOf = ({ buffer, keys }: Transaction): Bytes[] =>
+  [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
+
+const position = (world: World, ts: PlainTs): string =>
+  ordinalOf(world.transactions, ts) ?? `${ts}`;
+
+/** The `min_commit_ts` of each lock of an async commit, in key order. */
+const minimumsOf = ({ keys }: Transaction): PlainTs[] =>
+  keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
+
+function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
+  if (primary !== key) return [t('points to {key}', { key: shown(primary) })];
+  if (!useAsyncCommit || secondaries.length === 0) return [t('primary')];
+  const keys = series(secondaries.map(shown));
+  return [
+    t('primary, lists {keys}', { keys }),
+    t('primary of {keys}', { keys }),
+    t('lists {keys}', { keys }),
+  ];
+}
+
+function printOf(
+  world: World,
+  now: Micros,
+  txn: Transaction,
+  row?: KeyVersions | null,
+): SmallPrint {
+  if (row?.lock?.startTs === txn.startTs) {
+    const own = txn.keys.find(({ key }) => key === row.key);
+    const least = own?.minCommitTs === undefined ? null : position(world, own.minCommitTs);
+    // Untranslated: these are TiKV’s identifiers.
+    const fields =
+      least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
+    const pointer = pointerWords(row.lock, row.key);
+    const expired =
+      now >= (own?.expiresAt ?? Infinity)
+        ? pointer.map((lock) => t('expired · {lock}', { lock }))
+        : [];
+    return {
+      kind: 'lock',
+      lines: [[...expired, ...pointer], ...(fields.length > 0 ? [fields] : [])],
+    };
+  }
+  const write = row?.writes.find(({ startTs }) => startTs === txn.startTs);
+  if (write === undefined) {
+    // The key may have another transaction's lock.
+    if (row?.lock) return { kind: 'none', lines: [] };
+    const isComing = world.flights.some(
+      ({ from, message, doomed }) =>
+        from === txn.client &&
+        doomed === null &&
+        message.type === 'txn-request' &&
+        message.request.type === 'prewrite' &&
+        message.request.mutations.some(({ key }) => key === row?.key),
+    );
+    const coming = isComing ? [[t('its prewrite has not arrived'), t('on its way')]] : [];
+    return { kind: 'none', lines: [[t('no lock')], ...coming] };
+  }
+  const wasLocked = txn.keys.some(({ key, lockedAt }) => key === row?.key && lockedAt !== null);
+  const purpose = wasLocked ? [] : [[t('a late prewrite will fail'), t('prewrites fail')]];
+  // Untranslated: this is TiKV’s identifier.
+  const isRollback = write.writeType === 'Rollback';
+  if (isRollback)
+    return {
+      kind: 'rollback',
+      wasMissing: !wasLocked,
+      lines: [[t('Rollback record')], ...purpose],
+    };
+  // Untranslated: this is TiKV’s identifier.
+  const field = `commit_ts ${position(world, write.commitTs)}`;
+  // Untranslated: this is TiKV’s identifier.
+  const both = `start_ts ${position(world, txn.startTs)} → ${field}`;
+  return { kind: 'commit', lines: [[t('Commit record')], [both, field]] };
+}
+
+function checkOf(
+  { checkedKeys, met, path, checked, keys }: Transaction,
+  key: Bytes,
+): string | null {
+  const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
+  // The primary is also asked while its lock is alive, which settles nothing yet.
+  if (checker === undefined || (path === 'async' && checked === null)) return null;
+  if (checked === 'committed') return t('{checker} found a decision', { checker });
+  return keys.some((each) => each.key === key && each.lockedAt !== null)
+    ? t('{checker} found the lock', { checker })
+    : t('{checker} found no lock', { checker });
+}
+
+function locksVerdict(world: World, txn: Transaction): Verdict {
+  const keys = keysOf(txn);
+  const kinds = keys.map((key) => printOf(world, world.at, txn, versionsOfKey(world, key)).kind);
+  const values = listed(
+    keys.slice(0, MOST_KEYS).map((key) => {
+      const versions = versionsOfKey(world, key);
+      const value = versions && newestValue(versions);
+      return `${shown(key)} = ${value === null ? t('none') : shown(value)}`;
+    }),
+  );
+  const count = kinds.filter((kind) => kind === 'lock').length;
+  if (txn.checked === 'missing')
+    return verdict(
+      rich('A lock was missing, so the transaction <strong>can never commit</strong>.'),
+      'fault',
+    );
+  const isChecked = txn.checked === 'locked' && keys.every((key) => txn.checkedKeys?.includes(key));
+  if (count === keys.length && isChecked)
+    return verdict(
+      rich('Every key is locked, so the transaction <strong>is committed</strong>.'),
+      'commit',
+    );
+  if (count > 0)
+    return verdict(
+      rich(
+        'With <strong>{count, plural, one {# lock} other {# locks}}</strong> in place, the stores hold {values}.',
+        { count, values },
+      ),
+      'lock',
+    );
+  if (kinds.includes('rollback'))
+    return verdict(
+      rich('After the <strong>rollback</strong>, the stores hold {values}.', { values }),
+      'fault',
+    );
+  if (!kinds.includes('commit'))
+    return verdict(rich('No key is locked yet, and the stores hold {values}.', { values }));
+  const least = minimumsOf(txn);
+  return verdict(
+    least.length <= MOST_KEYS && Math.max(...least.map(Number)) === txn.commitTs
+      ? rich('It is <strong>committed</strong>, with commit_ts = max({all}) = {at}.', {
+          all: least.map((ts) => position(world, ts)).join(', '),
+          at: position(world, txn.commitTs),
+        })
+      : rich('After the <strong>commit</strong>, the stores hold {values}.', { values }),
+    'commit',
+  );
+}
+
+/** A dead writer says how far it got, and a reader what it has found out. The tiles say who met each lock, so it needs no line. */
+function inRecovery(world: World, usual: ClientCard): ClientCard {
+  const card = { ...usual, waits: [] };
+  const txn = newestWriter(world);
+  if (txn === undefined) return card;
+  const all = keysOf(txn).length;
+  const locked = txn.keys.filter(({ lockedAt }) => lockedAt !== null);
+  if (card.node === txn.client && card.status === 'down') {
+    const words = t('prewrote {count} of {all} keys', { count: locked.length, all });
+    const isUnsent = txn.path !== '1pc' && txn.calls.every(({ does }) => does !== 'commit');
+    const rest = isUnsent ? [stepOf(t('sent no commit'), 'failed')] : [];
+    return { ...card, steps: [stepOf(words, 'done'), ...rest] };
+  }
+  // What a client did before this transaction is not part of its story.
+  const { open = [], ended = [] } = world.clients[card.node] ?? {};
+  if (card.status === 'up' && open.length === 0 && (ended.at(-1)?.endedAt ?? 0) < txn.begunAt)
+    return { ...card, doing: t('is idle'), steps: [], startTs: null };
+  const met = txn.met.at(-1);
+  const isChecker = met?.client === card.node && card.status === 'up';
+  if (!isChecker || txn.checked === null || txn.checked === 'committed') return card;
+  const count = locked.filter(({ key }) => txn.checkedKeys?.includes(key)).length;
+  const steps = [stepOf(t('found {count} of {all} locks', { count, all }), 'done')];
+  if (txn.checked === 'missing')
+    steps.push(stepOf(t('so it must roll back'), 'failed', t('roll back')));
+  else if (count === all) steps.push(stepOf(t('so it is committed'), 'committed', t('committed')));
+  const doing = t('met {key}’s lock, and asked every key', { key: brief(met.key) });
+  return { ...card, doing, steps };
+}
+
+/** A transaction's steps begin with its timestamp. An async commit also shows where among them it answered. */
+function withMoments(world: World, card: ClientCard): ClientCard {
+  const txn = card.startTs === null ? null : txnOf(world, card.startTs);
+  if (txn === null) return card;
+  // Untranslated: this is TiKV’s identifier.
+  const words = `start_ts ${position(world, txn.startTs)}`;
+  const steps: Step[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
+  if (txn.path === 'async' && txn.phase === 'committed' && card.status === 'up')
+    steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed'));
+  return { ...card, steps };
+}
+
+export const LOCKS: Topic = {
+  name: 'locks',
+  heading(world) {
+    const txn = newestWriter(world);
+    if (txn === undefined) return { title: t('The transaction’s locks'), about: '' };
+    const { client, path } = txn;
+    const all = keysOf(txn);
+    const keys =
+      all.length > MOST_KEYS ? t('{count} keys', { count: all.length }) : listed(all.map(shown));
+    const between = minimumsOf(txn)
+      .map((ts) => position(world, ts))
+      .find((ts) => ts.endsWith('½'));
+    return {
+      title:
+        path === 'async'
+          ? t('{client} writes {keys} in an async commit', { client, keys })
+          : t('{client} writes {keys} in a transaction', { client, keys }),
+      about:
+        between === undefined || txn.checked === 'missing'
+          ? ''
+          : t('{between} means just after timestamp {ts}.', { between, ts: between.slice(0, -1) }),
+    };
+  },
+  verdict(world) {
+    const txn = newestWriter(world);
+    return txn === undefined ? verdict(rich('No key is locked.')) : locksVerdict(world, txn);
+  },
+  keys(world) {
+    const txn = newestWriter(world);
+    return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
+  },
+  overview: (world, usual) => ({
+    ...usual,
+    // The words of a slow link would hide the prewrite that travels on it.
+    faults: usual.faults.filter(
+      ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
+    ),
+    clients: usual.clients.map((card) => inRecovery(world, withMoments(world, card))),
+  }),
+  rows(world, now, { rows, cards }) {
+    const txn = newestWriter(world);
+    if (txn === undefined) return { rows, cards };
+    const keys = keysOf(txn);
+    const printed = ({ store, region }: Card, tile: Tile): Tile => {
+      const { space, key, state } = tile;
+      if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
+      const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
+      if (leader !== store) return tile.fate === null ? { ...tile, news: [] } : tile;
+      const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
+      return { ...tile, print, check: checkOf(txn, key) };
+    };
+    // What a reader found takes the place of the log.
+    return {
+      rows,
+      cards: cards.map((card) => ({ ...withTiles(card, (tile) => printed(card, tile)), log: [] })),
+    };
+  },
+};

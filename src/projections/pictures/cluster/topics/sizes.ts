@@ -1,0 +1,145 @@
+// How full each Region is, and which borders each store and client knows of.
+
+import { rich, t } from '../../../../language/translate.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { covers } from '../../../../tikv/raftstore/merge.ts';
+import type { Region } from '../../../../tikv/raftstore/region.ts';
+import { storesOf } from '../../../topics/cluster/questions.ts';
+import { verdict, type Verdict } from '../../figures/kit/figure.ts';
+import { orderedMap } from '../../../topics/pd/ordered-map.ts';
+import { asksForVotes } from '../../../topics/raft/replica-status.ts';
+import type { World } from '../../../state/world.ts';
+import { type Card, type Tile, withTiles } from '../cards.ts';
+import type { ClientCard, Step } from '../parts.ts';
+import { replicasOn, rowNames } from '../rows.ts';
+import type { Topic } from './topic.ts';
+
+const MOST_CACHED = 5;
+
+const limitOf = ({ settings }: World): number => settings['coprocessor.region-max-keys'];
+
+const cachedBy = ({ clients }: World, client: NodeId): Region[] =>
+  Object.values(clients[client]?.cache ?? {})
+    .map(({ region }) => region)
+    .toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
+
+const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
+  regions[id]?.region.epoch.version !== epoch.version;
+
+/** A client's card shows its map in place of its request. */
+function withMap(world: World, card: ClientCard): ClientCard {
+  const cached = cachedBy(world, card.node);
+  if (card.status !== 'up') return card;
+  const steps = cached.slice(-MOST_CACHED).map((region): Step => {
+    const { id } = region;
+    return {
+      words: t('Region {id}: {keys}', { id, keys: rowNames(region)[0] ?? '' }),
+      shortWords: t('Region {id}', { id }),
+      state: isStale(world, region) ? 'running' : 'done',
+    };
+  });
+  const doing = cached.some((region) => isStale(world, region))
+    ? t('has an outdated map')
+    : t('has {count, plural, =0 {no Region} one {# Region} other {# Regions}} in its map', {
+        count: cached.length,
+      });
+  return { ...card, doing, steps, waits: [], startTs: null };
+}
+
+function splitVerdict(world: World): Verdict | null {
+  const stores = storesOf(world).filter((store) => replicasOn(world, store).length > 0);
+  const done = stores.filter((store) =>
+    replicasOn(world, store).every(
+      ({ region, described, initialized }) =>
+        !initialized || !described || covers(world.regions[region]?.region ?? described, described),
+    ),
+  ).length;
+  if (done === stores.length) return null;
+  return verdict(
+    rich(
+      '<strong>{done} of {all} stores</strong> {done, plural, one {has} other {have}} applied the split.',
+      { done, all: stores.length },
+    ),
+    'replication',
+  );
+}
+
+function sizeVerdict(world: World): Verdict {
+  const { regions } = orderedMap(world);
+  const [largest] = regions.toSorted((a, b) => b.entries.length - a.entries.length);
+  if (largest === undefined) return verdict(rich('There is no Region yet.'));
+  const { id } = largest;
+  const count = largest.entries.length;
+  const limit = limitOf(world);
+  if (count >= limit)
+    return verdict(
+      rich('Region {id} holds <strong>{count} keys</strong>, and its limit is {limit}.', {
+        id,
+        count,
+        limit,
+      }),
+      'lock',
+    );
+  const unled = regions.find(({ leader }) => leader === null);
+  if (unled !== undefined)
+    return verdict(
+      rich('Every store knows Region {id}, but it has <strong>no leader</strong>.', {
+        id: unled.id,
+      }),
+      'election',
+    );
+  const client = Object.keys(world.clients).find((node) =>
+    cachedBy(world, node).some((region) => isStale(world, region)),
+  );
+  if (client !== undefined)
+    return verdict(
+      rich('Every Region has a leader, but {client}’s map is <strong>out of date</strong>.', {
+        client,
+      }),
+      'lock',
+    );
+  return verdict(
+    regions.length > 1
+      ? rich(
+          'Each of the {count} Regions has a leader, and is <strong>below the limit</strong> of {limit} keys.',
+          { count: regions.length, limit },
+        )
+      : rich(
+          'Region {id} holds {count, plural, one {# key} other {# keys}}, <strong>below its limit</strong> of {limit}.',
+          { id, count, limit },
+        ),
+    'commit',
+  );
+}
+
+/** A card names its Region, because the stores differ on that during a split. The election is a side matter here. */
+function named(card: Card): Card {
+  const { region, status, role, notes } = card;
+  return {
+    ...card,
+    role: t('Region {region}', { region }),
+    notes: asksForVotes(status) ? [t('no leader yet')] : [...notes, role],
+  };
+}
+
+export const SIZES: Topic = {
+  name: 'sizes',
+  heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
+  verdict: (world) => splitVerdict(world) ?? sizeVerdict(world),
+  overview: (world, usual) => ({
+    ...usual,
+    clients: usual.clients.map((card) => withMap(world, card)),
+  }),
+  rows(world, _now, { rows, cards }) {
+    const { regions } = orderedMap(world);
+    const sized = rows.map((row) => {
+      const count = regions.find(({ id }) => id === row.region)?.entries.length ?? 0;
+      return { ...row, size: { count, limit: limitOf(world) } };
+    });
+    // The size counts applied keys, so a key gets its tile only once some replica has applied it.
+    const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
+    const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
+    const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? tile : []);
+    return { rows: sized, cards: cards.map((card) => named(withTiles(card, counted))) };
+  },
+};

@@ -1,0 +1,165 @@
+// The pictures `splits`, `locks`, `zones`, `stores`, `load` and `reads`, at the steps of their lessons.
+
+import { expect, test } from 'vitest';
+import { must } from '../../../../base/assert.ts';
+import type { Lab } from '../../../../lab/lab.ts';
+import { firstSplit } from '../../../../lessons/scenes/first-split.ts';
+import { followerRead } from '../../../../lessons/scenes/follower-read.ts';
+import { hotRegion } from '../../../../lessons/scenes/hot-region.ts';
+import { newLeaderRead } from '../../../../lessons/scenes/new-leader-read.ts';
+import { threeZones } from '../../../../lessons/scenes/three-zones.ts';
+import { txnAsyncRecovery } from '../../../../lessons/scenes/txn-async-recovery.ts';
+import { txnTwoKeys } from '../../../../lessons/scenes/txn-two-keys.ts';
+import { changedPast } from '../../../../lessons/stories/changed-past.ts';
+import { bankOf } from '../../../topics/bank/bank.ts';
+import { wrongTotal } from '../../../topics/bank/totals.ts';
+import type { Verdict } from '../../figures/kit/figure.ts';
+import { LOGS } from '../../figures/logs/logs-figure.ts';
+import { readSteps } from '../../figures/logs/read-words.ts';
+import { openRowsOf } from '../cards.ts';
+import { clientCard } from '../client-card.ts';
+import { overviewOf } from '../overview.ts';
+import { topicOf } from './all.ts';
+import { overviewOn, rowsOn } from './topic.ts';
+import type { Scene } from '../../../../scenes/scene-format.ts';
+import { askOf, partsOf } from '../../../../scenes/scene-picture.ts';
+import { pictures } from '../../../../testing/harness/drivers/figure-runs.ts';
+
+const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
+
+function cluster({ world }: Lab, { picture }: Scene) {
+  const topic = must(topicOf(picture), 'a topic');
+  const overview = overviewOn(topic, world, overviewOf(world, world.at, null));
+  const open = overview.rows.map(({ startKey }) => startKey);
+  const options = { open, tiles: 60, cells: 3, chosen: [], inUse: [], detail: 'usual' } as const;
+  const { rows, cards } = rowsOn(topic, world, world.at, openRowsOf(world, world.at, options));
+  const tiles = cards
+    .filter(({ status }) => status === 'leader')
+    .flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
+  return { ...overview, rows, cards, tiles, verdict: textOf(topic.verdict!(world)) };
+}
+
+function logs(lab: Lab, scene: Scene) {
+  const facts = LOGS.facts(lab.figureRun(), askOf(partsOf(scene, undefined), [], 1));
+  const read = must(facts.read, 'a read');
+  const steps = readSteps(read);
+  const waits = steps.filter(({ state }) => state === 'waiting').map(({ text }) => text);
+  return { ...read, steps, waits, columns: facts.columns, verdict: textOf(LOGS.verdict(facts)) };
+}
+
+test('the first split shows the size and the cut, and who knows of it', async () => {
+  const after = await pictures(firstSplit, cluster);
+  expect(after('fills').rows).toMatchObject([{ size: { count: 20, limit: 24 } }]);
+  const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
+  expect(['fills', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dan' }], []]);
+  expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
+  expect(after('all-cut').clients[0]?.steps).toMatchObject([
+    { words: 'Region 1: all keys', state: 'running' },
+  ]);
+  expect(after('learned').clients[0]?.steps.map(({ words }) => words)).toEqual([
+    'Region 1001: before dan',
+    'Region 1: from dan on',
+  ]);
+  expect(
+    ['one', 'too-large', 'first-cut', 'all-cut', 'both-led'].map((id) => after(id).verdict),
+  ).toEqual([
+    'Region 1 holds 0 keys, below its limit of 24.',
+    'Region 1 holds 32 keys, and its limit is 24.',
+    '1 of 3 stores has applied the split.',
+    'Every store knows Region 1001, but it has no leader.',
+    'Each of the 2 Regions has a leader, and is below the limit of 24 keys.',
+  ]);
+});
+
+test('the locks of an async commit decide it, and its timestamp', async () => {
+  const after = await pictures(txnAsyncRecovery, cluster);
+  const kinds = (step: string) => after(step).tiles.map(({ print }) => print?.kind);
+  const checks = (step: string) => after(step).tiles.map(({ check }) => check);
+  expect(kinds('two-locks')).toEqual(['lock', 'lock', 'none']);
+  expect(after('checks').tiles[0]?.print?.lines.map(([words]) => words)).toEqual([
+    'expired · primary, lists bob, eve',
+    'min_commit_ts 10½',
+  ]);
+  expect(after('checks').clients.map(({ steps }) => steps.map(({ words }) => words))).toEqual([
+    ['Prewrote 3 of 3 keys', 'Sent no commit'],
+    ['Found 3 of 3 locks', 'So it is committed'],
+  ]);
+  expect(checks('dies')).toEqual([null, null, null]);
+  expect(after('dies').verdict).toBe(
+    'With 3 locks in place, the stores hold ann = 100, bob = 100 and eve = 100.',
+  );
+  expect(checks('checks')).toEqual(Array(3).fill('c2 found the lock'));
+  expect(after('timestamp').verdict).toContain('commit_ts = max(10½, 10½, 11½) = 11½');
+  expect(kinds('undone')).toEqual(Array(3).fill('rollback'));
+  expect(checks('undone').at(-1)).toBe('c2 found no lock');
+  expect(after('undone').tiles.map(({ value }) => value)).toEqual(['80', '110', '110']);
+});
+
+test('zones stand apart by their delays, with or without labels', async () => {
+  const after = await pictures(threeZones, cluster);
+  for (const step of ['distances', 'labels', 'spread'])
+    expect(after(step)).toMatchObject({
+      zoneLinks: [{ delay: 20_000 }, { delay: 80_000 }],
+      groups: [{ stores: ['s1', 's2'] }, { stores: ['s3', 's4'] }, { stores: ['s5'] }],
+      faults: [
+        { from: 's1', to: 's3' },
+        { from: 's1', to: 's5' },
+      ],
+    });
+  expect(after('distances').verdict).toContain('One zone holds 2 of 3 replicas');
+  expect(after('nearest').verdict).toMatch(/S1 and S3 are the nearest majority: 20\sms there/);
+  expect(after('zone-lost').verdict).toMatch(/S1 and S5 are the nearest majority: 80\sms there/);
+});
+
+test('a read at a new leader waits for the empty entry', async () => {
+  const after = await pictures(newLeaderRead, logs);
+  expect(after('two').stores.map(({ value }) => value)).toEqual(['2', '1', '1']);
+  expect(after('waits').stores[1]).toMatchObject({ commit: 7, applied: 7 });
+  expect(after('waits').columns.at(-1)?.cells).toMatchObject([
+    null,
+    { kind: 'disk' },
+    { kind: 'held' },
+  ]);
+  expect(after('waits').waits).toEqual(['S2 has not yet committed any entry of its term, 7']);
+  expect(after('served').steps.at(-1)?.text).toBe('c1 gets its answer: 2');
+});
+
+test('a read at a follower waits for the read index', async () => {
+  const after = await pictures(followerRead, logs);
+  expect(after('asks')).toMatchObject({ attempt: { store: 's3', readIndex: 8 }, waits: [] });
+  expect(after('waits').waits).toEqual(['S3 has applied up to 7, and waits for entry 8']);
+  expect(after('waits').verdict).toBe(
+    'The stores’ data differs: ann = 2 on S1 and S2, ann = 1 on S3.',
+  );
+  expect(after('served').verdict).toBe('S3 answered the read from its own data.');
+});
+
+test('a client that has its answer is not drawn as waiting', async () => {
+  const after = await pictures(txnTwoKeys, ({ world }) => clientCard(world, 'c1', world.at));
+  const writer = after('told');
+  expect(writer).toMatchObject({ doing: 'was told “committed”', waits: [] });
+  expect(writer.steps.at(-1)?.words).toBe('Commit bob: in the background');
+});
+
+test('a reader’s own total is drawn only when it is wrong', async () => {
+  const total = ({ world }: Lab) => wrongTotal(world, bankOf(world, world.at, ['ann', 'bob']));
+  const story = await pictures(changedPast.scene, total);
+  expect(story('commit')).toBeNull();
+  expect(story('half')).toEqual({ client: 'c2', sum: '100 + 130 = 230' });
+  expect((await pictures(txnTwoKeys, total))('total')).toBeNull();
+});
+
+test('the load is what PD has compared, and it follows a move', async () => {
+  const at = await pictures(hotRegion, ({ world }) => {
+    const usual = overviewOf(world, world.at, null);
+    const loads = overviewOn(topicOf('load'), world, usual).heads.map((it) => it.remark?.words);
+    const { amounts, remarks } = overviewOn(topicOf('stores'), world, usual);
+    return { loads, moves: usual.moves, remarks, keys: amounts?.['s1']?.map((it) => it.words) };
+  });
+  expect(at('three').keys).toEqual(['1 key', 'no keys', 'no keys']);
+  expect(at('ordered').loads).toEqual(['770 B/s', '770 B/s', '770 B/s', '0 B/s']);
+  expect(at('moved').moves).toEqual([{ region: 1005, from: 's1', to: 's4' }]);
+  // The next question asks whether the Region is still hot.
+  expect(at('moved').remarks).toEqual({});
+  expect(at('cooler')).toMatchObject({ loads: { 0: '78 B/s', 3: '939 B/s' }, moves: [] });
+});

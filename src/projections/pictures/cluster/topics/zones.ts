@@ -1,0 +1,117 @@
+// What distance costs the first Region: whether it survives the loss of a zone, and how far away its nearest majority is.
+
+import { rich, t } from '../../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/questions.ts';
+import { mapRegions } from '../../../topics/cluster/region-map.ts';
+import { verdict, type Verdict } from '../../figures/kit/figure.ts';
+import { duration, nodeNames } from '../../../state/format.ts';
+import { linkKey, type World } from '../../../state/world.ts';
+import { availabilityOf } from '../../../topics/status/availability.ts';
+import type { Card } from '../cards.ts';
+import { joins, type LinkFault } from '../columns.ts';
+import { FRESH_FOR } from '../store-keys.ts';
+import type { Overview } from '../stores-overview.ts';
+import type { Topic } from './topic.ts';
+import { isMereDistance, zonesOf } from '../zone-columns.ts';
+
+const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
+  links[linkKey(from, to)]?.latency ?? 0;
+
+/** The stores come in the order of their distance from the leader. There are none while writes cannot commit. */
+export function nearestMajority(world: World): NodeId[] {
+  const [region] = mapRegions(world);
+  const leader = region && leaderOf(world, region.id)?.store;
+  if (region === undefined || leader === undefined) return [];
+  const { working, hasMajority } = availabilityOf(world, region);
+  if (!hasMajority || !working.includes(leader)) return [];
+  const trip = (store: NodeId): Micros =>
+    latencyOf(world, leader, store) + latencyOf(world, store, leader);
+  const nearest: NodeId[] = [];
+  for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
+    if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
+  return nearest;
+}
+
+function zonesVerdict(world: World): Verdict {
+  const [region] = mapRegions(world);
+  if (region === undefined) return verdict(rich('There is no Region yet.'));
+  const { working, voters, hasMajority } = availabilityOf(world, region);
+  const leader = leaderOf(world, region.id)?.store;
+  if (!hasMajority)
+    return verdict(rich('Without a majority, <strong>all writes stop</strong>.'), 'fault');
+  if (leader === undefined || !working.includes(leader))
+    return verdict(rich('Writes wait for <strong>a new leader</strong>.'), 'election');
+  const groups = zonesOf(world);
+  const weak = groups.find(
+    ({ stores }) => !canDecide(world, region.id, (at) => !stores.includes(at)),
+  );
+  if (groups.length > 1 && weak !== undefined)
+    return verdict(
+      rich(
+        'One zone holds {count} of {all} replicas. <strong>Losing it stops all writes.</strong>',
+        {
+          count: voters.filter((store) => weak.stores.includes(store)).length,
+          all: voters.length,
+        },
+      ),
+      'fault',
+    );
+  const nearest = nearestMajority(world);
+  const farthest = nearest.at(-1) ?? leader;
+  if (farthest === leader) return verdict(rich('The leader alone is a majority.'), 'commit');
+  return verdict(
+    rich(
+      '{stores} are the nearest majority: <strong>{there} there, a disk write, and {back} back</strong>.',
+      {
+        stores: nodeNames(nearest),
+        there: duration(latencyOf(world, leader, farthest)),
+        back: duration(latencyOf(world, farthest, leader)),
+      },
+    ),
+    working.length < voters.length ? 'lock' : 'commit',
+  );
+}
+
+/** Delays between neighbors would seem to add up, so each is given from the leader, on an arc to its zone. */
+function seenFromLeader(world: World, usual: Overview): Overview {
+  const { groups, groupedBy, stripes, faults } = usual;
+  const all = Object.keys(stripes);
+  const minor = all.filter((store) => !stripes[store]?.some(Boolean));
+  const from = all.find((store) => stripes[store]?.[0] === 'leader');
+  const needsLabels =
+    world.geography.distances.length > 0 || usual.zoneLinks?.some(({ isCut }) => isCut);
+  if (groupedBy !== 'zone' || needsLabels || from === undefined) return { ...usual, minor };
+  const others = faults.filter((it) => !isMereDistance(world, it));
+  const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
+    const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
+    if (to === from || stores.includes(from) || others.some((it) => joins(it, from, to))) return [];
+    const words = duration(latencyOf(world, from, to));
+    return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
+  });
+  return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
+}
+
+/** Its store has just restarted, and it has applied as much as the leader. */
+function hasCaughtUp(world: World, now: Micros, { store, region, status }: Card): boolean {
+  const bootedAt = world.nodes[store]?.bootedAt ?? 0;
+  const isBack = status === 'follower' && bootedAt > FRESH_FOR && now < bootedAt + FRESH_FOR;
+  return isBack && world.replicas[store]?.[region]?.applied === leaderOf(world, region)?.applied;
+}
+
+export const ZONES: Topic = {
+  name: 'zones',
+  heading: () => ({
+    title: t('Stores and their zones'),
+    about: t('the wider the gap, the longer a message takes'),
+  }),
+  verdict: zonesVerdict,
+  // A move's arrow would look like one of the distances.
+  overview: (world, usual) => ({ ...seenFromLeader(world, usual), moves: [] }),
+  rows: (world, now, { rows, cards }) => ({
+    rows,
+    cards: cards.map((card) =>
+      hasCaughtUp(world, now, card) ? { ...card, notes: [t('caught up'), ...card.notes] } : card,
+    ),
+  }),
+};

@@ -1,0 +1,129 @@
+// What a tile with enough room says about the transaction at its key. It goes by that replica's own lock and versions.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { isVersion, type KeyVersions, type LockRow } from '../../state/mvcc.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { settledRead } from '../../topics/transactions/read-at.ts';
+import { expiryOf, txnOf } from '../../topics/transactions/transaction.ts';
+import { txnLabel } from '../../topics/transactions/txn-words.ts';
+import { isAlive } from '../../topics/cluster/questions.ts';
+import { brief } from './entry-label.ts';
+import type { Fate } from './fate.ts';
+import type { KeyName, KeyState } from './parts.ts';
+import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
+
+/** Each list has several wordings, the longest first. */
+export interface TxnNotes {
+  /** The replica has the lock in its log, and has yet to apply it. */
+  readonly isLockLogged?: true;
+  /** It is the primary. After the commit point, only replicas with the commit say so, until the next transaction writes. */
+  readonly decides: boolean;
+  /** The key's part in the transaction. */
+  readonly role: readonly string[];
+  /** What the transaction has done to the key. */
+  readonly news: readonly string[];
+  /** Its lock was left behind after the commit point, so a reader gets the value that waits. */
+  readonly isNextRead?: boolean;
+}
+
+const NO_NOTES: TxnNotes = { decides: false, role: [], news: [] };
+
+export function txnNotes(
+  world: World,
+  now: Micros,
+  replica: Replica,
+  tile: KeyName & { readonly state: KeyState; readonly fate: Fate | null },
+): TxnNotes {
+  const { space, state, fate } = tile;
+  const row = space === 'txn' ? rowOn(world, replica.store, tile) : undefined;
+  if (row === undefined || !('lock' in row)) return NO_NOTES;
+  if (state === 'locked' && row.lock !== null) {
+    const { key, lock } = row;
+    const isPrimary = lock.primary === key;
+    if (fate !== null) return { ...NO_NOTES, news: [t('about to unlock'), t('unlocking')] };
+    return {
+      decides: isPrimary,
+      role: lockRole(lock, isPrimary),
+      ...lockNews(world, now, row, lock),
+    };
+  }
+  if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
+  if (state === 'memory' || state === 'disk') return pendingNotes(world, replica, row.key);
+  return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
+}
+
+/** A prewrite in one phase places no lock. */
+function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
+  const content = pendingOn(world, replica).txn.get(key)?.entry.content;
+  const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
+  return path === undefined || path === '1pc'
+    ? { ...NO_NOTES, news: [t('not applied yet')] }
+    : {
+        ...NO_NOTES,
+        isLockLogged: true,
+        news: [t('has the lock in its log'), t('lock in the log')],
+      };
+}
+
+const decidingRole = (): string[] => [
+  t('primary: decides for all'),
+  t('primary: decides'),
+  t('primary'),
+];
+
+function lockRole(lock: LockRow, isPrimary: boolean): string[] {
+  if (isPrimary)
+    return lock.useAsyncCommit ? [t('its lock lists all keys'), t('primary')] : decidingRole();
+  const primary = brief(lock.primary);
+  return [t('lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
+}
+
+/** A lock's time to live matters once its client will not come back for it. */
+function lockNews(
+  world: World,
+  now: Micros,
+  row: KeyVersions,
+  lock: LockRow,
+): Pick<TxnNotes, 'news' | 'isNextRead'> {
+  const txn = txnLabel(world, Number(lock.startTs));
+  const owner = txnOf(world, lock.startTs);
+  const locked = t('locked by {txn}', { txn });
+  const isLeft =
+    owner === null ||
+    !isAlive(world, owner.client) ||
+    ['abandoned', 'undetermined'].includes(owner.phase);
+  const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
+  if (seconds > 0 && !isLeft) return { news: [locked] };
+  // Readers never see a lock that only a lagging replica still has.
+  const isMet = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
+  // Past the commit point, a reader commits the key at once, so the time to live no longer matters.
+  const read =
+    isMet && owner?.committedAt && !lock.useAsyncCommit
+      ? settledRead(world, row, Number.MAX_SAFE_INTEGER).value
+      : null;
+  if (read !== null && read === waitingIn(row)) {
+    const counts = t('counts as {value}', { value: brief(read) });
+    return { news: [`${locked} · ${counts}`, counts], isNextRead: true };
+  }
+  const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
+  const short = seconds > 0 ? [t('{seconds} s left', { seconds })] : [];
+  return { news: [`${locked} · ${life}`, life, ...short] };
+}
+
+function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState): TxnNotes {
+  const [newest, before] = writes.filter(isVersion);
+  if (before === undefined) return NO_NOTES;
+  const txn = world.transactions.list.findLast(({ keys }) => keys.length > 0);
+  const isPrimary = txn?.primary === key && txn.startTs === newest?.startTs;
+  if (state === 'applied') return { ...NO_NOTES, decides: isPrimary };
+  const was = before.shortValue ? [t('was {value}', { value: brief(before.shortValue) })] : [];
+  return {
+    decides: isPrimary,
+    role: isPrimary && txn.path === '2pc' && txn.keys.length > 1 ? decidingRole() : [],
+    news: [[t('committed'), ...was].join(' · '), ...was],
+  };
+}

@@ -1,0 +1,125 @@
+// The picture's columns by zone: who lives in each, and the ways between them.
+
+import { t } from '../../../language/translate.ts';
+import { linkTiming, zoneTiming } from '../../../sim/geography.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { storesOf } from '../../topics/cluster/questions.ts';
+import { areCutApart, zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
+import { mishapWords } from '../../topics/network/link-words.ts';
+import { duration } from '../../state/format.ts';
+import { defaultTiming, type World } from '../../state/world.ts';
+import {
+  faultsOf,
+  ways,
+  type Columns,
+  type LinkFault,
+  type StoreGroup,
+  type ZoneLink,
+} from './columns.ts';
+
+/** Stores are in one place if a message between them takes no longer than this. */
+const SAME_PLACE: Micros = 2000;
+
+/** It is null unless all links between the two sets of stores have the same latency. */
+function delayBetween(
+  world: World,
+  some: readonly NodeId[],
+  others: readonly NodeId[],
+): Micros | null {
+  const links = some.flatMap((a) => others.flatMap((b) => ways(world, a, b)));
+  const [delay = null, ...rest] = new Set(links.map(({ latency }) => latency));
+  return rest.length === 0 ? delay : null;
+}
+
+/** Before any store has a label, the latencies can still tell which stores are in one place. */
+function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
+  const near = all.map((a) =>
+    all.filter((b) => ways(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
+  );
+  const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
+  const isClear = places.length < all.length && places.flat().length === all.length;
+  // One fast or slow link is a fault, and says nothing about places.
+  const isMapped = (a: NodeId): boolean =>
+    all.every((b) => ways(world, a, b).every(({ changed }) => changed));
+  return isClear && all.every(isMapped) ? places : [all];
+}
+
+/** The link is only long: it is open, loses nothing, and takes the same time both ways. */
+export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
+  delayBetween(world, [from], [to]) !== null &&
+  ways(world, from, to).every((link) => !link.cut && mishapWords(link).length === 0);
+
+/** Of the clients and PD's members, only `actors` are drawn. They stay outside the groups until one of them has a zone. */
+export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
+  const all = storesOf(world);
+  const placed = actors.some((node) => zoneOf(world, node) !== null) ? actors : [];
+  const unlabeled = [t('No zone label'), t('No zone')];
+  const groups = [...zoneNames(world), null]
+    .map((zone) => ({
+      zone,
+      stores: all.filter((store) => zoneOf(world, store) === zone),
+      actors: placed.filter((node) => zoneOf(world, node) === zone),
+      captions: zone === null ? unlabeled : captionsOf(world, zone),
+    }))
+    .filter((group) => group.stores.length + group.actors.length > 0);
+  return groups[0]?.zone
+    ? groups
+    : placesOf(world, all).map((stores) => ({ stores, captions: unlabeled }));
+}
+
+function captionsOf({ geography }: World, zone: string): string[] {
+  const within = zoneTiming(geography, zone, zone);
+  const names = [t('Zone {zone}', { zone }), zone];
+  return within === null
+    ? names
+    : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
+}
+
+/** Neighbors are joined. So are the outer two of three zones, if their way was set or cut. */
+function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
+  const named = groups.filter(({ zone }) => zone).length;
+  return groups.flatMap(({ zone: b = null, stores }, to) =>
+    groups.slice(0, to).flatMap(({ zone: a = null, stores: others }, from): ZoneLink | [] => {
+      const set = zoneTiming(world.geography, a, b);
+      const isCut = areCutApart(world, a, b);
+      if (to - from > 1 && (named > 3 || (set === null && !isCut))) return [];
+      const delay = set?.latency ?? delayBetween(world, others, stores);
+      return { from, to, isCut, delay: delay ?? defaultTiming(world).latency };
+    }),
+  );
+}
+
+/** It is null without zones, and in a partition that does not follow their borders, whose sides then say more. */
+export function zoneColumns(
+  world: World,
+  { sides = [] }: Columns,
+  actors: readonly NodeId[],
+): Omit<Columns, 'heads'> | null {
+  const groups = zonesOf(world, actors);
+  if (groups.length < 2 && !groups[0]?.zone) return null;
+  const isApart = (a: NodeId, b: NodeId): boolean =>
+    areCutApart(world, zoneOf(world, a), zoneOf(world, b));
+  const followsBorders = sides.every((side, i) =>
+    sides
+      .slice(i + 1)
+      .flat()
+      .every((a) => side.every((b) => isApart(a, b))),
+  );
+  if (!followsBorders) return null;
+  const zoneLinks = linksOf(world, groups);
+  const faults = faultsOf(world, (from, to) => {
+    const [a = -1, b = -1] = [from, to].map((end) =>
+      groups.findIndex((group) => group.stores.includes(end) || group.actors?.includes(end)),
+    );
+    const some = groups[a]?.stores ?? [];
+    const others = groups[b]?.stores ?? [];
+    const isJoined = zoneLinks.some((it) => it.from === Math.min(a, b) && it.to === Math.max(a, b));
+    // Between zones that are not joined, the link of their first stores stands for all.
+    if (!isJoined && from === (some[0] ?? from) && to === (others[0] ?? to)) return null;
+    if (isApart(from, to)) return 'all';
+    if (linkTiming(world.geography, from, to) !== null) return null;
+    const delay = delayBetween(world, some, others);
+    return a === b && (delay ?? 0) > SAME_PLACE ? null : delay;
+  });
+  return { groupedBy: 'zone', groups, zoneLinks, faults };
+}

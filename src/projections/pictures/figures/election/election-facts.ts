@@ -1,0 +1,175 @@
+// The facts of the figure Election: the newest change of leader, or attempt at one, and the timers that led to it.
+
+import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { leadersOf, replicasOf } from '../../../topics/cluster/questions.ts';
+import { standingOf, type Standing } from '../../../topics/raft/replica-status.ts';
+import { linkKey, type World } from '../../../state/world.ts';
+import { regionStatus } from '../../../topics/status/region-status.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+import { cutOffs, type CutOff } from './cut-offs.ts';
+import { timerSpans, type Span, type Wait } from './timer-spans.ts';
+import { isOpen, voteRounds, winnersOf, type Round } from './vote-rounds.ts';
+
+export interface Elector {
+  readonly store: NodeId;
+  readonly standing: Standing;
+  readonly knowsLeader: boolean;
+  readonly term: number;
+  readonly spans: readonly Span[];
+  /** When a follower's timer would run out if its leader fell silent now. */
+  readonly deadline: Micros | null;
+}
+
+export interface Request {
+  readonly op: number;
+  readonly request: ClientRequest;
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly state: 'waiting' | 'ok' | 'failed';
+}
+
+export interface ElectionFacts {
+  readonly now: Micros;
+  /** The stretch of time that is drawn. It ends soon after the last change, even if the run has gone on. */
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly stores: readonly Elector[];
+  readonly cuts: readonly CutOff[];
+  /** The rounds since the leader before this one was elected. */
+  readonly rounds: readonly Round[];
+  /** The one or two of them whose ballots are drawn. */
+  readonly opened: readonly Round[];
+  /** The timers that ran out and so began the newest round. */
+  readonly firsts: readonly Wait[];
+  /** The running stores that believe they lead, newest term first. */
+  readonly leaders: readonly { readonly store: NodeId; readonly term: number }[];
+  /** The leader before these rounds, if it has stopped leading. */
+  readonly former: { readonly store: NodeId; readonly until: Micros } | null;
+  readonly hasMajority: boolean;
+  readonly hasPreVote: boolean;
+  readonly client: { readonly node: NodeId; readonly requests: readonly Request[] } | null;
+  readonly show: readonly string[];
+  readonly highlight: readonly string[];
+}
+
+const ROUNDS_MAX = 8;
+/** The figure begins this long before a leader was lost, and ends this long after the last change. */
+const LEAD_IN: Micros = 300_000;
+const TAIL: Micros = 3_000_000;
+
+const isElection = (round: Round): boolean => !round.isPre && winnersOf(round).length > 0;
+
+/** A lesson that has not taught pre-votes sees one only if it failed. Otherwise it looks like the start of the vote. */
+const isWorthOpening = (round: Round, isPlain: boolean): boolean =>
+  !round.isPre ||
+  !isPlain ||
+  (winnersOf(round).length === 0 &&
+    (!isOpen(round) ||
+      round.candidacies.some(({ votes }) => votes.some(({ state }) => state === 'refused'))));
+
+function openedOf(rounds: readonly Round[], isPlain: boolean): Round[] {
+  const worth = rounds.filter((round) => isWorthOpening(round, isPlain));
+  // A pre-vote that was won says less than an earlier round that failed.
+  const telling = worth.filter(
+    (round) => !round.isPre || winnersOf(round).length === 0 || round === worth.at(-1),
+  );
+  return (telling.length >= 2 ? telling : worth).slice(-2);
+}
+
+const waitsOf = (spans: readonly Span[]): Wait[] => spans.filter((span) => span.kind === 'wait');
+
+/** A candidate's timer ran out just before it stood, or before the pre-vote that let it stand. */
+function timersOf(round: Round | undefined, spans: ReadonlyMap<NodeId, Span[]>): Wait[] {
+  return (round?.candidacies ?? []).flatMap(({ store, at }) => {
+    const [before, own] = waitsOf(spans.get(store) ?? [])
+      .filter(({ from }) => from <= at)
+      .slice(-2);
+    return before?.end === 'ran-out' && before.to === own?.from ? [before] : [];
+  });
+}
+
+function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
+  const [client] = Object.values(world.clients);
+  if (client === undefined) return null;
+  const requests = [...client.ended, ...client.open]
+    .filter(({ startedAt, endedAt }) => startedAt <= to && (endedAt ?? to) >= from)
+    .toSorted((a, b) => a.op - b.op)
+    .map(({ op, request, startedAt, endedAt, outcome }): Request => {
+      const state = endedAt === null ? 'waiting' : outcome?.status === 'ok' ? 'ok' : 'failed';
+      return { op, request, from: startedAt, to: endedAt ?? to, state };
+    });
+  return { node: client.node, requests };
+}
+
+/** The rounds that the figure is about, the election before them, and when its winner's trouble began. */
+function episodeOf(all: readonly Round[], spans: Map<NodeId, Span[]>, cuts: readonly CutOff[]) {
+  const aftermath = (won: Round | undefined) => {
+    const [store = ''] = won === undefined ? [] : winnersOf(won);
+    const own = spans.get(store) ?? [];
+    const led = own.findLastIndex((span) => span.kind === 'leads' && span.term === won?.term);
+    const stopped = own.slice(led + 1).find(({ kind }) => kind !== 'asleep' && kind !== 'leads');
+    const former = led < 0 || stopped === undefined ? null : { store, until: stopped.from };
+    const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
+    const troubles = [former?.until, cut?.from].filter((at) => at !== undefined);
+    const rounds = all.slice(won === undefined ? 0 : all.indexOf(won) + 1);
+    return { rounds, former, troubles, since: won?.to ?? 0 };
+  };
+  const elections = all.filter(isElection);
+  const since = aftermath(elections.at(-1));
+  const isCalm = since.rounds.length === 0 && since.troubles.length === 0;
+  return isCalm ? aftermath(elections.at(-2)) : since;
+}
+
+export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
+  const { world, records, now } = run;
+  const { region, show, highlight } = ask;
+  const replicas = replicasOf(world, region);
+  const leaders = leadersOf(world, region).map(({ store, term }) => ({ store, term }));
+  const spans = timerSpans(run, region, (store) =>
+    leaders.some((leader) => world.links[linkKey(leader.store, store)]?.cut === false),
+  );
+  const cuts = cutOffs(
+    records,
+    replicas.map(({ store }) => store),
+  );
+  const episode = episodeOf(voteRounds(run, region), spans, cuts);
+  const rounds = episode.rounds.slice(-ROUNDS_MAX);
+  const troubles = rounds.length === episode.rounds.length ? episode.troubles : [];
+  const running = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
+  const waits = rounds.length === 0 ? running : timersOf(rounds[0], spans);
+  const starts = [
+    ...waits.map((wait) => wait.from),
+    ...troubles.map((at) => at - LEAD_IN),
+    ...rounds.map((round) => round.from - LEAD_IN),
+  ];
+  const from = Math.max(episode.since, starts.length === 0 ? now - TAIL : Math.min(...starts));
+  const changes = [...rounds.map((round) => round.to), ...troubles, from];
+  const heals = cuts.map((cut) => cut.to ?? from);
+  const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
+  return {
+    now,
+    from,
+    to,
+    stores: replicas.map((replica) => ({
+      store: replica.store,
+      standing: standingOf(world, replica),
+      knowsLeader: (spans.get(replica.store) ?? []).some(({ kind }) => kind === 'follows'),
+      term: replica.term,
+      spans: (spans.get(replica.store) ?? []).filter((span) => span.to >= from && span.from <= to),
+      deadline: replica.role === 'follower' ? (replica.timer?.endsAt ?? null) : null,
+    })),
+    cuts: cuts.filter((cut) => cut.from <= to && (cut.to ?? now) >= from),
+    rounds,
+    opened: show.includes('no-ballots') ? [] : openedOf(rounds, show.includes('plain')),
+    firsts: timersOf(rounds.at(-1), spans),
+    leaders,
+    former: episode.former,
+    hasMajority: regionStatus(world, region).kind !== 'no-majority',
+    hasPreVote: world.settings['raftstore.prevote'],
+    client: show.includes('client') ? clientOf(world, { from, to }) : null,
+    show,
+    highlight,
+  };
+}

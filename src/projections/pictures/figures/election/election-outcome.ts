@@ -1,0 +1,95 @@
+// How the election in the figure stands, as a fact that the verdict puts into words.
+
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { ElectionFacts } from './election-facts.ts';
+import { countOf, isOpen, winnersOf, type Candidacy, type Round } from './vote-rounds.ts';
+
+export type Outcome =
+  | { readonly kind: 'empty' | 'no-majority' | 'waiting' | 'tied' }
+  | { readonly kind: 'rivals' | 'asking'; readonly stores: readonly NodeId[] }
+  | { readonly kind: 'refused' | 'deposed' | 'undisturbed'; readonly store: NodeId }
+  | {
+      readonly kind: 'counting' | 'elected';
+      readonly store: NodeId;
+      readonly votes: number;
+      readonly voters: number;
+    }
+  /** `time` runs from the first tie to the round that was won, or from the last leader to this one. */
+  | { readonly kind: 'tie-broken' | 'replaced'; readonly store: NodeId; readonly time: Micros }
+  /** Another store is in a higher term than the leader, which has not heard of it. */
+  | {
+      readonly kind: 'outrun';
+      readonly store: NodeId;
+      readonly term: number;
+      readonly other: NodeId;
+      readonly higher: number;
+    };
+
+const tallyOf = (candidacy: Candidacy) => ({
+  store: candidacy.store,
+  votes: countOf(candidacy),
+  voters: candidacy.votes.length,
+});
+
+const isTie = (round: Round): boolean =>
+  !round.isPre && round.candidacies.length > 1 && winnersOf(round).length === 0;
+
+function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): Outcome {
+  if (!hasMajority) return { kind: 'no-majority' };
+  const round = rounds.at(-1);
+  const isStillUp = stores.some(
+    ({ store, standing }) => store === former?.store && standing === 'follower',
+  );
+  if (former !== null && isStillUp && former.until > (round?.from ?? 0))
+    return { kind: 'deposed', store: former.store };
+  const [first, second] = round?.candidacies ?? [];
+  if (round === undefined || first === undefined) return { kind: 'waiting' };
+  if (isOpen(round)) {
+    if (!round.isPre && second === undefined) return { kind: 'counting', ...tallyOf(first) };
+    const asking = round.candidacies.filter(({ outcome }) => outcome === 'open');
+    return { kind: 'asking', stores: asking.map(({ store }) => store).toSorted() };
+  }
+  if (isTie(round)) return { kind: 'tied' };
+  const isRefused = second === undefined && first.votes.some(({ state }) => state === 'refused');
+  return isRefused && first.outcome === 'lost'
+    ? { kind: 'refused', store: first.store }
+    : { kind: 'waiting' };
+}
+
+/** The stores that a rival asked too late, because the leader's request had reached them first. */
+export function decidersOf({ rounds, leaders: [leader] }: ElectionFacts): NodeId[] {
+  const round = rounds.findLast(({ isPre, term }) => !isPre && term === leader?.term);
+  const won = round?.candidacies.find(({ store }) => store === leader?.store);
+  if (round === undefined || won === undefined) return [];
+  const late = round.candidacies
+    .filter((rival) => rival !== won)
+    .flatMap(({ votes }) => votes)
+    .filter(({ state, refusal }) => state === 'asked' || refusal?.kind === 'has-voted');
+  return won.votes
+    .filter(({ voter, state }) => state === 'counted' && voter !== won.store)
+    .map(({ voter }) => voter)
+    .filter((voter) => late.some((vote) => vote.voter === voter));
+}
+
+export function outcomeOf(facts: ElectionFacts): Outcome {
+  const { stores, rounds, leaders, former } = facts;
+  const [leader] = leaders;
+  if (stores.length === 0) return { kind: 'empty' };
+  if (leader === undefined) return withoutLeader(facts);
+  const { store, term } = leader;
+  const rivals = leaders.filter((each) => each.term === term).map((each) => each.store);
+  if (rivals.length > 1) return { kind: 'rivals', stores: rivals.toSorted() };
+  const ahead = stores.find((each) => each.term > term && each.standing !== 'down');
+  if (ahead !== undefined)
+    return { kind: 'outrun', store, term, other: ahead.store, higher: ahead.term };
+  if (!facts.hasMajority) return { kind: 'no-majority' };
+  const round = rounds.findLast((each) => !each.isPre && each.term === term);
+  const won = round?.candidacies.find((each) => each.store === store && each.outcome === 'won');
+  if (round === undefined || won === undefined) return { kind: 'undisturbed', store };
+  if (former !== null && former.until <= round.to)
+    return { kind: 'replaced', store, time: round.to - former.until };
+  const tie = rounds.find(isTie);
+  if (tie !== undefined && tie.from < round.from)
+    return { kind: 'tie-broken', store, time: round.from - tie.from };
+  return { kind: 'elected', ...tallyOf(won) };
+}

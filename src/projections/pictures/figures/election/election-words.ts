@@ -1,0 +1,280 @@
+// The words of the figure Election: its verdict, the titles and ballots of its rounds, and its text form.
+
+import { rich, t, type Part } from '../../../../language/translate.ts';
+import { requestWords } from '../../../topics/clients/request-words.ts';
+import { standingWord } from '../../../topics/raft/replica-words.ts';
+import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import type { ElectionFacts, Elector } from './election-facts.ts';
+import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
+import { decidersOf, outcomeOf } from './election-outcome.ts';
+import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-rounds.ts';
+
+const said = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+
+export function electionVerdict(facts: ElectionFacts): Verdict {
+  const outcome = outcomeOf(facts);
+  const stores = 'stores' in outcome ? nodeNames(outcome.stores) : '';
+  const store = 'store' in outcome ? nodeName(outcome.store) : '';
+  const time = 'time' in outcome ? duration(outcome.time) : '';
+  const deciders = decidersOf(facts);
+  if (deciders.length > 0 && (outcome.kind === 'elected' || outcome.kind === 'tie-broken'))
+    return said(
+      rich('<strong>{store} leads.</strong> Its request reached {voters} first.', {
+        store,
+        voters: nodeNames(deciders),
+      }),
+      'election',
+    );
+  switch (outcome.kind) {
+    case 'empty':
+      return said(rich('No store holds a replica yet.'));
+    case 'rivals':
+      return said(
+        rich('<strong>{stores} were elected in the same term.</strong>', { stores }),
+        'fault',
+      );
+    case 'no-majority':
+      return said(rich('<strong>Too few stores</strong> can take part in an election.'), 'fault');
+    case 'waiting':
+      return said(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fault');
+    case 'asking':
+      return said(
+        rich(
+          'Nobody leads, and <strong>{stores} {count, plural, one {is} other {are}} asking</strong>.',
+          {
+            stores,
+            count: outcome.stores.length,
+          },
+        ),
+        'election',
+      );
+    case 'counting':
+      return said(
+        rich('{store} has <strong>{votes} of {voters} votes</strong> so far.', {
+          store,
+          votes: outcome.votes,
+          voters: outcome.voters,
+        }),
+        'election',
+      );
+    case 'deposed':
+      return said(
+        rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
+        'fault',
+      );
+    case 'tied':
+      return said(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fault');
+    case 'refused':
+      return said(
+        rich('<strong>{store} did not get enough votes</strong>, so nobody leads.', { store }),
+        'fault',
+      );
+    case 'elected':
+      return said(
+        rich('<strong>{store} leads.</strong> It won with {votes} of {voters} votes.', {
+          store,
+          votes: outcome.votes,
+          voters: outcome.voters,
+        }),
+        'election',
+      );
+    case 'tie-broken':
+      return said(rich('The tie cost <strong>{time}</strong> and no data.', { time }), 'election');
+    case 'replaced':
+      return said(
+        rich('<strong>{store} leads</strong>, after <strong>{time}</strong> without a leader.', {
+          store,
+          time,
+        }),
+        'election',
+        'fault',
+      );
+    case 'outrun':
+      return said(
+        rich(
+          '{store} still leads in term {term}, but <strong>{other} is in term {higher}</strong>.',
+          {
+            store,
+            term: outcome.term,
+            other: nodeName(outcome.other),
+            higher: outcome.higher,
+          },
+        ),
+        'election',
+      );
+    case 'undisturbed':
+      return said(rich('<strong>{store} has led the whole time.</strong>', { store }), 'commit');
+  }
+}
+
+/** Wordings from the longest to the shortest. The strong part is the result. */
+export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
+  const { term, candidacies } = round;
+  const winners = winnersOf(round);
+  const named = winners.length > 0 ? winners : candidacies.map(({ store }) => store).toSorted();
+  const stores = nodeNames(named);
+  const count = named.length;
+  const short = rich('{isPre, select, true {Pre-vote} other {Term {term}}}', {
+    isPre: round.isPre,
+    term,
+  });
+  const isUnnamed = facts.show.includes(round.isPre ? 'plain' : 'no-terms');
+  const asks = t('{count, plural, one {{stores} asks} other {# stores ask}}', {
+    stores: nodeNames(candidacies.map(({ store }) => store)),
+    count: candidacies.length,
+  });
+  const won = round.isPre
+    ? t('{stores} could win', { stores })
+    : t('{stores} {count, plural, one {wins} other {win}}', { stores, count });
+  const lost = t('{count, plural, one {{stores} loses} other {nobody wins}}', { stores, count });
+  const result = isOpen(round) ? asks : winners.length > 0 ? won : lost;
+  if (isUnnamed) return [rich('<strong>{result}</strong>', { result })];
+  const long = rich(
+    '{isPre, select, true {Pre-vote} other {Term {term}}}: <strong>{result}</strong>',
+    {
+      isPre: round.isPre,
+      term,
+      result,
+    },
+  );
+  return [long, short];
+}
+
+/** Who asked in a round. */
+export function roundCaption({ candidacies, from }: Round, { stores }: ElectionFacts): string {
+  const count = candidacies.length;
+  if (count === 1) return t('{store} alone', { store: nodeName(candidacies[0]?.store ?? '') });
+  if (candidacies.some(({ at }) => at - from > TOGETHER))
+    return nodeNames(candidacies.map(({ store }) => store).toSorted());
+  return count === stores.length ? t('all at once') : t('{count} at once', { count });
+}
+
+function refusalWords(voter: string, { refusal }: Vote): string[] {
+  const no = t('{voter}: no', { voter });
+  switch (refusal?.kind) {
+    case 'old-log': {
+      const older = [
+        t('{voter}: your log is older', { voter }),
+        t('{voter}: old log', { voter }),
+        no,
+      ];
+      if (refusal.key === null) return older;
+      return [t('{voter}: you lack {key}', { voter, key: shown(refusal.key) }), ...older];
+    }
+    case 'has-voted':
+      return [t('{voter}: I have voted', { voter }), no];
+    case 'ignored':
+      return [
+        refusal.isLeader
+          ? t('{voter} leads, and ignores it', { voter })
+          : t('{voter} has a leader, and ignores it', { voter }),
+        t('{voter} ignores it', { voter }),
+        no,
+      ];
+    case 'has-leader':
+      return [t('{voter}: I have a leader', { voter }), no];
+    default:
+      return [no];
+  }
+}
+
+/** Wordings from the longest to the shortest. */
+export function ballotWords(vote: Vote, round: Round): string[] {
+  const voter = nodeName(vote.voter);
+  switch (vote.state) {
+    case 'counted':
+      return [round.isPre ? t('{voter}: yes', { voter }) : t('{voter}’s vote', { voter }), voter];
+    case 'on-its-way':
+      return [t('{voter}’s, on its way', { voter }), voter];
+    case 'uncounted':
+      return winnersOf(round).length > 0
+        ? [t('{voter}’s, not needed', { voter }), voter]
+        : [t('{voter}’s, not counted', { voter }), voter];
+    case 'refused':
+      return [...refusalWords(voter, vote), voter];
+    case 'asked':
+      return [t('request to {voter}', { voter }), t('{voter}?', { voter })];
+    case 'silent':
+      return [t('{voter}: no answer', { voter }), t('{voter}?', { voter })];
+  }
+}
+
+export const majorityWords = (needed: number): string[] => [
+  t('{needed, plural, one {# vote} other {# votes}} to win', { needed }),
+  t('{needed} to win', { needed }),
+];
+
+export function statusWord({ standing, knowsLeader }: Elector, { show }: ElectionFacts): string {
+  if (standing === 'pre-candidate') return t('asking');
+  const isIdle = standing === 'follower' && !knowsLeader && show.includes('plain');
+  return isIdle ? t('waiting') : standingWord(standing);
+}
+
+function storeLines(elector: Elector, facts: ElectionFacts, isSecret: boolean): string[] {
+  const store = nodeName(elector.store);
+  const status = statusWord(elector, facts);
+  const last = elector.spans.at(-1);
+  const isRunning = last?.kind === 'wait' && last.end === 'running';
+  return [
+    facts.show.includes('store-terms')
+      ? t('{store}: {status}, in term {term}.', { store, status, term: elector.term })
+      : t('{store}: {status}.', { store, status }),
+    ...facts.cuts
+      .filter((cut) => cut.store === elector.store)
+      .map(({ from, to }) =>
+        to === null
+          ? t('{store} is cut off.', { store })
+          : t('{store} was cut off for {time}.', { store, time: duration(to - from) }),
+      ),
+    ...elector.spans.flatMap((span) =>
+      span.kind === 'wait' && span.end === 'ran-out'
+        ? [t('{store}’s timer ran out after {time}.', { store, time: duration(span.length) })]
+        : [],
+    ),
+    ...(isRunning && showsDeadlines(facts, isSecret)
+      ? [t('{store}’s timer is set to {time}.', { store, time: duration(last.length) })]
+      : []),
+  ];
+}
+
+function roundLines(round: Round, facts: ElectionFacts, isSecret: boolean): string[] {
+  const [title = []] = roundTitles(round, facts);
+  const { needed } = round;
+  return [
+    t('{title}.', { title: title.map(({ text }) => text).join('') }),
+    ...round.candidacies.map((candidacy) =>
+      t('For {store}: {ballots}.', {
+        store: nodeName(candidacy.store),
+        ballots: series(
+          ballotsOf(facts, round, candidacy).map((vote) =>
+            t('“{ballot}”', { ballot: ballotWords(vote, round)[0] ?? '' }),
+          ),
+        ),
+      }),
+    ),
+    ...(needed !== null && showsMajority(facts, round, isSecret)
+      ? [t('It takes {needed, plural, one {# vote} other {# votes}} to win.', { needed })]
+      : []),
+  ];
+}
+
+export function electionText(facts: ElectionFacts, isSecret: boolean): string[] {
+  const { stores, opened, client } = facts;
+  const requests = (client?.requests ?? []).map(({ request, from, to, state }) =>
+    t(
+      '{state, select, waiting {{client} has waited {time} to {request}.} ok {{client} took {time} to {request}.} other {{client} gave up after {time} of trying to {request}.}}',
+      {
+        state,
+        client: client?.node ?? '',
+        time: duration(to - from),
+        request: requestWords(request),
+      },
+    ),
+  );
+  return [
+    ...stores.flatMap((elector) => storeLines(elector, facts, isSecret)),
+    ...opened.flatMap((round) => roundLines(round, facts, isSecret)),
+    ...requests,
+  ];
+}

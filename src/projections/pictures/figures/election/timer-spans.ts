@@ -1,0 +1,192 @@
+// What each store of a Region did over time: it waited, asked for votes, followed, led, or was out of action.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Role } from '../../../state/raft.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+interface Stretch {
+  readonly from: Micros;
+  to: Micros;
+}
+
+export interface Wait extends Stretch {
+  readonly kind: 'wait';
+  /** The timeout, and the instant at which it runs out unless something resets it. */
+  length: Micros;
+  deadline: Micros;
+  end: 'running' | 'ran-out' | 'reset' | 'stopped';
+  /** A message from a leader started it. */
+  readonly isHeard: boolean;
+}
+
+export type Span =
+  | Wait
+  /** A leader's messages reset the timer at each of the `beats`. */
+  | (Stretch & { readonly kind: 'follows'; readonly beats: Micros[] })
+  | (Stretch & { readonly kind: 'leads'; readonly term: number })
+  | (Stretch & { readonly kind: 'down' | 'paused' | 'asleep' });
+
+/** All that a replica told about its timer at one instant. One message often resets it twice. */
+interface Moment {
+  readonly at: Micros;
+  timer?: { readonly length: Micros; readonly deadline: Micros; readonly isReset: boolean };
+  role?: Role;
+  term?: number;
+  /** An election reset the timer, and not a leader's message. */
+  isElection?: boolean;
+  /** The learner gave the timer another length. */
+  isSteered?: boolean;
+  stops?: 'down' | 'paused' | 'asleep' | 'gone';
+}
+
+const STOPS: Partial<Record<JournalRecord['event']['type'], Moment['stops']>> = {
+  'node/killed': 'down',
+  'node/destroyed': 'down',
+  'node/panicked': 'down',
+  'node/paused': 'paused',
+  'node/resumed': 'gone',
+  'raftstore/hibernated': 'asleep',
+  'raftstore/woken': 'gone',
+  'raftstore/peer-destroyed': 'gone',
+};
+
+const ROLES = {
+  'raft/became-follower': 'follower',
+  'raft/became-pre-candidate': 'pre-candidate',
+  'raft/became-candidate': 'candidate',
+  'raft/became-leader': 'leader',
+} as const;
+
+function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros) {
+  const all = new Map<NodeId, Moment[]>();
+  const phases = new Map<NodeId, Micros>();
+  const momentAt = (store: NodeId, at: Micros): Moment => {
+    const moments = all.get(store) ?? [];
+    const last = moments.at(-1);
+    if (last?.at === at && last.stops === undefined) return last;
+    const moment = { at };
+    all.set(store, moments);
+    moments.push(moment);
+    return moment;
+  };
+  for (const { at, id, event } of records) {
+    if ('region' in event && event.region !== region) continue;
+    switch (event.type) {
+      case 'raftstore/store-started':
+        phases.set(id.node, at + event.firstTickIn);
+        break;
+      case 'command/given':
+        if (event.command.type !== 'set-timer' || event.command.region !== region) break;
+        for (const [store] of event.command.timers) momentAt(store, at).isSteered = true;
+        break;
+      case 'raft/timeout-set': {
+        const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
+        const phase = phases.get(id.node) ?? world.nodes[id.node]?.tickAt ?? at;
+        const deadline =
+          phase + (Math.floor((at - phase) / tick) + Math.max(1, ticks - elapsed)) * tick;
+        momentAt(id.node, at).timer = { length: ticks * tick, deadline, isReset: elapsed === 0 };
+        break;
+      }
+      case 'raft/became-follower':
+      case 'raft/became-pre-candidate':
+      case 'raft/became-candidate':
+      case 'raft/became-leader':
+        Object.assign(momentAt(id.node, at), {
+          role: ROLES[event.type],
+          term: event.term,
+          isElection: event.type !== 'raft/became-follower' || event.leader === 0,
+        });
+        break;
+      case 'raft/voted':
+        if (event.granted && !event.pre) momentAt(id.node, at).isElection = true;
+        break;
+      default: {
+        const stops = STOPS[event.type];
+        if (stops !== undefined) momentAt('node' in event ? event.node : id.node, at).stops = stops;
+      }
+    }
+  }
+  return all;
+}
+
+interface Pace {
+  readonly now: Micros;
+  readonly tick: Micros;
+  /** A follower that hears from its leader this often counts as following, not as waiting. */
+  readonly gap: Micros;
+}
+
+/** Ends the newest wait at this instant, and adds it to the time in which the store followed. */
+function follow(spans: Span[], wait: Wait, at: Micros): void {
+  spans.pop();
+  const before = spans.at(-1);
+  if (before?.kind === 'follows' && before.to === wait.from) {
+    before.beats.push(wait.from);
+    before.to = at;
+  } else spans.push({ kind: 'follows', from: wait.from, to: at, beats: [wait.from] });
+}
+
+function spansFrom(moments: readonly Moment[], { now, tick, gap }: Pace): Span[] {
+  const spans: Span[] = [];
+  let open: Span | null = null;
+  let role: Role = 'follower';
+  for (const moment of moments) {
+    const { at, timer, stops } = moment;
+    const before: Role = role;
+    role = moment.role ?? role;
+    const wait: Wait | null = open?.kind === 'wait' ? open : null;
+    const hasAsked = moment.role === 'pre-candidate' || moment.role === 'candidate';
+    const goesOn = before === 'pre-candidate' && role === 'candidate';
+    const isSteered = moment.role === undefined && (moment.isSteered ?? timer?.isReset === false);
+    let next: Span | null = null;
+    if (stops !== undefined) next = stops === 'gone' ? null : { kind: stops, from: at, to: now };
+    else if (role === 'leader') {
+      if (open?.kind === 'leads') continue;
+      next = { kind: 'leads', from: at, to: now, term: moment.term ?? 0 };
+    } else if (timer === undefined) continue;
+    else if (wait !== null && (isSteered || goesOn)) {
+      wait.length = timer.length;
+      wait.deadline = timer.deadline;
+      continue;
+    } else {
+      const { length, deadline } = timer;
+      const isHeard = moment.isElection !== true && !isSteered;
+      next = { kind: 'wait', from: at, to: now, length, deadline, end: 'running', isHeard };
+    }
+    if (open !== null) open.to = at;
+    if (wait !== null) {
+      const hasRunOut = hasAsked && at >= wait.deadline - tick / 2;
+      wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
+      const isBeat = wait.isHeard && next?.kind === 'wait' && next.isHeard;
+      if (isBeat && at - wait.from <= gap) follow(spans, wait, at);
+      // A store that loses its election at once keeps the wait that it began as a candidate.
+      else if (before !== 'follower' && next?.kind === 'wait' && !next.isHeard && !hasAsked)
+        if (at - wait.from <= 2 * tick) next = { ...next, from: spans.pop()?.from ?? at };
+    }
+    if (next !== null) spans.push(next);
+    open = next;
+  }
+  return spans;
+}
+
+/** The spans of every store, oldest first. `hears` says whether a running leader can reach a store now. */
+export function timerSpans(
+  run: FigureRun,
+  region: RegionId,
+  hears: (store: NodeId) => boolean,
+): Map<NodeId, Span[]> {
+  const { now, world } = run;
+  const tick = microsOf(world.settings['raftstore.raft-base-tick-interval']);
+  const gap = 2 * tick * world.settings['raftstore.raft-heartbeat-ticks'];
+  return new Map(
+    [...momentsOf(run, region, tick)].map(([store, moments]) => {
+      const spans = spansFrom(moments, { now, tick, gap });
+      const last = spans.at(-1);
+      const isFresh = last?.kind === 'wait' && last.isHeard && now - last.from <= gap;
+      if (isFresh && last.end === 'running' && hears(store)) follow(spans, last, now);
+      return [store, spans];
+    }),
+  );
+}

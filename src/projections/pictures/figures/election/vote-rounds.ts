@@ -1,0 +1,259 @@
+// The elections and pre-votes of a Region, each with its candidates and their ballots.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
+import type { RaftEvent } from '../../../../tikv/raft/event.ts';
+import { replicasOf } from '../../../topics/cluster/questions.ts';
+import { storeOfPeer } from '../../../topics/cluster/region.ts';
+import { raftFlightsOf } from '../../../state/flights.ts';
+import { entryAt } from '../../../state/log-window.ts';
+import {
+  majoritiesOf,
+  membersFrom,
+  membersOf,
+  noMembers,
+  votersIn,
+  type Membership,
+} from '../../../state/membership.ts';
+import type { World } from '../../../state/world.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export type Refusal =
+  /** `key` is the newest write that the candidate lacks, if the voter's log still shows it. */
+  | { readonly kind: 'old-log'; readonly key: Bytes | null }
+  /** The voter sent no answer, because it leads or has just heard from its leader. */
+  | { readonly kind: 'ignored'; readonly isLeader: boolean }
+  | { readonly kind: 'has-voted' | 'has-leader' | 'other' };
+
+export interface Vote {
+  readonly voter: NodeId;
+  /** When the voter decided. Null if the request has not reached it. */
+  at: Micros | null;
+  /** An `uncounted` vote was lost or came after the result. A voter is `asked` while the request travels to it. */
+  state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'asked' | 'silent';
+  refusal: Refusal | null;
+}
+
+export interface Candidacy {
+  readonly store: NodeId;
+  readonly at: Micros;
+  /** One for each voter, with the counted ones first, in the order in which they arrived. */
+  readonly votes: Vote[];
+  outcome: 'open' | 'won' | 'lost';
+}
+
+export interface Round {
+  readonly isPre: boolean;
+  /** The term that the winner would lead. */
+  readonly term: number;
+  readonly from: Micros;
+  /** The instant at which it was won, or else of the last thing that happened in it. */
+  to: Micros;
+  /** Null while the voters change, because two majorities must agree then. */
+  readonly needed: number | null;
+  readonly candidacies: Candidacy[];
+}
+
+export const winnersOf = ({ candidacies }: Round): NodeId[] =>
+  candidacies.filter(({ outcome }) => outcome === 'won').map(({ store }) => store);
+
+export const isOpen = (round: Round): boolean =>
+  winnersOf(round).length === 0 && round.candidacies.some(({ outcome }) => outcome === 'open');
+
+export const countOf = ({ votes }: Candidacy): number =>
+  votes.filter(({ state }) => state === 'counted').length;
+
+/** Stores that ask within this time ask together. Nothing else makes pre-votes one round, because they change no term. */
+export const TOGETHER: Micros = 200_000;
+
+interface Tally {
+  readonly world: World;
+  readonly region: RegionId;
+  readonly rounds: Round[];
+  /** Each store's newest candidacies, one of each kind. Answers can arrive after the result. */
+  readonly newest: Map<NodeId, { round: Round; candidacy: Candidacy }[]>;
+  readonly members: Map<NodeId, Membership>;
+  readonly stores: Map<PeerId, NodeId>;
+}
+
+const storeOf = ({ world, region, stores }: Tally, peer: PeerId): NodeId | null =>
+  stores.get(peer) ?? storeOfPeer(world.regions[region]?.region, peer);
+
+function close({ newest }: Tally, store: NodeId, at: Micros, outcome: 'won' | 'lost'): void {
+  const last = newest.get(store)?.at(-1);
+  if (last?.candidacy.outcome !== 'open') return;
+  last.candidacy.outcome = outcome;
+  if (outcome === 'won') last.round.to = at;
+}
+
+function stand(
+  tally: Tally,
+  store: NodeId,
+  { at, isPre, term }: { at: Micros; isPre: boolean; term: number },
+): void {
+  const { world, region, rounds, newest } = tally;
+  const members =
+    tally.members.get(store) ?? world.replicas[store]?.[region]?.members ?? noMembers();
+  const [majority, second] = majoritiesOf(members);
+  let round = rounds.findLast(
+    (each) =>
+      each.isPre === isPre &&
+      each.term === term &&
+      (!isPre || at - each.from <= TOGETHER) &&
+      each.candidacies.every((other) => other.store !== store),
+  );
+  if (round === undefined) {
+    const needed = second === undefined ? (majority?.needed ?? null) : null;
+    round = { isPre, term, from: at, to: at, needed, candidacies: [] };
+    rounds.push(round);
+  }
+  const votes = votersIn(members)
+    .flatMap((peer) => storeOf(tally, peer) ?? [])
+    .toSorted()
+    .map((voter): Vote => ({ voter, at: null, state: 'silent', refusal: null }));
+  const candidacy: Candidacy = { store, at, votes, outcome: 'open' };
+  round.candidacies.push(candidacy);
+  if (isOpen(round)) round.to = at;
+  const other = newest.get(store)?.filter((each) => each.round.isPre !== isPre) ?? [];
+  newest.set(store, [...other, { round, candidacy }]);
+}
+
+type Answer = Extract<RaftEvent, { type: 'raft/voted' | 'raft/vote-ignored' }>;
+
+function refusalOf(tally: Tally, voter: NodeId, event: Answer): Refusal | null {
+  const { world, region } = tally;
+  if (event.type === 'raft/vote-ignored') {
+    const { leader } = event.verdict.facts;
+    return {
+      kind: 'ignored',
+      isLeader: typeof leader === 'number' && storeOf(tally, leader) === voter,
+    };
+  }
+  if (event.granted) return null;
+  const failed = (rule: string) => event.verdicts.find((each) => each.rule === rule && !each.holds);
+  const once = failed('raft/vote-once');
+  if (once !== undefined) return { kind: once.facts['vote'] === 0 ? 'has-leader' : 'has-voted' };
+  const { index, myIndex, myTerm } = failed('raft/vote-log')?.facts ?? {};
+  if (typeof index !== 'number' || typeof myIndex !== 'number') return { kind: 'other' };
+  const log = world.replicas[voter]?.[region]?.log;
+  const isSameLog = log !== undefined && entryAt(log, myIndex)?.term === myTerm;
+  const lacked = (isSameLog ? log.entries : []).findLast(
+    (entry) => entry.index > index && entry.index <= myIndex && entry.content.type === 'put',
+  )?.content;
+  return { kind: 'old-log', key: lacked?.type === 'put' ? lacked.key : null };
+}
+
+function answer(tally: Tally, voter: NodeId, at: Micros, event: Answer): void {
+  const asked = tally.newest
+    .get(storeOf(tally, event.candidate) ?? '')
+    ?.find(({ round }) => round.isPre === event.pre && round.term === event.term);
+  const vote = asked?.candidacy.votes.find((each) => each.voter === voter);
+  if (asked === undefined || vote === undefined || vote.state === 'counted') return;
+  vote.at = at;
+  vote.refusal = refusalOf(tally, voter, event);
+  vote.state = vote.refusal === null ? 'uncounted' : 'refused';
+  if (isOpen(asked.round)) asked.round.to = at;
+}
+
+function receive(
+  tally: Tally,
+  store: NodeId,
+  at: Micros,
+  event: Extract<RaftEvent, { type: 'raft/vote-received' }>,
+): void {
+  const last = tally.newest.get(store)?.at(-1);
+  const voter = storeOf(tally, event.from);
+  const vote = last?.candidacy.votes.find((each) => each.voter === voter);
+  if (last === undefined || vote === undefined || vote.state === 'counted') return;
+  if (isOpen(last.round)) last.round.to = at;
+  vote.at ??= at;
+  if (!event.granted) {
+    vote.state = 'refused';
+    vote.refusal ??= { kind: 'other' };
+    return;
+  }
+  const { votes } = last.candidacy;
+  votes.splice(votes.indexOf(vote), 1);
+  votes.splice(countOf(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
+}
+
+/** A vote that was given is on its way while it is being written to the voter's disk, and while it travels. */
+function markTravelers({ world, region, newest }: Tally, now: Micros): void {
+  for (const { round, candidacy } of [...newest.values()].flat()) {
+    const request = round.isPre ? 'pre-vote' : 'vote';
+    const isFlying = (kind: string, from: NodeId, to: NodeId): boolean =>
+      raftFlightsOf(world, region).some(
+        (each) =>
+          each.kind === kind &&
+          each.from === from &&
+          each.to === to &&
+          each.term === round.term &&
+          each.doomed === null,
+      );
+    for (const vote of candidacy.votes) {
+      const { voter, state } = vote;
+      if (
+        state === 'silent' &&
+        world.nodes[voter]?.status === 'up' &&
+        isFlying(request, candidacy.store, voter)
+      )
+        vote.state = 'asked';
+      if (state !== 'uncounted') continue;
+      const isWriting =
+        world.replicas[voter]?.[region]?.term === round.term &&
+        (world.nodes[voter]?.hardStateWrite ?? null) !== null;
+      if (isWriting || vote.at === now || isFlying(`${request}-answer`, voter, candidacy.store))
+        vote.state = 'on-its-way';
+    }
+  }
+}
+
+/** Oldest first. */
+export function voteRounds({ world, records, now }: FigureRun, region: RegionId): Round[] {
+  const stores = new Map(replicasOf(world, region).map(({ peer, store }) => [peer, store]));
+  const tally: Tally = { world, region, rounds: [], newest: new Map(), members: new Map(), stores };
+  for (const { at, id, event } of records) {
+    const store = id.node;
+    if (event.type === 'raftstore/peer-started' && event.region.id === region) {
+      tally.members.set(store, membersOf(event.region));
+      stores.set(event.peer, store);
+    }
+    if ('region' in event && event.region !== region) continue;
+    switch (event.type) {
+      case 'raft/conf-changed':
+        tally.members.set(store, membersFrom(event.confState));
+        break;
+      case 'raft/snapshot-restored':
+        tally.members.delete(store);
+        break;
+      case 'raft/became-pre-candidate':
+        close(tally, store, at, 'lost');
+        stand(tally, store, { at, isPre: true, term: event.term + 1 });
+        break;
+      case 'raft/became-candidate':
+        close(tally, store, at, tally.newest.get(store)?.at(-1)?.round.isPre ? 'won' : 'lost');
+        stand(tally, store, { at, isPre: false, term: event.term });
+        break;
+      case 'raft/became-leader':
+      case 'raft/became-follower':
+      case 'raftstore/peer-destroyed':
+        close(tally, store, at, event.type === 'raft/became-leader' ? 'won' : 'lost');
+        break;
+      case 'node/killed':
+      case 'node/destroyed':
+      case 'node/panicked':
+        close(tally, event.node, at, 'lost');
+        break;
+      case 'raft/voted':
+      case 'raft/vote-ignored':
+        answer(tally, store, at, event);
+        break;
+      case 'raft/vote-received':
+        receive(tally, store, at, event);
+        break;
+      default:
+    }
+  }
+  markTravelers(tally, now);
+  return tally.rounds;
+}

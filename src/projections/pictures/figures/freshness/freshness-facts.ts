@@ -1,0 +1,152 @@
+// The facts of the figure Freshness. Every timestamp becomes the instant at which PD's clock showed it.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { physicalOf, tsOf, type PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
+import { operationStatus } from '../../../topics/clients/operation-status.ts';
+import { pdNode } from '../../../topics/cluster/pd-group.ts';
+import { instantOn, isAlive, replicasOf } from '../../../topics/cluster/questions.ts';
+import type { Operation } from '../../../state/clients.ts';
+import { shown } from '../../../state/format.ts';
+import { isVersion, valueOf, type KeyVersions } from '../../../state/mvcc.ts';
+import type { Replica } from '../../../state/raft.ts';
+import type { World } from '../../../state/world.ts';
+import { regionOfKey, versionsNow, versionsOfKey } from '../../../topics/transactions/key-home.ts';
+import { isStaleRead } from '../../../topics/transactions/staleness.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export type FreshnessFacts = ReturnType<typeof freshnessFacts>;
+export type StaleRead = ReturnType<typeof staleReadOf>;
+export type ReadKind = 'leader' | 'follower' | 'stale';
+
+/** The figure stays at a read's start for this long at most, so that it shows what the read met. */
+const HELD_FOR: Micros = 2_000_000;
+const JUST_ENDED: Micros = 100_000;
+const FORGOTTEN_AFTER: Micros = 10_000_000;
+
+const momentOf = (world: World, ts: PlainTs): Micros =>
+  instantOn(world, pdNode(world), physicalOf(tsOf(ts)) * 1000);
+
+function kindOf({ request, served }: Operation): ReadKind {
+  if (isStaleRead(request)) return 'stale';
+  return served?.path === 'replica' ? 'follower' : 'leader';
+}
+
+function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
+  const { client, request, startedAt, endedAt, readTs, tries, served, fallback } = operation;
+  const first = tries?.findLast((each) => each.isStaleRead);
+  const end = endedAt ?? now;
+  const [lock = null] = world.transactions.list.flatMap(({ startTs, met }) =>
+    met
+      .filter(({ op }) => op === operation.op)
+      .map(({ key, status }) => ({ key, startTs, isRolledBack: status === 'rolled-back' })),
+  );
+  const during = records.slice(records.findLastIndex(({ at }) => at < startedAt) + 1);
+  return {
+    client,
+    request,
+    startedAt,
+    took: end - startedAt,
+    moment: readTs === undefined ? null : momentOf(world, readTs),
+    status: operationStatus(operation),
+    asked: fallback?.asked ?? first?.store ?? null,
+    /** The safe-ts with which that store refused it. */
+    refusedAt: first?.failure?.type === 'DataIsNotReady' ? first.failure.safeTs : null,
+    servedBy: fallback?.store ?? served?.store ?? null,
+    isAlone: served?.path === 'stale' && fallback === undefined,
+    lock,
+    hasAskedPd: during.some(
+      ({ at, event }) =>
+        at < end && event.type === 'pd/tso-given' && event.to === client && !event.isRoutine,
+    ),
+  };
+}
+
+function safeTsMetBy({ records }: FigureRun, read: StaleRead, replica: Replica): number {
+  const { store, region, safeTs } = replica;
+  if (store === read.asked) return read.refusedAt ?? safeTs;
+  const { event } =
+    records.findLast(
+      ({ at, id, event: each }) =>
+        each.type === 'raftstore/safe-ts-changed' &&
+        at <= read.startedAt &&
+        id.node === store &&
+        each.region === region,
+    ) ?? {};
+  // A restart forgets the safe-ts without such an event.
+  return event?.type === 'raftstore/safe-ts-changed' ? Math.min(event.safeTs, safeTs) : 0;
+}
+
+/** Only a lock that will change its key holds a safe-ts back. */
+const isHeldBack = ({ lock }: KeyVersions): boolean =>
+  lock?.lockType === 'Put' || lock?.lockType === 'Delete';
+
+function keyOf(world: World, key: Bytes, held: StaleRead | null) {
+  const rows = versionsOfKey(world, key);
+  // A lock that the read has rolled back was still there when the read began.
+  const met = held?.lock?.key === key && held.lock.isRolledBack ? held.lock : null;
+  const startTs = (rows && isHeldBack(rows) ? rows.lock : met)?.startTs;
+  const versions = rows?.writes
+    .filter(isVersion)
+    .map((write) => ({ from: momentOf(world, write.commitTs), value: valueOf(rows, write) }));
+  return {
+    name: shown(key),
+    versions: versions?.toReversed() ?? [],
+    lockedFrom: startTs === undefined ? null : momentOf(world, startTs),
+  };
+}
+
+/** The client's newest answered read of each kind. */
+function timesOf(reads: readonly Operation[], client: NodeId | undefined) {
+  const done = reads.filter((it) => it.client === client && it.outcome?.status === 'ok');
+  return (['leader', 'follower', 'stale'] as const).flatMap((kind) => {
+    const read = done.findLast((each) => kindOf(each) === kind);
+    if (!read?.served || read.endedAt === null) return [];
+    return { kind, store: read.served.store, took: read.endedAt - read.startedAt };
+  });
+}
+
+export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
+  const { world, now } = run;
+  const reads = Object.values(world.clients)
+    .flatMap(({ ended, open }) => [...ended, ...open])
+    .filter(({ request, abandoned }) => request.type === 'read' && !abandoned)
+    .toSorted((a, b) => a.startedAt - b.startedAt);
+  const stale = reads.findLast((each) => kindOf(each) === 'stale');
+  const sinceEnd = now - (stale?.endedAt ?? now);
+  const showsTimes = ask.show.includes('times');
+  const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !ask.show.includes('no-read');
+  const read = stale && hasRead ? staleReadOf(run, stale) : null;
+  const held = read && sinceEnd < JUST_ENDED && read.took < HELD_FOR ? read : null;
+  // Of a read in several Regions, the one that sent it on to a leader matters most.
+  const wanted = read?.request.type === 'read' ? read.request.keys : [];
+  const home = stale?.fallback?.region ?? stale?.region;
+  const readKey = wanted.find((each) => regionOfKey(world, each) === home) ?? wanted[0];
+  const region = (readKey === undefined ? null : regionOfKey(world, readKey)) ?? ask.region;
+  const rows = versionsNow(world, region).toSorted((a, b) => b.changedAt - a.changedAt);
+  const marked = rows.find(({ key }) => ask.highlight.includes(`key:${shown(key)}`));
+  const main = readKey ?? (marked ?? rows[0])?.key;
+  const [oldestLock] = rows
+    .filter(isHeldBack)
+    .toSorted((a, b) => tsOf(a.lock?.startTs ?? 0) - tsOf(b.lock?.startTs ?? 0));
+  return {
+    isOn: world.settings['resolved-ts.enable'],
+    now: held?.startedAt ?? now,
+    read,
+    showsTimes,
+    /** An open question hides the safe timestamps, unless its step points at them. */
+    marksSafe: ask.highlight.includes('mark:safe'),
+    times: timesOf(reads, (read ?? reads.at(-1))?.client),
+    keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
+      keyOf(world, key, held),
+    ),
+    replicas: replicasOf(world, region).map((replica) => {
+      const { store, role } = replica;
+      const safeTs = held ? safeTsMetBy(run, held, replica) : replica.safeTs;
+      const isUp = isAlive(world, store);
+      const safeUntil = isUp && safeTs > 0 ? momentOf(world, safeTs) : null;
+      return { store, isUp, leads: role === 'leader', safeUntil };
+    }),
+  };
+}

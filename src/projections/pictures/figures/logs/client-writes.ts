@@ -1,0 +1,40 @@
+// The clients' newest writes, by the entry that each became, and what the client has heard about it.
+
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { operationOfCall } from '../../../topics/cluster/questions.ts';
+import type { Operation } from '../../../state/clients.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Entry } from './replica-logs.ts';
+
+export interface ClientWrite {
+  readonly client: NodeId;
+  readonly entry: Entry;
+  readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
+}
+
+/** The figure has no more columns than this. */
+const WRITES_KEPT = 5;
+
+const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
+
+function heardBy({ outcome, abandoned }: Operation): ClientWrite['heard'] {
+  if (outcome !== null) return HEARD[outcome.status];
+  return abandoned ? 'unknown' : 'waiting';
+}
+
+/** The newest write comes first. A write that was sent again counts with its last entry. */
+export function clientWritesOf({ world, records }: FigureRun, region: RegionId): ClientWrite[] {
+  const writes = new Map<number, ClientWrite>();
+  for (let i = records.length - 1, seen = 0; i >= 0 && seen < WRITES_KEPT; i--) {
+    const event = records[i]?.event;
+    if (event?.type !== 'raftstore/proposed' || event.region !== region) continue;
+    seen += 1;
+    const { client, index, term } = event;
+    const operation = operationOfCall(world, client, event.request);
+    if (operation?.request.type !== 'put' || writes.has(operation.op)) continue;
+    const { key, value } = operation.request;
+    const entry = { index, term, content: { type: 'put', key, value } } as const;
+    writes.set(operation.op, { client, entry, heard: heardBy(operation) });
+  }
+  return [...writes.values()];
+}

@@ -1,0 +1,98 @@
+// Which entries get a column, and what each replica has there. Entries that need no column of their own share one.
+
+import { isAlive } from '../../../topics/cluster/questions.ts';
+import { raftFlightsOf } from '../../../state/flights.ts';
+import { fatesAt, type Fate, type Group } from './entry-fate.ts';
+import { isSame, rememberedAt, type Entry, type ReplicaLog } from './replica-logs.ts';
+
+export type Cell =
+  /** `gone` was only in the memory of a store that lost power, and `wiped` was on a disk that is destroyed. */
+  | {
+      readonly kind: 'disk' | 'memory' | 'gone' | 'wiped' | 'lost' | 'coming' | 'held';
+      readonly entry: Entry;
+    }
+  /** Several entries share the column. The term is null if theirs differ. */
+  | { readonly kind: 'several'; readonly count: number; readonly term: number | null }
+  | { readonly kind: 'compacted' };
+
+export interface Column {
+  readonly from: number;
+  readonly to: number;
+  /** There is one for each row. */
+  readonly cells: readonly (Cell | null)[];
+  /** A column of several entries has none. */
+  readonly fate: Fate | null;
+}
+
+export interface Wanted {
+  /** No log has an earlier entry. */
+  readonly start: number;
+  readonly end: number;
+  /** This entry gets a column of its own. */
+  readonly focus: number | null;
+  readonly lost: Entry | null;
+}
+
+/** The indexes at which a column begins, the most telling first. */
+function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number): number[] {
+  const kept = logs.filter(({ last }) => last > 0);
+  const shortest = Math.max(start, Math.min(end, ...kept.map(({ last }) => last)));
+  const compacted = Math.max(start, ...kept.map(({ first }) => first));
+  const oldest = Math.max(start, Math.min(end, ...kept.map(({ first }) => first)));
+  const newest = Array.from({ length: most }, (_, i) => end - i).filter((index) => index >= oldest);
+  return [
+    ...(focus === null ? [] : [focus, focus + 1]),
+    shortest,
+    shortest + 1,
+    ...(compacted > shortest ? [compacted] : []),
+    ...newest,
+    // One column stands for all that every log has compacted.
+    ...(oldest > start && oldest <= shortest ? [start] : []),
+  ].filter((index) => index >= start && index <= end);
+}
+
+function sentTo({ world, region }: Group, log: ReplicaLog, index: number): Cell | null {
+  for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
+    if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
+    // What a dead sender left on a held link would only distract.
+    if (message.message.msgType !== 'MsgAppend' || (heldAt !== null && !isAlive(world, from)))
+      continue;
+    const sent = message.message.entries.find((each) => each.index === index);
+    const sender = world.replicas[from]?.[region];
+    const entry = sender === undefined ? null : rememberedAt({ ...log, replica: sender }, index);
+    if (entry !== null && entry.term === sent?.term)
+      return { kind: heldAt === null ? 'coming' : 'held', entry };
+  }
+  return null;
+}
+
+function cellAt(group: Group, log: ReplicaLog, index: number, lost: Entry | null): Cell | null {
+  if (index < log.first) return { kind: 'compacted' };
+  const entry = rememberedAt(log, index);
+  if (entry === null) return log.isDestroyed ? null : sentTo(group, log, index);
+  if (log.isDestroyed) return { kind: isSame(entry, lost) ? 'lost' : 'wiped', entry };
+  if (index > log.last) return { kind: 'gone', entry };
+  return { kind: index > log.lastOnDisk ? 'memory' : 'disk', entry };
+}
+
+function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
+  if (to < log.first) return { kind: 'compacted' };
+  const first = Math.max(from, log.first);
+  const last = Math.min(to, log.last);
+  if (last < first) return null;
+  const [a, b] = [first, last].map((index) => rememberedAt(log, index)?.term ?? null);
+  return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
+}
+
+export function columnsOf(group: Group, wanted: Wanted, most: number): Column[] {
+  const starts = [...new Set(beginnings(group, wanted, most))]
+    .slice(0, most)
+    .toSorted((a, b) => a - b);
+  return starts.map((from, i) => {
+    const to = (starts[i + 1] ?? wanted.end + 1) - 1;
+    const cells = group.logs.map((log) =>
+      from === to ? cellAt(group, log, from, wanted.lost) : cellOver(log, from, to),
+    );
+    return { from, to, cells, fate: from === to ? (fatesAt(group, from)[0] ?? null) : null };
+  });
+}

@@ -1,0 +1,60 @@
+// The few words that fit in the cells, cards and footers of the figure Logs.
+
+import { t } from '../../../../language/translate.ts';
+import { entryLabel } from '../../cluster/entry-label.ts';
+import { standingWord } from '../../../topics/raft/replica-words.ts';
+import type { Hue } from '../kit/figure.ts';
+import type { ClientWrite } from './client-writes.ts';
+import type { Fate } from './entry-fate.ts';
+import type { LogsFacts, Row } from './logs-facts.ts';
+import type { Entry } from './replica-logs.ts';
+
+/** The figure's cells are large, so they show more of a long key or value. */
+export const contentLabel = ({ content }: Entry): string => entryLabel(content, 40);
+
+/** In a sentence a put goes by what it writes, and any other entry by its index. */
+export const entryName = (entry: Entry): string =>
+  entry.content.type === 'put' ? contentLabel(entry) : t('entry {index}', { index: entry.index });
+
+export function statusLabel({ status }: Row): string {
+  if (status === 'destroyed') return t('no disk');
+  if (status === 'cut-off') return t('cut off');
+  if (status === 'slow-link') return t('slow link');
+  return standingWord(status === 'pre-candidate' ? 'candidate' : status);
+}
+
+const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
+  waiting: () => t('waiting'),
+  confirmed: () => t('confirmed'),
+  failed: () => t('failed'),
+  unknown: () => t('no answer'),
+};
+
+/** A narrow cell falls back on this word. */
+export const shortHeardLabel = (write: ClientWrite): string =>
+  write.heard === 'confirmed'
+    ? t('done')
+    : write.heard === 'unknown'
+      ? t('unsure')
+      : heardLabel(write);
+
+export const heardLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
+
+const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
+  committed: () => t('committed'),
+  lost: () => t('lost'),
+  replaced: () => t('replaced'),
+  'old-term': () => t('but from an old term'),
+  uncounted: () => t('not committed'),
+  minority: (needed) => t('needs {needed} to commit', { needed }),
+  memory: () => t('only in memory'),
+  gone: () => t('gone'),
+};
+
+export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind](needed);
+
+const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
+
+/** The oldest term is the palest, so a second and a third term leave the others as they are. */
+export const termHue = ({ terms }: Pick<LogsFacts, 'terms'>, term: number): Hue =>
+  TERM_HUES[terms.indexOf(term)] ?? 'cloth';

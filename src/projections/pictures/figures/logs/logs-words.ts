@@ -1,0 +1,241 @@
+// The figure Logs in sentences: its verdict, and its text form.
+
+import { rich, t, type Part } from '../../../../language/translate.ts';
+import {
+  duration,
+  entriesWord,
+  listed,
+  nodeName,
+  nodeNames,
+  series,
+} from '../../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Fate } from './entry-fate.ts';
+import type { Cell, Column } from './logs-columns.ts';
+import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
+import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
+import type { Prospect } from './next-winners.ts';
+import { readText, readVerdict } from './read-words.ts';
+
+const said = (hue: Hue, parts: readonly Part[]): Verdict => ({ parts, hues: [hue] });
+
+/** A sentence never begins with the entry's name, because a key keeps its small letter. */
+function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): Verdict {
+  const write = entryName(entry);
+  const count = disks.length;
+  switch (kind) {
+    case 'committed':
+      return said(
+        'commit',
+        rich(
+          '{count} of {voters} {voters, plural, one {disk} other {disks}} {count, plural, one {has} other {have}} {write}, and it is <strong>committed</strong>.',
+          { count, voters, write },
+        ),
+      );
+    case 'lost':
+      return said(
+        'fault',
+        rich('Although {write} was committed, <strong>it is lost</strong>.', { write }),
+      );
+    case 'replaced':
+      return said(
+        'fault',
+        rich('Another entry {index} is committed, so <strong>{write} is gone</strong> for good.', {
+          index: entry.index,
+          write,
+        }),
+      );
+    case 'old-term':
+    case 'uncounted':
+      return said(
+        'lock',
+        rich('A majority has {write}, but <strong>no leader has committed it</strong>.', { write }),
+      );
+    case 'minority':
+      return said(
+        'lock',
+        rich(
+          'Only {count, plural, one {# disk has} other {# disks have}} {write}. <strong>It takes {needed}</strong> to commit it.',
+          { count, write, needed },
+        ),
+      );
+    case 'memory':
+      return said('lock', rich('So far {write} is <strong>only in memory</strong>.', { write }));
+    case 'gone':
+      return said('fault', rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
+  }
+}
+
+function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null {
+  const write = entryName(entry);
+  const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
+  const { leader, prospects } = facts;
+  if (rivals === '')
+    return kind === 'committed' && prospects.some(({ wins }) => wins)
+      ? said(
+          'commit',
+          rich('Every store that could win has {write}, so <strong>it is safe</strong>.', {
+            write,
+          }),
+        )
+      : null;
+  const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
+  if (kind === 'old-term' && leader !== null && isKeptByLeader)
+    return said(
+      'fault',
+      rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
+        rivals,
+        write,
+        leader: nodeName(leader),
+      }),
+    );
+  return said(
+    'fault',
+    rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }),
+  );
+}
+
+/** While every store is down, nothing can commit an entry, so the verdict says what will become of it. */
+function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict | null {
+  const isOpen = kind === 'minority' || kind === 'uncounted';
+  const isDark = facts.rows.every(({ status }) => status === 'down');
+  if (!isOpen || !isDark || !facts.prospects.some(({ wins, keeps }) => wins && keeps)) return null;
+  const write = entryName(entry);
+  if (rivalsIn(facts).length === 0)
+    return said(
+      'commit',
+      rich('Every store that could lead next has {write}, so <strong>it will survive</strong>.', {
+        write,
+      }),
+    );
+  return said(
+    'lock',
+    rich(
+      'Only {stores} {count, plural, one {has} other {have}} {write}. Whether it survives <strong>depends on who leads next</strong>.',
+      { stores: nodeNames(disks), count: disks.length, write },
+    ),
+  );
+}
+
+function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
+  const name = nodeName(store);
+  if (snapshot === 'coming')
+    return said(
+      'replication',
+      rich('<strong>A snapshot</strong> is on its way to {name}.', { name }),
+    );
+  if (last === 0)
+    return said(
+      'lock',
+      rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }),
+    );
+  return said(
+    'lock',
+    rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
+      name,
+      index: last + 1,
+    }),
+  );
+}
+
+export function logsVerdict(facts: LogsFacts): Verdict {
+  const { subject, rows, showsWinners, commit } = facts;
+  if (facts.read !== null && rows.length > 0) return readVerdict(facts.read);
+  if (subject?.kind === 'lost') return fateVerdict(facts, subject);
+  const behind = rows.find(({ snapshot }) => snapshot !== null);
+  if (behind !== undefined) return snapshotVerdict(behind);
+  if (subject !== null && !facts.showsCommit) {
+    const write = entryName(subject.entry);
+    const count = subject.disks.length;
+    return said(
+      'ink',
+      rich(
+        'The entry with {write} is on <strong>{count, plural, one {# disk} other {# disks}}</strong>.',
+        { write, count },
+      ),
+    );
+  }
+  if (subject !== null)
+    return (
+      (showsWinners ? winnersVerdict(facts, subject) : null) ??
+      outageVerdict(facts, subject) ??
+      fateVerdict(facts, subject)
+    );
+  if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
+  return said(
+    'commit',
+    rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }),
+  );
+}
+
+function cellText(cell: Cell, { from, to }: Column): string {
+  const entries = entriesWord(from, to);
+  if (cell.kind === 'compacted') return t('{entries} compacted', { entries });
+  if (cell.kind === 'several') return t('{count} of {entries}', { count: cell.count, entries });
+  const { kind, entry } = cell;
+  return t(
+    '{entries} of term {term} ({kind, select, disk {{content}} memory {{content}, only in memory} gone {{content}, lost from memory} coming {{content}, on its way} held {{content}, held back} other {{content}, lost with the disk}})',
+    { entries, term: entry.term, content: contentLabel(entry), kind },
+  );
+}
+
+/** Stores with equal rows share a sentence, so that a listener hears only the differences. */
+function rowsText({ rows, columns }: LogsFacts): string[] {
+  const groups = new Map<string, string[]>();
+  for (const [at, row] of rows.entries()) {
+    const cells = series(
+      columns.flatMap((column) => {
+        const cell = column.cells[at] ?? null;
+        return cell === null ? [] : [cellText(cell, column)];
+      }),
+    );
+    const name = t('{store} ({status})', { store: nodeName(row.store), status: statusLabel(row) });
+    groups.set(cells, [...(groups.get(cells) ?? []), name]);
+  }
+  return [...groups].map(([cells, names]) =>
+    cells === ''
+      ? t('{stores}: none of the entries shown.', { stores: listed(names) })
+      : t('{stores}: {cells}.', { stores: listed(names), cells }),
+  );
+}
+
+const prospectText = ({ store, votes, wins }: Prospect): string =>
+  t(
+    '{store} would get {count, plural, one {the vote} other {the votes}} of {voters}, so it {wins, select, true {could} other {could not}} win.',
+    { store: nodeName(store), count: votes.length, voters: nodeNames(votes), wins },
+  );
+
+function linkText({ link }: LogsFacts): string[] {
+  if (link === null) return [];
+  const from = nodeName(link.from);
+  const to = nodeName(link.to);
+  return [
+    link.isCut
+      ? t('The link from {from} to {to} is cut.', { from, to })
+      : t('A message from {from} to {to} takes {time}.', {
+          from,
+          to,
+          time: duration(link.latency),
+        }),
+  ];
+}
+
+export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
+  const { columns, commit, writes, prospects, showsWinners } = facts;
+  return [
+    ...rowsText(facts),
+    ...(columns.length > 0 && facts.showsCommit
+      ? [t('The commit index is {commit}.', { commit })]
+      : []),
+    ...linkText(facts),
+    ...(facts.read === null ? [] : readText(facts.read)),
+    ...(writes ?? []).toReversed().map((write) =>
+      t('{client} sent {write}: {heard}.', {
+        client: nodeName(write.client),
+        write: entryName(write.entry),
+        heard: heardLabel(write),
+      }),
+    ),
+    ...(showsWinners && !isSecret ? prospects.map(prospectText) : []),
+  ];
+}

@@ -1,0 +1,74 @@
+// The newest read or write of a raw key, what each store has applied of that key, and what the read waits for.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
+import { heldKey } from '../../cluster/replica-keys.ts';
+import type { Operation, Try } from '../../../state/clients.ts';
+import { entryAt } from '../../../state/log-window.ts';
+import type { World } from '../../../state/world.ts';
+import type { ReplicaLog } from './replica-logs.ts';
+
+export interface ReadStore {
+  readonly store: NodeId;
+  readonly isLeader: boolean;
+  readonly term: number;
+  readonly commit: number;
+  readonly applied: number;
+  readonly hasCommittedInTerm: boolean;
+  /** The value in its data. It is false if the world no longer knows it. */
+  readonly value: Bytes | null | false;
+}
+
+export interface Read {
+  readonly operation: Operation | null;
+  readonly key: Bytes | null;
+  /** There is one for each row. */
+  readonly stores: readonly ReadStore[];
+  /** The newest call of a read. A write has none. */
+  readonly attempt: Try | null;
+  readonly isIndexOnItsWay: boolean;
+}
+
+function newestOf({ clients }: World): Pick<Read, 'operation' | 'key'> {
+  const operation = Object.values(clients)
+    .flatMap(({ open, ended }) => [...ended.slice(-1), ...open])
+    .filter(({ request }) => request.type === 'get' || request.type === 'put')
+    .toSorted((a, b) => a.op - b.op)
+    .at(-1);
+  if (operation === undefined || !('key' in operation.request))
+    return { operation: null, key: null };
+  // The world changes its operations in place, and facts must stay as they are.
+  return {
+    operation: { ...operation, tries: (operation.tries ?? []).map((each) => ({ ...each })) },
+    key: operation.request.key,
+  };
+}
+
+export function regionOfRead(world: World): RegionId | null {
+  const { key } = newestOf(world);
+  return key === null ? null : regionAt(mapRegions(world), boundOf('raw', key));
+}
+
+export function readOf(world: World, logs: readonly ReplicaLog[]): Read {
+  const { operation, key } = newestOf(world);
+  const attempt = operation?.request.type === 'get' ? (operation.tries?.at(-1) ?? null) : null;
+  const stores = logs.map(({ replica }): ReadStore => {
+    const { store, role, term, commit, applied, log } = replica;
+    const held = heldKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
+    return {
+      store,
+      isLeader: role === 'leader',
+      term,
+      commit,
+      applied,
+      hasCommittedInTerm: (entryAt(log, commit)?.term ?? term) === term,
+      value: held.state !== 'not-kept' && held.value,
+    };
+  });
+  const isIndexOnItsWay = world.flights.some(
+    ({ kind, to }) => kind === 'read-index-answer' && to === attempt?.store,
+  );
+  return { operation, key, stores, attempt, isIndexOnItsWay };
+}

@@ -1,0 +1,38 @@
+// Who could win the next election: the vote rule, applied to every pair of logs. A store that is down may come back.
+
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { canDecide } from '../../../topics/cluster/questions.ts';
+import type { Fate, Group } from './entry-fate.ts';
+import { holds, type ReplicaLog } from './replica-logs.ts';
+
+export interface Prospect {
+  readonly store: NodeId;
+  /** Its own vote comes first. */
+  readonly votes: readonly NodeId[];
+  readonly wins: boolean;
+  /** Its log has the entry that the figure is about. */
+  readonly keeps: boolean;
+}
+
+const isAsNew = (candidate: ReplicaLog, voter: ReplicaLog): boolean =>
+  candidate.lastTerm > voter.lastTerm ||
+  (candidate.lastTerm === voter.lastTerm && candidate.last >= voter.last);
+
+/** If a learner has written the vote rule, only the engine can apply it, so there is no forecast. */
+export function prospectsOf({ world, region, logs }: Group, subject: Fate | null): Prospect[] {
+  if ('vote' in world.written) return [];
+  const ignoresLogs = world.broken.some((rule) => rule === 'raft/vote-log' || rule === 'mut:M01');
+  const voters = logs.filter(({ isVoter, isDestroyed }) => isVoter && !isDestroyed);
+  return voters
+    .filter(({ replica }) => replica.initialized)
+    .map((log) => {
+      const others = voters.filter((each) => each !== log && (ignoresLogs || isAsNew(log, each)));
+      const votes = [log, ...others].map(({ store }) => store);
+      return {
+        store: log.store,
+        votes,
+        wins: canDecide(world, region, (store) => votes.includes(store)),
+        keeps: subject === null || holds(log, subject.entry, subject.kind === 'committed'),
+      };
+    });
+}

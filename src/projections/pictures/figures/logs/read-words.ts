@@ -1,0 +1,160 @@
+// A read in words: the value in each store's data, the read's steps, and the verdict on them.
+
+import { rich, t } from '../../../../language/translate.ts';
+import { answerWords } from '../../../topics/clients/outcome-words.ts';
+import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
+import type { Operation, Try } from '../../../state/clients.ts';
+import { capital, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
+import type { Verdict } from '../kit/figure.ts';
+import type { Read, ReadStore } from './newest-read.ts';
+
+interface ReadStep {
+  readonly text: string;
+  readonly state: 'done' | 'waiting' | 'failed';
+}
+
+function dataWords({ key }: Read, { value, applied }: ReadStore): string {
+  if (key === null || value === false) return t('as of entry {applied}', { applied });
+  return value === null ? t('no {key}', { key: shown(key) }) : `${shown(key)} = ${shown(value)}`;
+}
+
+export function readHead({ operation, attempt, key: bytes }: Read): string {
+  if (operation === null) return '';
+  const { client, request } = operation;
+  const key = shown(bytes ?? '');
+  if (request.type === 'put')
+    return t('{client} writes {key} = {value}', { client, key, value: shown(request.value) });
+  return attempt === null
+    ? t('{client} reads {key}', { client, key })
+    : t('{client} reads {key} from {store}', { client, key, store: nodeName(attempt.store) });
+}
+
+export function readSteps({ operation, attempt, stores, isIndexOnItsWay }: Read): ReadStep[] {
+  if (operation === null) return [];
+  const { client, outcome, setback } = operation;
+  const asked = stores.find(({ store }) => store === attempt?.store);
+  const steps = attempt && asked ? stepsOf(operation, attempt, asked, isIndexOnItsWay) : [];
+  if (outcome === null) return steps;
+  const text = t('{client} gets its answer: {answer}', {
+    client,
+    answer: answerWords(outcome, setback),
+  });
+  return [...steps, { text, state: outcome.status === 'ok' ? 'done' : 'failed' }];
+}
+
+const step = (text: string, isDone: boolean): ReadStep => ({
+  text,
+  state: isDone ? 'done' : 'waiting',
+});
+
+function stepsOf(
+  { client, tries = [] }: Operation,
+  tried: Try,
+  replica: ReadStore,
+  isComing: boolean,
+): ReadStep[] {
+  const { failure, readIndex, round, isReplicaRead } = tried;
+  const name = nodeName(replica.store);
+  const steps: ReadStep[] = [];
+  if (replica.isLeader) {
+    const { term, hasCommittedInTerm: isOwn } = replica;
+    steps.push(
+      step(
+        isOwn
+          ? t('{name} has committed an entry of its term, {term}', { name, term })
+          : t('{name} has not yet committed any entry of its term, {term}', { name, term }),
+        isOwn,
+      ),
+    );
+    if (isOwn && failure === undefined)
+      steps.push(
+        step(
+          readIndex === undefined
+            ? t('{name} must make sure that it still leads', { name })
+            : t('{name} has made sure that it still leads', { name }),
+          readIndex !== undefined,
+        ),
+      );
+  } else if (isReplicaRead && (round !== undefined || readIndex !== undefined)) {
+    steps.push(
+      step(
+        readIndex === undefined
+          ? t('{name} asks the leader for a read index', { name })
+          : t('{name} asks the leader for a read index, and gets {readIndex}', { name, readIndex }),
+        readIndex !== undefined,
+      ),
+    );
+    const { applied } = replica;
+    if (readIndex !== undefined && applied >= readIndex)
+      steps.push(step(t('{name} has applied entry {readIndex}', { name, readIndex }), true));
+    else if (readIndex !== undefined && !isComing)
+      steps.push(
+        step(
+          t('{name} has applied up to {applied}, and waits for entry {readIndex}', {
+            name,
+            applied,
+            readIndex,
+          }),
+          false,
+        ),
+      );
+  }
+  const failed = failure === undefined && readIndex === undefined ? tries.at(-2) : tried;
+  const error = failed?.failure;
+  if (failed === undefined || error === undefined) return steps;
+  const who = nodeName(failed.store);
+  const what =
+    error.type === 'unreachable' || error.type === 'timed-out'
+      ? t('{who} did not answer', { who })
+      : t('{who} rejected the read: {regionError}', { who, regionError: regionErrorWords(error) });
+  const refusal = {
+    text: t('{what}. {client} tries again', { what: capital(what), client }),
+    state: 'failed',
+  } as const;
+  return failed === tried && steps[0]?.state !== 'done' ? [...steps, refusal] : [refusal, ...steps];
+}
+
+/** What the client has read. It is null for a write, and for a read without an answer. */
+export function readAnswer({ operation, attempt }: Read): string | null {
+  return attempt !== null && operation?.outcome?.status === 'ok'
+    ? answerWords(operation.outcome)
+    : null;
+}
+
+export function readVerdict(read: Read): Verdict {
+  if (read.key === null) return { parts: rich('No key has been read or written yet.'), hues: [] };
+  const kinds = [...new Set(read.stores.map((each) => dataWords(read, each)))];
+  if (kinds.length <= 1 && readAnswer(read) !== null && read.attempt !== null)
+    return {
+      parts: rich('{store} answered the read <strong>from its own data</strong>.', {
+        store: nodeName(read.attempt.store),
+      }),
+      hues: ['commit'],
+    };
+  if (kinds.length <= 1)
+    return {
+      parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),
+      hues: ['commit'],
+    };
+  const groups = kinds.map((data) => {
+    const stores = read.stores.filter((each) => dataWords(read, each) === data);
+    return t('{data} on {stores}', { data, stores: nodeNames(stores.map(({ store }) => store)) });
+  });
+  return {
+    parts: rich('The stores’ data <strong>differs</strong>: {groups}.', { groups: series(groups) }),
+    hues: ['lock'],
+  };
+}
+
+export const readText = (read: Read): string[] => [
+  ...read.stores.map((each) =>
+    t('{store} has applied up to entry {applied}. Its data: {data}.', {
+      store: nodeName(each.store),
+      applied: each.applied,
+      data: dataWords(read, each),
+    }),
+  ),
+  ...[readHead(read), ...readSteps(read).map(({ text }) => text)]
+    .filter(Boolean)
+    .map((clause) => t('{clause}.', { clause })),
+];

@@ -1,0 +1,157 @@
+// What the card of each store says in the figure Majority.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
+import type { StoreState } from '../../../../tikv/pd/message.ts';
+import { zoneOf } from '../../../topics/cluster/zone.ts';
+import { isAlive, leaderOf, storesOf } from '../../../topics/cluster/questions.ts';
+import { canTalk } from '../../../topics/cluster/reach.ts';
+import { mapped } from '../../../topics/cluster/region-map.ts';
+import { storeStatus } from '../../../topics/cluster/store-status.ts';
+import { lastIndexOf } from '../../../topics/raft/entry.ts';
+import { standingOf, type Standing } from '../../../topics/raft/replica-status.ts';
+import { hasEntry } from '../../../topics/raft/writes.ts';
+import type { Replica } from '../../../state/raft.ts';
+import { linkKey, type StableWorld } from '../../../state/world.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Put } from './majority-groups.ts';
+
+/** A store's newest value of the key. An `open` one is not committed, and a `missed` one lacks the last committed write. */
+export interface Copy {
+  readonly value: Bytes | null;
+  readonly state: 'current' | 'open' | 'missed';
+}
+
+export interface StoreCard {
+  readonly store: NodeId;
+  /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
+  readonly standing: Standing | 'destroyed' | 'vacant' | 'tombstone';
+  readonly isCutOff: boolean;
+  /** The leader, if it is out of this store's reach. Without a leader, it is any running member that is. */
+  readonly cannotReach: NodeId | null;
+  /** The other live stores with a card that it can talk to. It is null while the store is down. */
+  readonly reaches: readonly NodeId[] | null;
+  /** What it found in its newest consistency check, compared with the leader's hash. */
+  readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
+  readonly isInstalling: boolean;
+  readonly peer: PeerId | null;
+  readonly copy: Copy | null;
+  readonly zone: string | null;
+  /** A message from the leader takes this long. */
+  readonly delay: Micros | null;
+  readonly atPd: StoreState | null;
+}
+
+const infoOf = ({ pd }: StableWorld, store: NodeId) =>
+  Object.values(pd.stores).find(({ node }) => node === store);
+
+/** A snapshot or a compaction leaves a value without its entry, so the journal tells which write was applied last. */
+function appliedValue(
+  { records }: FigureRun,
+  { region, applied }: Replica,
+  key: Bytes,
+): Bytes | null {
+  const terms = new Map<number, number>();
+  let newest: { index: number; value: Bytes } | null = null;
+  for (const { event } of records.toReversed()) {
+    if (event.type === 'raftstore/applied' && event.region === region)
+      terms.set(event.index, event.term);
+    if (event.type !== 'raftstore/entries-taken' || event.region !== region) continue;
+    for (const { index, term, content } of event.entries) {
+      if (content.type !== 'put' || content.key !== key || terms.get(index) !== term) continue;
+      if (index <= applied && index > (newest?.index ?? 0))
+        newest = { index, value: content.value };
+    }
+  }
+  return newest?.value ?? null;
+}
+
+function copyOf(run: FigureRun, replica: Replica, key: Bytes, committed: Put | null): Copy {
+  const { world } = run;
+  const last = lastIndexOf(world, replica);
+  const own = replica.log.entries.findLast(
+    ({ index, content }) => index <= last && content.type === 'put' && content.key === key,
+  );
+  const wanted = committed?.key === key ? committed : null;
+  if (own?.content.type === 'put') {
+    const { value } = own.content;
+    const isWanted = own.index === wanted?.index && own.term === wanted.term;
+    if (isWanted) return { value, state: 'current' };
+    if (own.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
+    return { value, state: hasEntry(world, replica, own) === 'yes' ? 'current' : 'open' };
+  }
+  if (wanted !== null && replica.applied >= wanted.index)
+    return { value: wanted.value, state: 'current' };
+  return { value: appliedValue(run, replica, key), state: wanted === null ? 'current' : 'missed' };
+}
+
+function standingWithout({ world, records }: FigureRun, region: RegionId, store: NodeId) {
+  if (!isAlive(world, store)) return 'down';
+  const hasDeleted = records.some(
+    ({ id, event }) =>
+      event.type === 'raftstore/peer-destroyed' &&
+      event.region === region &&
+      event.reason !== 'unused' &&
+      id.node === store,
+  );
+  return hasDeleted ? 'tombstone' : 'vacant';
+}
+
+function checkOf({ records }: FigureRun, region: RegionId, store: NodeId): StoreCard['check'] {
+  const event = records.findLast(
+    (it) =>
+      it.event.type === 'raftstore/hash-verified' &&
+      it.event.region === region &&
+      it.id.node === store,
+  )?.event;
+  if (event?.type !== 'raftstore/hash-verified') return null;
+  return { hash: event.hash, isEqual: event.hash === event.leaderHash };
+}
+
+interface CardsAsk {
+  readonly region: RegionId;
+  /** The stores without a replica get a card too. */
+  readonly hasAll: boolean;
+  readonly key: Bytes | null;
+  readonly committed: Put | null;
+}
+
+export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: CardsAsk): StoreCard[] {
+  const { world } = run;
+  const described = world.regions[region]?.region;
+  const members = described === undefined ? null : mapped(described).stores;
+  const leader = leaderOf(world, region)?.store ?? null;
+  const running = (members ?? []).filter((store) => storeStatus(world, store).kind === 'running');
+  const needed = leader === null ? running : [leader];
+  const isShown = (store: NodeId): boolean =>
+    hasAll ||
+    (members?.includes(store) ?? true) ||
+    world.replicas[store]?.[region]?.role === 'leader';
+  const stores = storesOf(world).filter(isShown);
+  const alive = stores.filter((store) => isAlive(world, store));
+  return stores.map((store) => {
+    const { kind } = storeStatus(world, store);
+    const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
+    const standing =
+      replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
+    const isLed = leader !== null && leader !== store;
+    const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
+    const hasCopy = replica?.initialized === true && key !== null;
+    return {
+      store,
+      standing: kind === 'destroyed' ? kind : standing,
+      isCutOff: kind === 'cut-off',
+      cannotReach: kind === 'running' ? (apart ?? null) : null,
+      reaches: alive.includes(store)
+        ? alive.filter((other) => other !== store && canTalk(world, other, store))
+        : null,
+      check: replica === undefined ? null : checkOf(run, region, store),
+      isInstalling: alive.includes(store) && Boolean(replica?.installing),
+      peer: replica?.peer ?? null,
+      copy: hasCopy ? copyOf(run, replica, key, committed) : null,
+      zone: zoneOf(world, store),
+      delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
+      atPd: infoOf(world, store)?.state ?? null,
+    };
+  });
+}

@@ -1,0 +1,96 @@
+// The arithmetic of a Region's voters: how many work, how many more may fail, and who disagrees about the list.
+
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { canDecide, leaderOf, membersIn, replicasOf } from '../../../topics/cluster/questions.ts';
+import { storeOfPeer } from '../../../topics/cluster/region.ts';
+import { mapped, mapRegions, type MappedRegion } from '../../../topics/cluster/region-map.ts';
+import { canServe } from '../../../topics/cluster/store-status.ts';
+import { majoritiesOf } from '../../../state/membership.ts';
+import { untilChange } from '../../../state/until-change.ts';
+import type { StableWorld, World } from '../../../state/world.ts';
+import { availabilityOf } from '../../../topics/status/availability.ts';
+import { zoneOf } from '../../../topics/cluster/zone.ts';
+
+export interface Count {
+  readonly voters: readonly NodeId[];
+  /** While the members change, these are the old and the new voters. Otherwise there is one set. */
+  readonly sets: readonly { readonly stores: readonly NodeId[]; readonly needed: number }[];
+  readonly working: number;
+  /** Some voters run, but are out of the others' reach. */
+  readonly isTorn: boolean;
+  /** So many more of the working voters may fail. It is negative without a majority. */
+  readonly spare: number;
+  /** The zone whose loss would stop all writes, and how many voters it has. */
+  readonly weakZone: { readonly zone: string; readonly voters: number } | null;
+}
+
+/** Replicas can disagree about the members at one epoch, after a rescue by hand. The leader's list then decides. */
+function asLed(world: StableWorld, region: MappedRegion): MappedRegion {
+  const led = leaderOf(world, region.id)?.described ?? null;
+  return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
+}
+
+export function countOf(world: StableWorld, newest: MappedRegion): Count {
+  const region = asLed(world, newest);
+  const { voters, working, hasMajority } = availabilityOf(world, region);
+  const sets = majoritiesOf(membersIn(world, region.id)).map(({ voters: peers, needed }) => ({
+    stores: peers.flatMap((peer) => storeOfPeer(region.region, peer) ?? []).toSorted(),
+    needed,
+  }));
+  const margins = sets.map(
+    ({ stores, needed }) => stores.filter((store) => working.includes(store)).length - needed,
+  );
+  // With cut links, everything can depend on the one store that reaches the others.
+  const hangsOnOne = working.some((store) => !availabilityOf(world, region, store).hasMajority);
+  const zones = voters.map((store) => zoneOf(world, store));
+  const zone = zones.find(
+    (each) => each !== null && !canDecide(world, region.id, (at) => zoneOf(world, at) !== each),
+  );
+  return {
+    voters: voters.toSorted(),
+    sets,
+    working: working.length,
+    isTorn: voters.filter((store) => canServe(world, store)).length > working.length,
+    spare: hasMajority ? Math.min(...margins, hangsOnOne ? 0 : Infinity) : -1,
+    weakZone:
+      typeof zone === 'string'
+        ? { zone, voters: zones.filter((each) => each === zone).length }
+        : null,
+  };
+}
+
+/** The first has the fewest voters to spare. Among equals, those that depend on one zone come first. */
+export const regionsByRisk = untilChange((world): MappedRegion[] =>
+  mapRegions(world)
+    .map((region) => {
+      const { spare, weakZone } = countOf(world, region);
+      return { region, spare, isWeak: weakZone !== null };
+    })
+    .toSorted((a, b) => a.spare - b.spare || Number(b.isWeak) - Number(a.isWeak))
+    .map(({ region }) => region),
+);
+
+export interface MemberList {
+  readonly voters: readonly NodeId[];
+  /** The stores whose replicas have this list. */
+  readonly holders: readonly NodeId[];
+}
+
+/** Each list of voters that a replica has, the newest first. */
+export function listsOf(world: World, region: RegionId): MemberList[] {
+  const known = replicasOf(world, region)
+    .filter(({ store }) => world.nodes[store]?.status !== 'destroyed')
+    .flatMap(({ store, described }) =>
+      described === null
+        ? []
+        : [{ store, age: described.epoch.confVer, voters: mapped(described).voters.toSorted() }],
+    )
+    .filter(({ voters }) => voters.length > 0)
+    .toSorted((a, b) => b.age - a.age);
+  const lists = new Map<string, MemberList>();
+  for (const { store, voters } of known) {
+    const holders = [...(lists.get(voters.join())?.holders ?? []), store].toSorted();
+    lists.set(voters.join(), { voters, holders });
+  }
+  return [...lists.values()];
+}

@@ -1,0 +1,46 @@
+// What one store of the figure Majority is sending to others, where that lasts long enough to be read.
+
+import { t } from '../../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import {
+  snapshotReceivers,
+  isAlive,
+  leaderOf,
+  replicasOf,
+} from '../../../topics/cluster/questions.ts';
+import { canTalk } from '../../../topics/cluster/reach.ts';
+import { nodeName, nodeNames } from '../../../state/format.ts';
+import type { World } from '../../../state/world.ts';
+
+export interface Exchange {
+  readonly kind: 'snapshot' | 'votes';
+  readonly from: NodeId;
+  readonly to: readonly NodeId[];
+}
+
+/** This is the leader's snapshot, or the requests of a candidate that no other voter can answer. */
+export function exchangeOf(world: World, region: RegionId): Exchange | null {
+  const reaches = (from: NodeId, to: NodeId): boolean =>
+    isAlive(world, to) && canTalk(world, from, to);
+  const leader = leaderOf(world, region);
+  if (leader) {
+    const to = snapshotReceivers(leader).filter((store) => reaches(leader.store, store));
+    return to.length === 0 ? null : { kind: 'snapshot', from: leader.store, to };
+  }
+  for (const { store: from, campaign } of replicasOf(world, region)) {
+    const asked = campaign?.votes.filter(({ answer }) => answer !== 'own') ?? [];
+    const isAlone = asked.every(
+      ({ store, answer }) => answer === 'coming' && !reaches(from, store),
+    );
+    if (isAlive(world, from) && asked.length > 0 && isAlone)
+      return { kind: 'votes', from, to: asked.map(({ store }) => store) };
+  }
+  return null;
+}
+
+export function exchangeSentence({ kind, from, to }: Exchange): string {
+  const name = nodeName(from);
+  return kind === 'snapshot'
+    ? t('{name} sends a snapshot to {stores}.', { name, stores: nodeNames(to) })
+    : t('{name} asks for votes, and has only its own.', { name });
+}

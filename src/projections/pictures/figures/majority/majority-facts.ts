@@ -1,0 +1,167 @@
+// The facts of the figure Majority: one Region's stores, the groups among them, and how many may still fail.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import type { Bounds } from '../../../../tikv/raftstore/region.ts';
+import { operationStatus } from '../../../topics/clients/operation-status.ts';
+import { leadersOf, operation, storesOf } from '../../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
+import { operatorOn } from '../../../state/pd.ts';
+import type { World } from '../../../state/world.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+import { cardsOf, type StoreCard } from './majority-cards.ts';
+import { countOf, listsOf, regionsByRisk, type Count, type MemberList } from './majority-count.ts';
+import { exchangeOf, type Exchange } from './majority-exchange.ts';
+import { electedOf, lastPut, savedOf, type Elected, type Saved } from './majority-groups.ts';
+
+export type MajorityPart =
+  | 'values'
+  | 'saved'
+  | 'elected'
+  | 'voters'
+  | 'lists'
+  | 'stacks'
+  | 'client'
+  | 'all-stores'
+  | 'zones'
+  | 'delays'
+  | 'peers'
+  | 'hashes'
+  | 'tombstones'
+  | 'pd'
+  | 'region'
+  | 'at-risk';
+
+const USUAL_PARTS: readonly MajorityPart[] = ['values', 'saved', 'elected'];
+
+/** The newest `put` or `get` that a client was given, if its key is in this Region. */
+export interface Request {
+  readonly client: NodeId;
+  readonly type: 'put' | 'get';
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+  readonly status: 'ok' | 'open' | 'failed' | 'unknown';
+  /** Nothing was done to the cluster after it, so it tells how the cluster is now. */
+  readonly isFresh: boolean;
+}
+
+export interface MajorityFacts {
+  readonly parts: readonly string[];
+  readonly region: RegionId;
+  /** It is null if the Region does not exist. */
+  readonly bounds: Bounds | null;
+  readonly regions: number;
+  readonly stores: number;
+  readonly key: Bytes | null;
+  readonly cards: readonly StoreCard[];
+  /** It is null if the Region does not exist. */
+  readonly count: Count | null;
+  readonly leaders: readonly NodeId[];
+  readonly saved: Saved | null;
+  /** It is null once the members have changed, because a majority of other members proves nothing. */
+  readonly elected: Elected | null;
+  /** The stores in both groups. It is null unless the same members first saved the write and then voted. */
+  readonly both: readonly NodeId[] | null;
+  readonly lists: readonly MemberList[];
+  readonly request: Request | null;
+  readonly exchange: Exchange | null;
+  /** The last two numbers of replicas that were asked for. */
+  readonly wishes: readonly number[];
+  /** The last thing done to the cluster was to ask for other members, and there was no majority for that. */
+  readonly isChangeBlocked: boolean;
+  /** The replica that PD is moving. */
+  readonly move: { readonly from: NodeId | null; readonly to: NodeId | null } | null;
+}
+
+export const shows = ({ parts }: Pick<MajorityFacts, 'parts'>, part: MajorityPart): boolean =>
+  parts.includes(part);
+
+function requestOf(
+  world: World,
+  region: RegionId,
+  op: number | null,
+  isFresh: boolean,
+): Request | null {
+  const found = op === null ? null : operation(world, op);
+  if (found === null) return null;
+  const { request, client, outcome } = found;
+  if (request.type !== 'put' && request.type !== 'get') return null;
+  const { kind } = operationStatus(found);
+  if (kind === 'abandoned' || regionAt(mapRegions(world), request.key) !== region) return null;
+  const status = kind === 'ok' || kind === 'failed' || kind === 'unknown' ? kind : 'open';
+  const read = outcome?.status === 'ok' && outcome.result.type === 'get' ? outcome.result : null;
+  const value = request.type === 'put' ? request.value : (read?.value ?? null);
+  return { client, type: request.type, key: request.key, value, status, isFresh };
+}
+
+function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
+  const steps = operatorOn(pd, region)?.plan.steps ?? [];
+  const [from = null] = steps.flatMap((step) =>
+    step.type === 'RemovePeer' ? storeNode(step.fromStore) : [],
+  );
+  const [to = null] = steps.flatMap((step) =>
+    step.type === 'AddLearner' ? storeNode(step.toStore) : [],
+  );
+  return from === null && to === null ? null : { from, to };
+}
+
+function commandsIn({ world, records }: FigureRun, region: RegionId) {
+  const given = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
+  const wishIn = ({ command }: (typeof given)[number]): number[] =>
+    command.type === 'config-set' && command.name === 'replication.max-replicas'
+      ? [Number(command.value)]
+      : [];
+  const asked = given.findLast(({ op }) => op !== null);
+  const done = given.findLast(({ op }) => op === null);
+  return {
+    request: requestOf(world, region, asked?.op ?? null, asked === given.at(-1)),
+    wishes: given.flatMap(wishIn).slice(-2),
+    isWishLast: done !== undefined && wishIn(done).length > 0,
+  };
+}
+
+function groupsIn(run: FigureRun, region: RegionId, saved: Saved | null) {
+  const changed = run.records.findLastIndex(
+    ({ event }) => event.type === 'raftstore/region-changed' && event.region === region,
+  );
+  const latest = electedOf(run, region);
+  const elected = latest !== null && latest.place > changed ? latest : null;
+  const isInOrder =
+    saved !== null && elected !== null && changed < saved.place && saved.place < elected.place;
+  const both = isInOrder ? saved.stores.filter((store) => elected.stores.includes(store)) : null;
+  return { saved, elected, both };
+}
+
+export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
+  const { world } = run;
+  const parts = ask.show.length === 0 ? USUAL_PARTS : ask.show;
+  const regions = mapRegions(world);
+  const mapped = shows({ parts }, 'at-risk')
+    ? regionsByRisk(world)[0]
+    : (regions.find(({ id }) => id === ask.region) ?? regions[0]);
+  const region = mapped?.id ?? ask.region;
+  const committed = lastPut(world, region, true);
+  const key = lastPut(world, region, false)?.key ?? null;
+  const count = mapped === undefined ? null : countOf(world, mapped);
+  const { request, wishes, isWishLast } = commandsIn(run, region);
+  const isUnmet = wishes.some((wish) => wish !== count?.voters.length);
+  return {
+    parts,
+    region,
+    bounds: mapped ? { startKey: mapped.region.startKey, endKey: mapped.region.endKey } : null,
+    regions: regions.length,
+    stores: storesOf(world).length,
+    key,
+    cards: cardsOf(run, { region, hasAll: shows({ parts }, 'all-stores'), key, committed }),
+    count,
+    leaders: leadersOf(world, region).map(({ store }) => store),
+    ...groupsIn(run, region, committed && savedOf(run, region, committed)),
+    lists: listsOf(world, region),
+    request,
+    exchange: exchangeOf(world, region),
+    wishes,
+    isChangeBlocked: isWishLast && isUnmet && count !== null && count.spare < 0,
+    move: moveOf(world, region),
+  };
+}

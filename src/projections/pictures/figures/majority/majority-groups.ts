@@ -1,0 +1,99 @@
+// The groups of stores that made a decision: those that saved the last write, and those that elected the leader.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { leaderOf, replicasOf } from '../../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
+import type { LogEntry } from '../../../state/raft.ts';
+import type { World } from '../../../state/world.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface Put {
+  readonly index: number;
+  readonly term: number;
+  readonly key: Bytes;
+  readonly value: Bytes;
+}
+
+export interface Saved extends Put {
+  /** The stores that had the write on disk at the instant of its commit. */
+  readonly stores: readonly NodeId[];
+  /** The time from the proposal to the commit. */
+  readonly took: Micros;
+  /** The place of the commit among the run's records. */
+  readonly place: number;
+}
+
+export interface Elected {
+  readonly leader: NodeId;
+  /** The leader itself, and the stores whose votes it had received when it won. */
+  readonly stores: readonly NodeId[];
+  readonly place: number;
+}
+
+/** After a split a log still has writes to keys that now belong elsewhere, so those do not count. */
+export function lastPut(world: World, region: RegionId, isCommitted: boolean): Put | null {
+  const regions = mapRegions(world);
+  const isOwn = ({ content }: LogEntry): boolean =>
+    content.type === 'put' && regionAt(regions, content.key) === region;
+  const [newest] = replicasOf(world, region)
+    .flatMap(
+      ({ log, commit }) =>
+        log.entries.findLast((entry) => (!isCommitted || entry.index <= commit) && isOwn(entry)) ??
+        [],
+    )
+    .toSorted((a, b) => b.term - a.term || b.index - a.index);
+  if (newest?.content.type !== 'put') return null;
+  const { index, term, content } = newest;
+  return { index, term, key: content.key, value: content.value };
+}
+
+/** It is null if the records no longer reach back to the write. */
+export function savedOf({ records }: FigureRun, region: RegionId, put: Put): Saved | null {
+  const from = records.findLastIndex(
+    ({ event }) =>
+      event.type === 'raftstore/proposed' &&
+      event.region === region &&
+      event.index === put.index &&
+      event.term === put.term,
+  );
+  const proposed = records[from];
+  if (proposed === undefined) return null;
+  const onDisk: { store: NodeId; term: number }[] = [];
+  for (let place = from; place < records.length; place++) {
+    const { event, id, at } = records[place] ?? proposed;
+    if (event.type !== 'raft/persisted' && event.type !== 'raft/committed') continue;
+    if (event.region !== region || event.index < put.index) continue;
+    if (event.type === 'raft/persisted') {
+      onDisk.push({ store: id.node, term: event.term });
+      continue;
+    }
+    // A log that ends in any other term may have another entry at this index.
+    const matching = onDisk.filter(({ term }) => term === put.term || term === event.term);
+    const stores = [...new Set(matching.map(({ store }) => store))].toSorted();
+    return { ...put, stores, took: at - proposed.at, place };
+  }
+  return null;
+}
+
+/** It is null while nobody leads. */
+export function electedOf({ world, records }: FigureRun, region: RegionId): Elected | null {
+  const leader = leaderOf(world, region);
+  if (leader === null) return null;
+  const isOwn = ({ id, event }: JournalRecord, type: string): boolean =>
+    event.type === type && id.node === leader.store && 'region' in event && event.region === region;
+  const place = records.findLastIndex((record) => isOwn(record, 'raft/became-leader'));
+  const from = records.findLastIndex((record) => isOwn(record, 'raft/became-candidate'));
+  if (from < 0 || place < from) return null;
+  const peers = records
+    .slice(from, place)
+    .filter((record) => isOwn(record, 'raft/vote-received'))
+    .flatMap(({ event }) =>
+      event.type === 'raft/vote-received' && event.granted && !event.pre ? [event.from] : [],
+    );
+  const stores = replicasOf(world, region)
+    .filter(({ peer }) => peer === leader.peer || peers.includes(peer))
+    .map(({ store }) => store);
+  return { leader: leader.store, stores, place };
+}

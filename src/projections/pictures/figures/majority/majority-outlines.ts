@@ -1,0 +1,121 @@
+// Which groups of stores get an outline, and what each outline says.
+
+import { t } from '../../../../language/translate.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
+import type { Hue } from '../kit/figure.ts';
+import { shows, type MajorityFacts } from './majority-facts.ts';
+
+export interface Outline {
+  readonly mark: 'saved' | 'elected' | 'voters' | 'old-voters';
+  readonly hue: Hue;
+  readonly stores: readonly NodeId[];
+  /** It stands on the outline. */
+  readonly label: string;
+  /** It says the same to a reader who cannot see which stores are inside. */
+  readonly sentence: string;
+}
+
+/** A group with a store that has no card cannot be drawn truthfully. */
+const isWhole = ({ cards }: MajorityFacts, stores: readonly NodeId[]): boolean =>
+  stores.length > 0 && stores.every((store) => cards.some((card) => card.store === store));
+
+function savedOutline(facts: MajorityFacts): Outline[] {
+  const { saved, cards } = facts;
+  if (saved === null || !shows(facts, 'saved')) return [];
+  const { stores } = saved;
+  const isFirst = cards.some(
+    ({ store, copy }) => !stores.includes(store) && copy?.state === 'current',
+  );
+  // A card shows its store's newest value, which may be a later write than the one that the outline names.
+  const isEarlier = cards.some(
+    ({ store, copy }) => stores.includes(store) && copy?.state === 'open',
+  );
+  const when = isEarlier ? 'earlier' : isFirst ? 'first' : 'last';
+  const key = shown(saved.key);
+  const value = shown(saved.value);
+  const count = stores.length;
+  const word = counted(count);
+  const label =
+    shows(facts, 'delays') && !isEarlier
+      ? t('{count, plural, one {This one} other {These {word}}} saved {key} = {value} in {ms} ms', {
+          count,
+          word,
+          key,
+          value,
+          ms: Math.floor(saved.took / 1000),
+        })
+      : t(
+          '{count, plural, one {This one} other {These {word}}} saved {key} = {value}{when, select, earlier { earlier} first { first} other {}}',
+          { count, word, key, value, when },
+        );
+  const sentence = t('{stores} had {key} = {value} on disk when it was committed.', {
+    key,
+    value,
+    stores: nodeNames(stores),
+  });
+  return [{ mark: 'saved', hue: 'commit', stores, label, sentence }];
+}
+
+function electedOutline(facts: MajorityFacts): Outline[] {
+  if (facts.elected === null || !shows(facts, 'elected')) return [];
+  const { stores } = facts.elected;
+  const leader = nodeName(facts.elected.leader);
+  const label = t('{count, plural, one {This one} other {These {word}}} elected {leader}', {
+    count: stores.length,
+    word: counted(stores.length),
+    leader,
+  });
+  const sentence = t('{stores} elected {leader}.', { stores: nodeNames(stores), leader });
+  return [{ mark: 'elected', hue: 'election', stores, label, sentence }];
+}
+
+function voterOutlines(facts: MajorityFacts): Outline[] {
+  const sets = shows(facts, 'voters') ? (facts.count?.sets ?? []) : [];
+  return sets.toReversed().map(({ stores, needed }, i) => {
+    const side = sets.length === 1 ? 'only' : i === 0 ? 'new' : 'old';
+    const all = counted(stores.length);
+    return {
+      mark: i === 0 ? 'voters' : 'old-voters',
+      hue: i === 0 ? 'election' : 'lock',
+      stores,
+      label: t(
+        '{side, select, new {New: a} old {Old: a} other {A}} majority is {needed} of {all}',
+        { side, needed: counted(needed), all },
+      ),
+      sentence: t(
+        '{side, select, new {The new voters} old {The old voters} other {The voters}}: {stores}. A majority is {needed} of {all}.',
+        { side, needed: counted(needed), all, stores: nodeNames(stores) },
+      ),
+    };
+  });
+}
+
+function listOutlines(facts: MajorityFacts): Outline[] {
+  const lists = shows(facts, 'lists') ? facts.lists : [];
+  return lists.map(({ voters, holders }, i) => ({
+    mark: i === 0 ? 'voters' : 'old-voters',
+    hue: i === 0 ? 'election' : 'lock',
+    stores: voters,
+    label:
+      lists.length === 1
+        ? t('The voters, on every list')
+        : t('The voters, according to {holders}', { holders: nodeNames(holders) }),
+    sentence: t('The voters, according to {holders}: {voters}.', {
+      holders: nodeNames(holders),
+      voters: nodeNames(voters),
+    }),
+  }));
+}
+
+/** A drawing has room for the first two. */
+export const outlinesOf = (facts: MajorityFacts): Outline[] =>
+  [savedOutline, electedOutline, voterOutlines, listOutlines]
+    .flatMap((outlines) => outlines(facts))
+    .filter(({ stores }) => isWhole(facts, stores));
+
+/** The stores that carry the last write into the new term, if both groups have an outline. */
+export function overlapOf(facts: MajorityFacts): readonly NodeId[] | null {
+  const [first, second] = outlinesOf(facts);
+  return first?.mark === 'saved' && second?.mark === 'elected' ? facts.both : null;
+}

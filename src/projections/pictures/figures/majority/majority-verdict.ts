@@ -1,0 +1,118 @@
+// The verdict of the figure Majority: whether the Region can write, and how many more stores may fail.
+
+import { rich, t } from '../../../../language/translate.ts';
+import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Count } from './majority-count.ts';
+import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
+import { overlapOf } from './majority-outlines.ts';
+
+const judged = (state: string, judgment: string, hue: Hue): Verdict => ({
+  parts: rich('{state} <strong>{judgment}</strong>', { state, judgment }),
+  hues: [hue],
+});
+
+function upClause({ working, voters, isTorn }: Count): string {
+  const all = counted(voters.length);
+  if (working === voters.length)
+    return t(
+      '{working, plural, one {The only replica is up} =2 {Both are up} other {All {all} are up}}',
+      { working, all },
+    );
+  return t(
+    '{count, plural, =0 {None of {all} is} one {One of {all} is} other {{working} of {all} are}} {isTorn, select, true {up and connected} other {up}}',
+    { count: working, working: capital(counted(working)), all, isTorn },
+  );
+}
+
+function upSentence(count: Count, write: Request | null): string {
+  const up = upClause(count);
+  if (write === null) return t('{up}.', { up });
+  return t(
+    '{up}, and {status, select, ok {{client} wrote {key} = {value}} other {{client}’s write is not confirmed}}.',
+    {
+      up,
+      status: write.status,
+      client: nodeName(write.client),
+      key: shown(write.key),
+      value: shown(write.value ?? ''),
+    },
+  );
+}
+
+function marginVerdict(count: Count, write: Request | null): Verdict {
+  const { spare, sets, voters, working } = count;
+  const up = upSentence(count, write);
+  const isWhole = working === voters.length;
+  if (sets.length > 1) {
+    const both = t('A write needs both majorities.');
+    return judged(up, both, spare < 0 ? 'fault' : 'lock');
+  }
+  if (spare < 0)
+    return judged(
+      up,
+      t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
+      'fault',
+    );
+  if (spare === 0) {
+    const stops = t('{isWhole, select, true {Any} other {One more}} failure stops all writes.', {
+      isWhole,
+    });
+    return judged(up, stops, 'fault');
+  }
+  const may = t('{isWhole, select, true {{spare}} other {{spare} more}} may fail.', {
+    isWhole,
+    spare: capital(counted(spare)),
+  });
+  return judged(up, may, 'commit');
+}
+
+/** Loom knows a store's zone only from its label, and a label can be wrong. */
+function zoneVerdict({ weakZone, voters }: Count): Verdict {
+  if (weakZone === null)
+    return judged(
+      t('No zone holds a majority, if the labels are true.'),
+      t('Any one zone may fail.'),
+      'commit',
+    );
+  const share = t('Zone {zone} holds {inside} of {all} voters.', {
+    zone: weakZone.zone,
+    inside: counted(weakZone.voters),
+    all: counted(voters.length),
+  });
+  return judged(share, t('Losing it stops all writes.'), 'fault');
+}
+
+export function majorityVerdict(facts: MajorityFacts): Verdict {
+  const { count, request, leaders, lists, cards } = facts;
+  if (count === null || count.voters.length === 0)
+    return { parts: rich('No store has a replica yet.'), hues: [] };
+  const write = request?.type === 'put' && request.isFresh ? request : null;
+  if (facts.isChangeBlocked)
+    return judged(
+      upSentence(count, null),
+      t('Changing the members needs a majority too.'),
+      'fault',
+    );
+  if (overlapOf(facts)?.length === 0)
+    return judged(
+      t('No store is in both groups.'),
+      t('The new leader can lack the write.'),
+      'fault',
+    );
+  if (leaders.length > 1) {
+    const rivals = t('{stores} each act as the leader.', { stores: nodeNames(leaders.toSorted()) });
+    return judged(rivals, t('A Region should have only one.'), 'fault');
+  }
+  if (write === null && shows(facts, 'lists') && lists.length > 1) {
+    const many = t('There are {lists} lists of voters.', { lists: counted(lists.length) });
+    return judged(many, t('Each store goes by its own.'), 'lock');
+  }
+  const isLabeled = cards.every(
+    ({ store, zone }) => zone !== null || !count.voters.includes(store),
+  );
+  const isCalm = write === null && count.working === count.voters.length && count.sets.length === 1;
+  return shows(facts, 'zones') && isLabeled && isCalm
+    ? zoneVerdict(count)
+    : marginVerdict(count, write);
+}

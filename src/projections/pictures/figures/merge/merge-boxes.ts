@@ -1,0 +1,184 @@
+// The ground of the figure Merge: rows of keys, and over them a box for each Region at each of its epochs.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { LoomEvent } from '../../../../sim/record.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import type { Region } from '../../../../tikv/raftstore/region.ts';
+import { termSpans } from '../../../topics/cluster/questions.ts';
+import { orderedMap } from '../../../topics/pd/ordered-map.ts';
+import { shown } from '../../../state/format.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Focus } from './merge-subject.ts';
+
+export interface KeyRow {
+  /** Null in a row that only counts keys. */
+  readonly key: string | null;
+  readonly count: number;
+  /** A border between Regions is, was or will be just above it. */
+  readonly isFirst: boolean;
+}
+
+/** What began an epoch. `split` keeps the Region's number, and `born` is the new part. */
+export type Origin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
+
+export interface RegionBox {
+  readonly region: RegionId;
+  readonly epoch: number;
+  readonly origin: Origin;
+  readonly bounds: Pick<Region, 'startKey' | 'endKey'>;
+  /** The places of its first and its last row. */
+  readonly first: number;
+  readonly last: number;
+  readonly from: Micros;
+  /** Null while this is the Region's epoch. */
+  readonly to: Micros | null;
+  /** The last store that led it at this epoch. */
+  readonly leader: NodeId | null;
+}
+
+interface Life {
+  readonly region: Region;
+  readonly origin: Origin;
+  readonly from: Micros;
+  readonly to: Micros | null;
+}
+
+/** A cluster with up to this many ranges is drawn whole. */
+const FEW = 3;
+const RANGES_MAX = 5;
+const ROWS_MAX = 7;
+
+const earlier = (region: Region): Region => ({
+  ...region,
+  epoch: { ...region.epoch, version: region.epoch.version - 1 },
+});
+
+function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, Origin][] } | null {
+  switch (event.type) {
+    case 'raftstore/region-split':
+      return {
+        ends: [event.from],
+        begins: event.regions.map((part) => [part, part.id === event.region ? 'split' : 'born']),
+      };
+    case 'raftstore/merge-prepared':
+      return { ends: [earlier(event.to)], begins: [[event.to, 'frozen']] };
+    case 'raftstore/merge-rolled-back':
+      return { ends: [earlier(event.to)], begins: [[event.to, 'thawed']] };
+    case 'raftstore/region-merged':
+      return { ends: [event.from, event.source], begins: [[event.to, 'merged']] };
+    default:
+      return null;
+  }
+}
+
+/** Each epoch lasts from the first store that applies its beginning to the first that applies its end. */
+function livesOf({ world, records }: FigureRun): Life[] {
+  const lives = new Map<string, Life>();
+  const nameOf = ({ id, epoch }: Region): string => `${id}/${epoch.version}`;
+  const lifeOf = (region: Region): Life =>
+    lives.get(nameOf(region)) ?? { region, origin: 'earlier', from: 0, to: null };
+  for (const { at, event } of records) {
+    const change = changeOf(event);
+    if (change === null) continue;
+    for (const region of change.ends)
+      lives.set(nameOf(region), { ...lifeOf(region), to: lifeOf(region).to ?? at });
+    for (const [region, origin] of change.begins)
+      if (!lives.has(nameOf(region)))
+        lives.set(nameOf(region), { region, origin, from: at, to: null });
+  }
+  const current = Object.values(world.regions).map(({ region }) => lifeOf(region));
+  return [...[...lives.values()].filter(({ to }) => to !== null), ...current.filter(isOpen)];
+}
+
+const isOpen = ({ to }: Life): boolean => to === null;
+
+const holds = ({ startKey, endKey }: Focus['range'], key: Bytes): boolean =>
+  startKey <= key && (endKey === '' || key < endKey);
+
+interface Window {
+  readonly from: Micros;
+  readonly until: Micros;
+  readonly range: Focus['range'] | null;
+}
+
+/** The first keys of the ranges to draw, and where the last one ends. */
+function rangesOf(lives: readonly Life[], range: Window['range'], { region }: FigureAsk) {
+  const all = [...new Set(lives.map((life) => life.region.startKey))].toSorted();
+  const near = all.indexOf(lives.find((life) => life.region.id === region)?.region.startKey ?? '');
+  const first = Math.max(0, Math.min(near - 1, all.length - FEW));
+  const starts =
+    range === null || all.length <= FEW
+      ? all.slice(first, first + FEW)
+      : all.filter((start) => holds(range, start)).slice(0, RANGES_MAX);
+  return starts.map((startKey) => ({ startKey, endKey: all[all.indexOf(startKey) + 1] ?? '' }));
+}
+
+/** Ranges take turns, so that each has a row before any has two. */
+function sharesOf(counts: readonly number[]): number[] {
+  const shares = counts.map(() => 1);
+  let left = ROWS_MAX - shares.length;
+  for (let round = 1; round < ROWS_MAX; round++)
+    for (const [i, count] of counts.entries())
+      if (count > round && left-- > 0) shares[i] = round + 1;
+  return shares;
+}
+
+/** The keys that clients use come first, if a range has more keys than rows. */
+function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
+  const room = keys.length > share ? share - 1 : share;
+  const places = [...keys.keys()];
+  const wanted = places.filter((i) => used.includes(keys[i] ?? ''));
+  const kept = new Set([...new Set([...wanted, ...places])].slice(0, room));
+  const named = keys.flatMap((key, i) => (kept.has(i) ? [{ key: shown(key), count: 1 }] : []));
+  const rest = kept.size < share ? [{ key: null, count: keys.length - kept.size }] : [];
+  return [...named, ...rest].map((row, i) => ({ ...row, isFirst: i === 0 }));
+}
+
+export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: readonly Bytes[]) {
+  const { world, now } = run;
+  const lives = livesOf(run).filter(
+    ({ from, to }) => from <= window.until && (to ?? Infinity) > window.from,
+  );
+  const ranges = rangesOf(lives, window.range, ask);
+  const near = orderedMap(world).regions.filter(({ id }) => {
+    const region = world.regions[id]?.region;
+    return (
+      region !== undefined &&
+      ranges.some((range) => holds(region, range.startKey) || holds(range, region.startKey))
+    );
+  });
+  const entries = near.flatMap((region) => region.entries);
+  const keys = ranges.map((range) =>
+    entries.filter(({ space, key }) => holds(range, boundOf(space, key))).map(({ key }) => key),
+  );
+  const shares = sharesOf(keys.map(({ length }) => length));
+  const rows = ranges.flatMap(({ startKey }, i) =>
+    rowsOf(keys[i] ?? [], shares[i] ?? 1, used).map((row) => ({ row, startKey })),
+  );
+  const boxes = lives.flatMap(({ region, origin, from, to }): RegionBox[] => {
+    const isOwn = ({ startKey }: { startKey: Bytes }) => holds(region, startKey);
+    const led = termSpans(world, region.id).findLast(
+      ({ leaderFrom, leaderTo }) =>
+        (leaderFrom ?? Infinity) <= (to ?? now) &&
+        (leaderTo ?? Infinity) > (to === null ? now : from),
+    );
+    const box = {
+      region: region.id,
+      epoch: region.epoch.version,
+      origin,
+      bounds: { startKey: region.startKey, endKey: region.endKey },
+      first: rows.findIndex(isOwn),
+      last: rows.findLastIndex(isOwn),
+      from: Math.max(from, window.from),
+      to: to !== null && to <= window.until ? to : null,
+      leader: led?.leader ?? null,
+    };
+    return box.first < 0 ? [] : [box];
+  });
+  return {
+    rows: rows.map(({ row }) => row),
+    boxes: boxes.toSorted((a, b) => a.from - b.from || a.first - b.first),
+  };
+}

@@ -1,0 +1,107 @@
+// What clients ask of the Regions in the figure Merge, and how the stores answer each attempt.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { ClientOutcome, ClientRequest } from '../../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { RegionError } from '../../../../tikv/raftstore/message.ts';
+import type { Operation } from '../../../state/clients.ts';
+import type { World } from '../../../state/world.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface Attempt {
+  readonly at: Micros;
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly answer: 'accepted' | RegionError['type'];
+}
+
+export interface Errand {
+  readonly op: number;
+  readonly client: NodeId;
+  readonly request: ClientRequest;
+  readonly isRead: boolean;
+  readonly from: Micros;
+  readonly to: Micros | null;
+  readonly outcome: ClientOutcome | null;
+  /** When a transaction began to lock its keys, and to commit. */
+  readonly stages: readonly { readonly stage: 'locking' | 'committing'; readonly at: Micros }[];
+  readonly attempts: readonly Attempt[];
+}
+
+const CLIENTS_MAX = 2;
+const OPERATIONS_MAX = 4;
+
+const READS: ReadonlySet<ClientRequest['type']> = new Set([
+  'get',
+  'batch-get',
+  'scan',
+  'txn-get',
+  'txn-scan',
+  'read',
+]);
+
+/** The operations that were under way in this time, and that a store has seen or will see. */
+export const operationsIn = (world: World, from: Micros, until: Micros): Operation[] =>
+  Object.values(world.clients)
+    .flatMap(({ open, ended }) => [...ended, ...open])
+    .filter(
+      ({ startedAt, endedAt, region }) =>
+        startedAt <= until && (endedAt === null || (endedAt > from && region !== null)),
+    )
+    .toSorted((a, b) => a.op - b.op);
+
+export function keysOf(request: ClientRequest): Bytes[] {
+  if (request.type === 'move') return [request.from, request.to];
+  return 'key' in request ? [request.key] : [];
+}
+
+/** A lane has room for one operation at a time, so those that overlap an earlier one are left out. */
+function chosen(operations: readonly Operation[]): Operation[] {
+  const lanes = new Map<NodeId, Operation[]>();
+  for (const operation of operations) {
+    const lane = lanes.get(operation.client) ?? [];
+    const isFree = lane.every(({ endedAt }) => (endedAt ?? Infinity) <= operation.startedAt);
+    const hasLane = lane.length > 0 || lanes.size < CLIENTS_MAX;
+    if (isFree && hasLane && lane.length < OPERATIONS_MAX)
+      lanes.set(operation.client, [...lane, operation]);
+  }
+  return operations.filter((operation) => lanes.get(operation.client)?.includes(operation));
+}
+
+export function errandsOf(
+  { records }: FigureRun,
+  operations: readonly Operation[],
+  regions: ReadonlySet<RegionId>,
+): Errand[] {
+  const near = operations.filter(
+    ({ region, tries = [] }) =>
+      region === null || regions.has(region) || tries.some((each) => regions.has(each.region)),
+  );
+  return chosen(near).map(({ op, client, request, startedAt, endedAt, outcome, calls }) => {
+    const isRead = READS.has(request.type);
+    const others = new Set(
+      operations.flatMap((each) => (each.op !== op && each.client === client ? each.calls : [])),
+    );
+    const stages: Errand['stages'][number][] = [];
+    const attempts: Attempt[] = [];
+    for (const { at, id, event } of records) {
+      if (at < startedAt) continue;
+      if (at > (endedAt ?? at)) break;
+      if (event.type === 'client/txn-prewriting' && event.op === op)
+        stages.push({ stage: 'locking', at });
+      else if (event.type === 'client/txn-committing' && event.op === op)
+        stages.push({ stage: 'committing', at });
+      else if (
+        event.type === 'raftstore/request-refused' ||
+        event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
+      ) {
+        // An operation keeps only its newest calls, so an older one is its own unless another operation has it.
+        const isOwn = calls.includes(event.request) || !others.has(event.request);
+        const answer = 'error' in event ? event.error.type : 'accepted';
+        if (event.client === client && isOwn)
+          attempts.push({ at, store: id.node, region: event.region, answer });
+      }
+    }
+    return { op, client, request, isRead, from: startedAt, to: endedAt, outcome, stages, attempts };
+  });
+}

@@ -1,0 +1,216 @@
+// The figure Merge in words: its verdict, and its text form.
+
+import { rich, t, type Part } from '../../../../language/translate.ts';
+import { requestWords } from '../../../topics/clients/request-words.ts';
+import { duration, listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import type { RegionBox } from './merge-boxes.ts';
+import type { Errand } from './merge-clients.ts';
+import type { MergeFacts } from './merge-facts.ts';
+import type { MergeSubject, SplitSubject } from './merge-subject.ts';
+
+const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+
+function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
+  const { source, target, doubts, voters, stores } = subject;
+  const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
+  switch (subject.state) {
+    case 'lining-up':
+      return said(
+        rich('PD is moving Region {source} to the stores of Region {target}.', { source, target }),
+      );
+    case 'ordered':
+      return said(
+        rich('Region {source} is to join Region {target}. Neither is frozen yet.', {
+          source,
+          target,
+        }),
+      );
+    case 'given-up':
+      return said(rich('PD gave up the merge before Region {source} froze.', { source }));
+    case 'rolled-back':
+      return said(rich('The merge is <strong>rolled back</strong>.'), 'ink');
+    case 'frozen':
+      if (hasBallots && subject.isRollingBack)
+        return said(
+          rich(
+            '<strong>{count} of {total}</strong> {count, plural, one {has} other {have}} asked, so the rollback is on its way through the log.',
+            { count: doubts.length, total: voters.length },
+          ),
+          'election',
+        );
+      return doubts.length === 0 || !hasBallots
+        ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lock')
+        : said(
+            rich(
+              'Still frozen: <strong>{count} of {total}</strong> replicas {count, plural, one {asks} other {ask}} to roll back.',
+              { count: doubts.length, total: voters.length },
+            ),
+            'election',
+          );
+    case 'merged':
+      return late.length === 0
+        ? said(rich('<strong>The merge went through.</strong>'), 'commit')
+        : said(
+            rich(
+              'The merge is committed, but <strong>{stores} {count, plural, one {has} other {have}} not applied it</strong>.',
+              { stores: nodeNames(late), count: late.length },
+            ),
+            'lock',
+          );
+  }
+}
+
+const splitVerdict = ({ region, key }: SplitSubject): Verdict =>
+  key === null
+    ? said(rich('Region {region} is about to split.', { region }))
+    : said(rich('Region {region} has split at {key}.', { region, key }));
+
+const rejectionsOf = ({ attempts }: Errand): number =>
+  attempts.filter(({ answer }) => answer !== 'accepted').length;
+
+function errandVerdict(errand: Errand): Verdict {
+  const { client, outcome, request } = errand;
+  if (outcome === null)
+    return errand.to === null
+      ? said(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
+      : said(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
+  if (outcome.status === 'failed')
+    return said(rich('{client}’s request <strong>failed</strong>.', { client }), 'fault');
+  if (outcome.status === 'undetermined')
+    return said(rich('{client} <strong>does not know the outcome</strong>.', { client }), 'lock');
+  const { result } = outcome;
+  if (result.type === 'get' && result.value !== null && 'key' in request)
+    return said(
+      rich('{client} read <strong>{key} = {value}</strong>.', {
+        client,
+        key: shown(request.key),
+        value: shown(result.value),
+      }),
+      'commit',
+    );
+  if (errand.isRead)
+    return said(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
+  return said(
+    rich(
+      '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',
+      { client, count: rejectionsOf(errand) },
+    ),
+    'commit',
+  );
+}
+
+/** A refused split leaves no box in the picture, so it matters more than the last operation, which has a lane. */
+function sequelOf(
+  subject: MergeSubject | SplitSubject,
+  errand: Errand | undefined,
+): Verdict | null {
+  if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
+    return said(
+      rich('It was in the log first, so <strong>the split was refused</strong>.'),
+      'fault',
+    );
+  return errand === undefined ? null : errandVerdict(errand);
+}
+
+export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): Verdict {
+  if (subject === null)
+    return boxes.length === 0
+      ? said(rich('There is no Region yet.'))
+      : said(
+          rich('{count, plural, one {One Region serves} other {# Regions serve}} these keys.', {
+            count: boxes.length,
+          }),
+        );
+  if (subject.kind === 'merge' && breach !== null)
+    return said(
+      rich(
+        '{isGone, select, true {<strong>{store} answered for Region {region}</strong>, which no longer exists.} other {<strong>{store} answered for Region {region}</strong>, although it was frozen.}}',
+        {
+          store: nodeName(breach.store),
+          region: breach.region,
+          isGone: subject.state === 'merged' && breach.at > (subject.endedAt ?? Infinity),
+        },
+      ),
+      'fault',
+    );
+  const first =
+    subject.kind === 'merge'
+      ? mergeVerdict(subject, show.includes('ballots'))
+      : splitVerdict(subject);
+  const second = sequelOf(subject, errands.at(-1));
+  if (second === null) return first;
+  const parts = rich('{before} {next}', { before: first.parts, next: second.parts });
+  return said(parts, ...first.hues, ...second.hues);
+}
+
+function boxSentence({ rows, from: zero, subject }: MergeFacts, box: RegionBox): string {
+  const own = rows.slice(box.first, box.last + 1);
+  const named = own.flatMap(({ key }) => key ?? []);
+  const count = own.reduce((sum, row) => sum + row.count, 0);
+  const { region, epoch } = box;
+  const keys =
+    count > 0 && count === named.length
+      ? listed(named)
+      : t('{count, plural, =0 {no keys} one {# key} other {# keys}}', { count });
+  const state =
+    box.origin === 'frozen'
+      ? t('Region {region} is frozen with {keys}, at epoch {epoch}.', { region, keys, epoch })
+      : t('Region {region} has {keys}, at epoch {epoch}.', { region, keys, epoch });
+  if (subject === null) return state;
+  const from = box.from === zero ? t('the start') : duration(box.from - zero);
+  return box.to === null
+    ? t('From {from} on: {state}', { from, state })
+    : t('From {from} to {to}: {state}', { from, to: duration(box.to - zero), state });
+}
+
+const errandSentence = (errand: Errand): string =>
+  t(
+    '{client} asks to {operation}{count, plural, =0 {} one {, and is rejected once} other {, and is rejected # times}}.',
+    { client: errand.client, operation: requestWords(errand.request), count: rejectionsOf(errand) },
+  );
+
+function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean): string[] {
+  const { source, target, epoch, doubts, lease } = subject;
+  return [
+    t('PD has ordered Region {source} to join Region {target} at epoch {epoch}.', {
+      source,
+      target,
+      epoch,
+    }),
+    ...doubts.map(({ store, at }) =>
+      t('At {time}, {store} finds that Region {target} has changed.', {
+        time: duration(at - zero),
+        store: nodeName(store),
+        target,
+      }),
+    ),
+    ...(lease === null || !showsLease
+      ? []
+      : [
+          t('{store} trusts its lease on Region {source} until {time}.', {
+            store: nodeName(lease.store),
+            source,
+            time: duration(lease.until - zero),
+          }),
+        ]),
+  ];
+}
+
+/** A lease that outlives the freeze is the cause of a stale read, so it stays hidden while a question asks for that. */
+export const showsLease = ({ show, breach }: MergeFacts, isSecret: boolean): boolean =>
+  !isSecret && (show.includes('lease') || breach !== null);
+
+export function textOf(facts: MergeFacts, isSecret: boolean): string[] {
+  const { subject, boxes, errands, from } = facts;
+  return [
+    ...(subject?.kind === 'merge'
+      ? mergeSentences(subject, from, showsLease(facts, isSecret))
+      : []),
+    ...boxes.map((box) => boxSentence(facts, box)),
+    ...errands.map(errandSentence),
+    ...facts.locks.map(({ key, to }) =>
+      to === null ? t('{key} is locked.', { key }) : t('{key} was locked.', { key }),
+    ),
+  ];
+}

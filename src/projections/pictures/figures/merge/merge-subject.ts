@@ -1,0 +1,165 @@
+// What the figure Merge is about: the newest merge, or the newest split if that came well after it.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { spanning } from '../../../../tikv/raftstore/merge.ts';
+import type { Region } from '../../../../tikv/raftstore/region.ts';
+import { instantOn } from '../../../topics/cluster/questions.ts';
+import { mapped } from '../../../topics/cluster/region-map.ts';
+import { mergedOn } from '../../../topics/pd/merge.ts';
+import type { MergeMark } from '../../../state/timeline.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface MergeSubject {
+  readonly kind: 'merge';
+  readonly state: 'lining-up' | 'ordered' | 'frozen' | 'merged' | 'rolled-back' | 'given-up';
+  readonly source: RegionId;
+  readonly target: RegionId;
+  /** The source can join the target only at this epoch. */
+  readonly epoch: number;
+  readonly frozenAt: Micros | null;
+  /** When the first store merged or rolled back, or PD gave up. */
+  readonly endedAt: Micros | null;
+  readonly voters: readonly NodeId[];
+  /** The frozen replicas that have found the target changed, and ask for a rollback. */
+  readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
+  /** The source's leader has put the rollback in its log. */
+  readonly isRollingBack: boolean;
+  /** The target's leader has refused a split, because the merge was already in its log. */
+  readonly hasRefusedSplit: boolean;
+  readonly stores: readonly { readonly store: NodeId; readonly hasMerged: boolean }[];
+  /** The source's leader has kept its lease beyond the freeze. Only a broken rule allows that. */
+  readonly lease: { readonly store: NodeId; readonly until: Micros } | null;
+}
+
+export interface SplitSubject {
+  readonly kind: 'split';
+  readonly region: RegionId;
+  /** These are null until the first store has split. */
+  readonly key: string | null;
+  readonly endedAt: Micros | null;
+}
+
+export interface Focus {
+  readonly subject: MergeSubject | SplitSubject;
+  readonly at: Micros;
+  readonly range: Pick<Region, 'startKey' | 'endKey'>;
+}
+
+export interface SplitAsk {
+  readonly region: RegionId;
+  readonly at: Micros;
+}
+
+/** What happens this soon after a merge or a split belongs to its picture. */
+export const AFTERMATH: Micros = 2_000_000;
+
+/** A split that PD orders counts from that order, and not from when the leader asks for ids. */
+export function splitAsks(records: readonly JournalRecord[]): SplitAsk[] {
+  const asks: SplitAsk[] = [];
+  const ordered = new Set<RegionId>();
+  for (const { at, event } of records)
+    if (event.type === 'pd/operator-created' && event.operator.kinds.includes('split')) {
+      ordered.add(event.operator.regionId);
+      asks.push({ region: event.operator.regionId, at });
+    } else if (event.type === 'raftstore/split-asked' && !ordered.delete(event.region))
+      asks.push({ region: event.region, at });
+  return asks;
+}
+
+/** Null if no Region has begun to merge or to split. */
+export function focusOf(run: FigureRun, ask: SplitAsk | undefined): Focus | null {
+  const { timeline, regions } = run.world;
+  const merge = timeline.merges.at(-1);
+  const mergeEnd = merge === undefined ? -Infinity : (merge.mergedAt ?? merge.endedAt ?? Infinity);
+  if (ask !== undefined && ask.at > mergeEnd + AFTERMATH) {
+    const split = timeline.splits.find(({ at, region }) => region === ask.region && at >= ask.at);
+    const range = split?.before ?? regions[ask.region]?.region;
+    const { key = null, at: endedAt = null } = split ?? {};
+    if (range !== undefined)
+      return {
+        subject: { kind: 'split', region: ask.region, key, endedAt },
+        at: ask.at,
+        range,
+      };
+  }
+  if (merge === undefined) return null;
+  return {
+    subject: subjectOf(run, merge),
+    // Lining up takes many times as long as the rest, so the picture begins again after it.
+    at: merge.linedUpAt ?? merge.at,
+    range: spanning(merge.target, merge.source),
+  };
+}
+
+function stateOf({ linedUpAt, frozenAt, mergedAt, endedAt }: MergeMark): MergeSubject['state'] {
+  if (mergedAt !== null) return 'merged';
+  if (endedAt !== null) return frozenAt === null ? 'given-up' : 'rolled-back';
+  if (frozenAt !== null) return 'frozen';
+  return linedUpAt === null ? 'lining-up' : 'ordered';
+}
+
+function subjectOf(run: FigureRun, mark: MergeMark): MergeSubject {
+  const { source, target, frozenAt } = mark;
+  const endedAt = mark.mergedAt ?? mark.endedAt;
+  const doubts = new Map<NodeId, Micros>();
+  for (const { at, id, event } of run.records) {
+    if (event.type !== 'raftstore/merge-doubted' || event.region !== source.id) continue;
+    const isInFreeze = at >= (frozenAt ?? Infinity) && at <= (endedAt ?? at);
+    if (isInFreeze && !doubts.has(id.node)) doubts.set(id.node, at);
+  }
+  const merged = mergedOn(run.world, mark);
+  return {
+    kind: 'merge',
+    state: stateOf(mark),
+    source: source.id,
+    target: target.id,
+    epoch: target.epoch.version,
+    frozenAt,
+    endedAt,
+    voters: mapped(source).voters.toSorted(),
+    doubts: [...doubts].map(([store, at]) => ({ store, at })),
+    ...proposalsIn(run, mark),
+    stores: mapped(target)
+      .stores.toSorted()
+      .map((store) => ({ store, hasMerged: merged.includes(store) })),
+    lease: frozenAt === null ? null : keptLease(run, source.id, frozenAt),
+  };
+}
+
+/** What the two leaders did with their logs during the freeze. */
+function proposalsIn({ records }: FigureRun, mark: MergeMark) {
+  const { source, target, frozenAt, mergedAt, endedAt } = mark;
+  let isRollingBack = false;
+  let isMerging = false;
+  let hasRefusedSplit = false;
+  for (const { at, event } of records) {
+    if (at < (frozenAt ?? Infinity) || at > (mergedAt ?? endedAt ?? at)) continue;
+    if (event.type === 'raftstore/admin-proposed') {
+      isRollingBack ||= event.region === source.id && event.command === 'rollback-merge';
+      isMerging ||= event.region === target.id && event.command === 'commit-merge';
+    } else if (event.type === 'raftstore/admin-refused' && event.region === target.id)
+      hasRefusedSplit ||= isMerging && event.command === 'batch-split';
+  }
+  return { isRollingBack, hasRefusedSplit };
+}
+
+/** A lease on the source that was valid at the freeze lasts until its store drops it or freezes too. */
+function keptLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
+  let lease: MergeSubject['lease'] = null;
+  for (const { at, id, event } of records) {
+    const isOwn = 'region' in event && event.region === source;
+    const isLease = isOwn && event.type === 'raftstore/lease-changed';
+    if (lease !== null && at > Math.max(frozenAt, lease.until)) break;
+    if (isLease && event.state === 'valid' && event.until !== null) {
+      if (at <= frozenAt || lease?.store === id.node)
+        lease = { store: id.node, until: instantOn(world, id.node, event.until) };
+      continue;
+    }
+    const ends = isLease || (isOwn && event.type === 'raftstore/merge-prepared');
+    const store = event.type === 'node/killed' ? event.node : ends ? id.node : null;
+    if (lease !== null && lease.store === store)
+      lease = { store, until: Math.min(at, lease.until) };
+  }
+  return lease !== null && lease.until > frozenAt ? lease : null;
+}

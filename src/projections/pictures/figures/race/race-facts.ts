@@ -1,0 +1,179 @@
+// The facts of the figure Race: its rounds, and the one thing that is most worth saying about each.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { World } from '../../../state/world.ts';
+import { keysEnded, lockedKeys, txnOf } from '../../../topics/transactions/transaction.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Pair, Stage } from './attempts.ts';
+import { isDeadlocked, roundsOf, type RaceAttempt, type Round } from './rounds.ts';
+
+/** What has become of a transaction whose client does not know. `committed` means that some keys are still locked. */
+export type Fate = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
+
+export type Outcome =
+  | { readonly kind: 'idle' | 'running' }
+  | { readonly kind: 'torn' | 'failed' | 'unanswered'; readonly client: NodeId }
+  | {
+      readonly kind: 'deadlock';
+      readonly client: NodeId;
+      readonly hasGivenUp: boolean;
+      /** The client that waits for it, and holds the key that it asked for. Null in a cycle of more than two. */
+      readonly rival: NodeId | null;
+    }
+  | { readonly kind: 'waiting'; readonly client: NodeId; readonly key: Bytes }
+  | { readonly kind: 'died' | 'unknown'; readonly client: NodeId; readonly fate: Fate }
+  | { readonly kind: 'wasted' | 'waited'; readonly client: NodeId; readonly time: Micros }
+  | { readonly kind: 'read'; readonly clients: readonly NodeId[]; readonly values: readonly Pair[] }
+  | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
+  | { readonly kind: 'committed'; readonly clients: readonly NodeId[] };
+
+export interface RaceRound extends Round {
+  readonly outcome: Outcome;
+  /** Null if it has no transaction, or both kinds. */
+  readonly way: 'optimistic' | 'pessimistic' | null;
+  /** The attempt that committed last, once all have ended. */
+  readonly last: { readonly client: NodeId; readonly from: Micros; readonly to: Micros } | null;
+}
+
+export interface RaceFacts {
+  readonly rounds: readonly RaceRound[];
+  /** The rounds are headed by their way, and say how long they took. */
+  readonly isTimed: boolean;
+}
+
+export function raceFacts(run: FigureRun, ask: FigureAsk): RaceFacts {
+  const rounds = roundsOf(run, ask).map((round) => ({
+    ...round,
+    outcome: troubleOf(run.world, round) ?? costOf(round) ?? resultOf(round),
+    way: wayOf(round),
+    last: lastOf(round),
+  }));
+  return { rounds, isTimed: ask.show.includes('way') || ask.show.includes('compare') };
+}
+
+function wayOf({ attempts }: Round): RaceRound['way'] {
+  const ways = new Set(attempts.map(({ isPessimistic }) => isPessimistic));
+  if (ways.size !== 1) return null;
+  return ways.has(true) ? 'pessimistic' : 'optimistic';
+}
+
+function lastOf({ attempts }: Round): RaceRound['last'] {
+  if (attempts.some(({ end }) => end === null)) return null;
+  const committed = attempts.flatMap(({ client, from, to, end }) =>
+    end === 'committed' && to !== null ? [{ client, from, to }] : [],
+  );
+  return committed.toSorted((a, b) => a.to - b.to).at(-1) ?? null;
+}
+
+function fateOf(world: World, { startTs }: RaceAttempt): Fate | 'torn' {
+  const txn = startTs === null ? null : txnOf(world, startTs);
+  if (txn === null) return 'untouched';
+  const isUndone = keysEnded(txn, 'rolled-back').length > 0;
+  const isLocked = lockedKeys(txn).length > 0;
+  if (isUndone && keysEnded(txn, 'committed').length > 0) return 'torn';
+  if (txn.committedAt !== null && !isUndone) return isLocked ? 'committed' : 'finished';
+  if (isLocked) return 'locked';
+  return txn.keys.length > 0 ? 'undone' : 'untouched';
+}
+
+const isWaiting = ({ does, to }: Stage): boolean => does === 'wait' && to === null;
+
+function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: Round) {
+  const asked = stages.findLast(({ trouble }) => trouble === 'deadlock');
+  if (asked === undefined) return null;
+  const at = asked.to ?? Infinity;
+  const waiters = attempts.filter((each) =>
+    each.stages.some(({ does, lockTs }) => does === 'wait' && lockTs === startTs),
+  );
+  for (const { locks } of keys.filter((lane) => asked.keys.includes(lane.key))) {
+    const held = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
+    if (held !== undefined && waiters.some((each) => each.startTs === held.startTs))
+      return held.client;
+  }
+  return null;
+}
+
+function troubleOf(world: World, round: Round): Outcome | null {
+  const { attempts, clients } = round;
+  const fates = attempts.map((attempt) => ({ ...attempt, fate: fateOf(world, attempt) }));
+  const torn = fates.findLast(({ fate }) => fate === 'torn');
+  if (torn !== undefined) return { kind: 'torn', client: torn.client };
+  const refused = attempts.findLast(isDeadlocked);
+  if (refused !== undefined)
+    return {
+      kind: 'deadlock',
+      client: refused.client,
+      hasGivenUp: refused.isWasted,
+      rival: rivalOf(refused, round),
+    };
+  for (const { client, stages, end, fate, isWasted, writes } of fates.toReversed()) {
+    const key = stages.find(isWaiting)?.keys[0];
+    if (key !== undefined) return { kind: 'waiting', client, key };
+    if (end === null && stages.at(-1)?.trouble === 'silence') return { kind: 'unanswered', client };
+    if (fate === 'torn') continue;
+    if (end === 'undetermined') return { kind: 'unknown', client, fate };
+    const isDead = clients.some((lane) => lane.client === client && lane.diedAt !== null);
+    if (end === 'died' || (isDead && end === 'committed' && writes.length > 0))
+      return { kind: 'died', client, fate };
+    if (end === 'failed' && !isWasted) return { kind: 'failed', client };
+  }
+  return null;
+}
+
+/** How long it has lasted by the end of the round. */
+export const lengthOf = (span: Pick<Stage, 'from' | 'to'>, round: Round): Micros =>
+  (span.to ?? round.to) - span.from;
+
+function costOf(round: Round): Outcome | null {
+  const wasted = round.attempts.filter(({ isWasted }) => isWasted);
+  const waits = round.attempts.flatMap(({ client, stages }) =>
+    stages.filter(({ does }) => does === 'wait').map((stage) => ({ ...stage, client })),
+  );
+  const spans = wasted.length > 0 ? wasted : waits;
+  const client = spans.at(-1)?.client;
+  if (client === undefined) return null;
+  const time = spans
+    .filter((span) => span.client === client)
+    .reduce((sum, span) => sum + lengthOf(span, round), 0);
+  return { kind: wasted.length > 0 ? 'wasted' : 'waited', client, time };
+}
+
+/** Each of its waits was for its first lock, so nobody could be waiting for it. */
+export const waitsWithoutLock = (client: NodeId, { attempts }: Round): boolean =>
+  attempts
+    .filter((attempt) => attempt.client === client)
+    .flatMap(({ stages }) =>
+      stages.slice(0, stages.findLastIndex(({ does }) => does === 'wait') + 1),
+    )
+    .every(({ does, keys }) => (does === 'request' || does === 'wait') && keys.length === 1);
+
+const readBy = ({ stages }: RaceAttempt): Pair[] => [
+  ...new Map(stages.filter(({ does }) => does === 'read').flatMap(({ values }) => values)),
+];
+
+const clientsOf = (attempts: readonly RaceAttempt[]): NodeId[] =>
+  [...new Set(attempts.map(({ client }) => client))].toSorted();
+
+function resultOf({ attempts, keys }: Round): Outcome {
+  if (attempts.length === 0) return { kind: 'idle' };
+  const readers = attempts.filter((each) => each.writes.length === 0 && readBy(each).length > 0);
+  const values = readers.map(readBy).at(-1);
+  if (values !== undefined) {
+    const alike = readers.filter((each) => JSON.stringify(readBy(each)) === JSON.stringify(values));
+    return { kind: 'read', clients: clientsOf(alike), values };
+  }
+  const committed = attempts.filter(({ isCommitted }) => isCommitted);
+  if (committed.length > 0) return { kind: 'committed', clients: clientsOf(committed) };
+  const held = keys
+    .filter(({ locks }) => locks.some(({ to }) => to === null))
+    .map(({ key }) => key);
+  return held.length > 0 ? { kind: 'holding', keys: held } : { kind: 'running' };
+}
+
+/** The values that the round leaves. There are none while a key is locked, because a lock may hide a newer one. */
+export function finalValues({ keys }: Round): Pair[] {
+  if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
+  return keys.flatMap(({ key, values }) => values.slice(-1).map(({ value }): Pair => [key, value]));
+}

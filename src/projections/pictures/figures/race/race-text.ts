@@ -1,0 +1,84 @@
+// The figure Race in sentences: each attempt, and then each key.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { seconds, shown } from '../../../state/format.ts';
+import type { RaceFacts, RaceRound } from './race-facts.ts';
+import type { ClientLane, KeyLane, RaceAttempt } from './rounds.ts';
+import { stageWords, stampWords, valueWords, wayWords } from './stage-words.ts';
+
+type Clock = (at: Micros) => string;
+
+export const raceText = ({ rounds, isTimed }: RaceFacts, isSecret: boolean): string[] =>
+  rounds.flatMap((round) => {
+    const clock: Clock = (at) => seconds(Math.max(0, at - round.from));
+    const heading = isTimed && !isSecret && round.way !== null ? wayWords(round.way) : null;
+    return [
+      ...(heading === null
+        ? []
+        : [t('{title} ({term}):', { title: heading[0], term: heading[1] })]),
+      ...(round.attempts.length === 0 ? [t('No transaction is running.')] : []),
+      ...round.attempts.map((attempt) => attemptText(attempt, round, clock)),
+      ...round.clients.flatMap((lane) => clientText(lane, clock)),
+      ...round.keys.map((lane) => keyText(lane, clock)),
+    ];
+  });
+
+function attemptText(attempt: RaceAttempt, round: RaceRound, clock: Clock): string {
+  const { client, from, to, end, stages } = attempt;
+  return paragraph([
+    t('{client} begins at {time}.', { client, time: clock(from) }),
+    ...stages.map((stage) =>
+      t('From {time}: {stage}.', {
+        time: clock(stage.from),
+        stage: stageWords(stage, attempt, round)[0] ?? '',
+      }),
+    ),
+    ...attempt.stamps.map((stamp) =>
+      t('From {time}: {stage}.', { time: clock(stamp.stage.from), stage: stampWords(stamp)[0] }),
+    ),
+    to === null || end === 'died'
+      ? null
+      : t(
+          '{end, select, committed {It is committed at {time}.} failed {It reports a failure at {time}.} undetermined {At {time} it reports that the outcome is unknown.} read {It ends at {time}.} other {It rolls back at {time}.}}',
+          { end: end ?? '', time: clock(to) },
+        ),
+  ]);
+}
+
+function clientText({ client, diedAt, losses, cleanups }: ClientLane, clock: Clock): string[] {
+  const answers = losses.filter(({ what }) => what === 'answer').length;
+  const lost = t(
+    'The network lost {requests, plural, one {# request} other {# requests}} from {client} and {answers, plural, one {# answer} other {# answers}} to it.',
+    { client, requests: losses.length - answers, answers },
+  );
+  return [
+    ...(losses.length === 0 ? [] : [lost]),
+    ...cleanups.map(({ from }) =>
+      t('{client} starts to roll back its locks at {time}.', { client, time: clock(from) }),
+    ),
+    ...(diedAt === null ? [] : [t('{client} dies at {time}.', { client, time: clock(diedAt) })]),
+  ];
+}
+
+function keyText(lane: KeyLane, clock: Clock): string {
+  const key = shown(lane.key);
+  const locks = lane.locks.map(({ client, from, to }) => ({
+    at: from,
+    text:
+      to === null
+        ? t('{client} has had its lock on {key} since {from}.', { client, key, from: clock(from) })
+        : t('{client} locks {key} from {from} to {to}.', {
+            client,
+            key,
+            from: clock(from),
+            to: clock(to),
+          }),
+  }));
+  const values = lane.values.map(({ at, value }) => ({
+    at,
+    text: t('At {time}, {key} = {value}.', { time: clock(at), key, value: valueWords(value) }),
+  }));
+  const all = [...values, ...locks].toSorted((a, b) => a.at - b.at).map(({ text }) => text);
+  return all.length === 0 ? t('Nothing has happened to {key}.', { key }) : paragraph(all);
+}

@@ -1,0 +1,265 @@
+// The verdict of the figure Race: what a round came to, or how two rounds differ.
+
+import { rich, t, type Part } from '../../../../language/translate.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { listed, seconds, shown } from '../../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import {
+  finalValues,
+  waitsWithoutLock,
+  type Fate,
+  type Outcome,
+  type RaceFacts,
+  type RaceRound,
+} from './race-facts.ts';
+import { pairsWords } from './stage-words.ts';
+
+const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+
+export function raceVerdict({ rounds }: RaceFacts): Verdict {
+  const newest = rounds.at(-1);
+  if (newest === undefined) return said(rich('No transaction has begun yet.'));
+  const [checks, locks] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
+    rounds.find(({ way }) => way === wanted),
+  );
+  return (checks && locks && comparison(checks, locks)) ?? roundVerdict(newest);
+}
+
+function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
+  if (checks.last === null || locks.last === null) return null;
+  const first = checks.outcome.kind;
+  const second = locks.outcome.kind;
+  if (first === 'committed' && second === 'committed' && checks.last.client === locks.last.client)
+    return said(
+      rich(
+        '{client} takes <strong>{plain}</strong> if it checks at the end, and <strong>{locked}</strong> if it locks first.',
+        {
+          client: locks.last.client,
+          plain: seconds(checks.last.to - checks.last.from),
+          locked: seconds(locks.last.to - locks.last.from),
+        },
+      ),
+      'commit',
+      'commit',
+    );
+  const values = pairsWords(finalValues(checks));
+  if (values === '' || values !== pairsWords(finalValues(locks))) return null;
+  if (first === 'wasted' && second === 'waited')
+    return said(
+      rich(
+        'Either way, {values} in the end. The price is <strong>wasted work</strong> or <strong>a wait</strong>.',
+        { values },
+      ),
+      'fault',
+      'lock',
+    );
+  if (first === 'wasted' && second === 'committed')
+    return said(
+      rich(
+        'Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.',
+        {
+          values,
+        },
+      ),
+      'fault',
+    );
+  if (first === 'committed' && second === 'waited')
+    return said(
+      rich('Either way, {values} in the end. Only locking first causes <strong>a wait</strong>.', {
+        values,
+      }),
+      'lock',
+    );
+  return null;
+}
+
+function roundVerdict(round: RaceRound): Verdict {
+  const { outcome } = round;
+  const values = pairsWords(finalValues(round));
+  const now = values === '' ? '' : t('Now {values}.', { values });
+  switch (outcome.kind) {
+    case 'idle':
+      return said(
+        values === ''
+          ? rich('No transaction has begun yet.')
+          : rich('At the start, {values}.', { values }),
+      );
+    case 'running':
+      return said(rich('No key has changed yet.'));
+    case 'holding':
+      return said(
+        rich(
+          '{keys} {count, plural, one {is} other {are}} <strong>locked</strong>, so no other transaction can change {count, plural, one {it} other {them}}.',
+          {
+            keys: listed(outcome.keys.map(shown)),
+            count: outcome.keys.length,
+          },
+        ),
+        'lock',
+      );
+    case 'unanswered':
+      return said(
+        rich('{client} gets <strong>no answer</strong>, and tries again.', {
+          client: outcome.client,
+        }),
+        'lock',
+      );
+    case 'torn':
+      return said(
+        rich('<strong>Only a part</strong> of {client}’s transaction happened. {now}', {
+          client: outcome.client,
+          now,
+        }),
+        'fault',
+      );
+    case 'failed':
+      return said(
+        rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.client, now }),
+        'fault',
+      );
+    case 'deadlock':
+      return afterDeadlock(outcome);
+    case 'waiting':
+      return said(
+        rich('{client} <strong>waits</strong> for the lock on {key}.', {
+          client: outcome.client,
+          key: shown(outcome.key),
+        }),
+        'lock',
+      );
+    case 'died':
+      return afterDeath(outcome.client, outcome.fate, now);
+    case 'unknown':
+      return afterSilence(outcome.client, outcome.fate);
+    case 'wasted':
+      return said(
+        rich('{client} <strong>throws away {time}</strong> of work. {now}', {
+          client: outcome.client,
+          time: seconds(outcome.time),
+          now,
+        }),
+        'fault',
+      );
+    case 'waited':
+      // A cycle takes two keys, so with one there is nothing to explain.
+      if (round.keys.length > 1 && waitsWithoutLock(outcome.client, round))
+        return said(
+          rich(
+            '{client} <strong>waits {time}</strong>, but holds no lock yet. So nobody waits for it: no cycle.',
+            {
+              client: outcome.client,
+              time: seconds(outcome.time),
+            },
+          ),
+          'lock',
+        );
+      return said(
+        rich('{client} <strong>waits {time}</strong>, and no work is lost. {now}', {
+          client: outcome.client,
+          time: seconds(outcome.time),
+          now,
+        }),
+        'lock',
+      );
+    case 'read':
+      return said(
+        rich(
+          '{clients} {count, plural, one {has} other {have}} read <strong>{read}</strong>. {now}',
+          {
+            clients: listed(outcome.clients),
+            count: outcome.clients.length,
+            read: pairsWords(outcome.values.slice(0, 2)),
+            now: pairsWords(outcome.values) === values ? '' : now,
+          },
+        ),
+        'replication',
+      );
+    case 'committed':
+      return said(
+        rich(
+          '{clients} <strong>{count, plural, one {commits} other {commit}}</strong> without a conflict. {now}',
+          { clients: listed(outcome.clients), count: outcome.clients.length, now },
+        ),
+        'commit',
+      );
+  }
+}
+
+function afterDeadlock({
+  client,
+  hasGivenUp,
+  rival,
+}: Extract<Outcome, { kind: 'deadlock' }>): Verdict {
+  if (hasGivenUp)
+    return said(
+      rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
+        client,
+      }),
+      'commit',
+    );
+  return said(
+    rival === null
+      ? rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
+          client,
+        })
+      : rich(
+          '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
+          { client, rival },
+        ),
+    'fault',
+  );
+}
+
+function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
+  switch (fate) {
+    case 'untouched':
+      return said(rich('{client} died before it locked anything. {now}', { client, now }));
+    case 'locked':
+      return said(
+        rich('{client} is dead, and <strong>a lock remains</strong>.', { client }),
+        'lock',
+      );
+    case 'committed':
+      return said(
+        rich(
+          '{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.',
+          {
+            client,
+          },
+        ),
+        'commit',
+        'lock',
+      );
+    case 'undone':
+      return said(
+        rich('{client}’s transaction is <strong>undone</strong>. {now}', { client, now }),
+        'fault',
+      );
+    case 'finished':
+      return said(
+        rich('{client}’s transaction is <strong>complete</strong>. {now}', { client, now }),
+        'commit',
+      );
+  }
+}
+
+const afterSilence = (client: NodeId, fate: Fate): Verdict =>
+  fate === 'committed' || fate === 'finished'
+    ? said(
+        rich(
+          '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',
+          {
+            client,
+          },
+        ),
+        'lock',
+        'commit',
+      )
+    : said(
+        rich(
+          '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
+          { client },
+        ),
+        'lock',
+        'fault',
+      );

@@ -1,0 +1,157 @@
+// The figure Race agrees with the journal in every position of every handle, and has words for any storm.
+
+import { expect, test } from 'vitest';
+import { isDrawnFrom } from '../kit/run.ts';
+import { finalValues, type Outcome } from './race-facts.ts';
+import { RACE } from './race-figure.ts';
+import { foldRecord } from '../../../fold/fold.ts';
+import { newWorld } from '../../../state/world.ts';
+import { InvariantMonitor } from '../../../../sim/judges/invariant-monitor.ts';
+import { memoryHosts } from '../../../../sim/memory-hosts.ts';
+import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
+import { replay } from '../../../../sim/replay.ts';
+import { runStorm } from '../../../../storm/profiles/kinds.ts';
+import {
+  atEachMove,
+  scenesWith,
+  type Shown,
+} from '../../../../testing/harness/drivers/figure-runs.ts';
+
+const eventsOf = <Type extends LoomEvent['type']>(journal: readonly JournalRecord[], type: Type) =>
+  journal.flatMap(({ at, id, event }) =>
+    event.type === type
+      ? [{ ...(event as Extract<LoomEvent, { type: Type }>), at, by: id.node }]
+      : [],
+  );
+
+/** The records of each round. One begins when a setup has ended, or a client is back. */
+function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
+  const starts = journal.flatMap(({ event }, i) =>
+    (event.type === 'client/txn-ended' && /^(?:setup|reset)/.test(event.name)) ||
+    (event.type === 'node/booted' && event.node === 'c1')
+      ? [i + 1]
+      : [],
+  );
+  return starts.map((start, i) => journal.slice(start, (starts[i + 1] ?? Infinity) - 1));
+}
+
+/** The gravest event of a round, by what the stores wrote and the clients were told. */
+function oracle(round: readonly JournalRecord[]): Partial<Outcome> {
+  const begun = eventsOf(round, 'client/txn-begun');
+  const clientOf = (startTs: unknown) => begun.find((each) => each.startTs === startTs)?.by ?? '';
+  const written = eventsOf(round, 'mvcc/write-written').filter(
+    ({ startTs }) => startTs === begun[0]?.startTs,
+  );
+  const has = (type: string): boolean => written.some(({ writeType }) => writeType === type);
+  const fate = has('Put') ? 'finished' : has('Rollback') ? 'undone' : 'untouched';
+  const ended = eventsOf(round, 'client/txn-ended');
+  const failed = ended.find(({ status }) => status === 'failed');
+  const [deadlock] = eventsOf(round, 'txn/deadlock-found');
+  const [wait] = eventsOf(round, 'txn/lock-wait-started');
+  if (has('Put') && has('Rollback')) return { kind: 'torn', client: 'c1' };
+  if (deadlock !== undefined) return { kind: 'deadlock', client: clientOf(deadlock.startTs) };
+  if (eventsOf(round, 'node/killed').length > 0) return { kind: 'died', fate };
+  if (ended.some(({ status }) => status === 'undetermined')) return { kind: 'unknown' };
+  if (failed !== undefined) {
+    if (eventsOf(round, 'txn/prewrite-rejected').length === 0) return { kind: 'failed' };
+    const started = eventsOf(round, 'client/op-started').find(({ by }) => by === failed.by);
+    return { kind: 'wasted', client: failed.by, time: failed.at - (started?.at ?? 0) };
+  }
+  if (wait !== undefined) {
+    const sum = (list: { at: number }[]): number => list.reduce((all, { at }) => all + at, 0);
+    const time =
+      sum(eventsOf(round, 'txn/lock-wait-ended')) - sum(eventsOf(round, 'txn/lock-wait-started'));
+    return { kind: 'waited', client: clientOf(wait.startTs), time };
+  }
+  const reads = eventsOf(round, 'client/op-ended').flatMap(({ by, request, outcome }) =>
+    by === 'c2' &&
+    request.type === 'txn-get' &&
+    outcome.status === 'ok' &&
+    'value' in outcome.result
+      ? [[request.key, outcome.result.value] as const]
+      : [],
+  );
+  if (reads.length > 0) return { kind: 'read', values: [...new Map(reads)] };
+  const clients = ended.filter(({ status }) => status === 'committed').map(({ by }) => by);
+  return { kind: 'committed', clients: clients.toSorted() };
+}
+
+const newestOf = (journal: readonly JournalRecord[], key: string) =>
+  eventsOf(journal, 'mvcc/write-written')
+    .filter((each) => each.key === key && each.writeType === 'Put')
+    .toSorted((a, b) => Number(a.commitTs) - Number(b.commitTs))
+    .at(-1)?.shortValue;
+
+function check({ where, run, ask, journal }: Shown): string[] {
+  const { rounds } = RACE.facts(run, ask);
+  const records = roundsIn(journal).slice(-rounds.length);
+  return rounds.map((round, i) => {
+    expect(round.outcome, where).toMatchObject(oracle(records[i] ?? []));
+    const isNewest = i === rounds.length - 1;
+    for (const [key, value] of isNewest ? finalValues(round) : [])
+      expect(value, where).toBe(newestOf(journal, key));
+    return round.outcome.kind;
+  });
+}
+
+/** Each handle changes something, and these are the outcomes that it leads to. */
+const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
+  'txn-same-key': ['committed', 'wasted'],
+  'txn-reader': ['read'],
+  'txn-client-dies': ['died'],
+  'txn-unknown': ['unknown'],
+  'txn-lock-first': ['committed', 'waited', 'wasted'],
+  'txn-deadlock': ['committed', 'deadlock', 'waited'],
+  'txn-skew': ['read'],
+  'story-transfer': ['failed', 'torn'],
+};
+
+test.each(scenesWith('race').map((scene) => [scene.id, scene] as const))(
+  '%s agrees with its journal wherever its handle is',
+  async (id, scene) => {
+    const kinds = new Set<string>();
+    const verdicts = new Set<string>();
+    await atEachMove(scene, 'race', (shown) => {
+      expect(shown.refused, shown.where).toBeNull();
+      const found = check(shown);
+      for (const kind of found) kinds.add(kind);
+      verdicts.add(JSON.stringify(RACE.verdict(RACE.facts(shown.run, shown.ask))));
+      const violations = new InvariantMonitor().observe(shown.journal);
+      expect(violations.length > 0, shown.where).toBe(found.includes('torn'));
+    });
+    expect([...kinds].toSorted()).toEqual(OUTCOMES[id]);
+    expect(verdicts.size).toBeGreaterThan(1);
+  },
+);
+
+test.each(['bank', 'late', 'garbage'] as const)(
+  'a %s storm has sound facts and words',
+  async (profile) => {
+    const { recording } = await runStorm({ seed: 5, stores: 3, clients: 4, profile, seconds: 15 });
+    const world = newWorld();
+    const records: JournalRecord[] = [];
+    let attempts = 0;
+    const look = (now: number, show: string[]): void => {
+      const facts = RACE.facts({ world, records, now }, { region: 1, show, highlight: [] });
+      const words = JSON.stringify([RACE.verdict(facts), RACE.text(facts, false)]);
+      expect(words).not.toMatch(/NaN|undefined|Infinity/);
+      for (const round of facts.rounds) {
+        attempts += round.attempts.length;
+        for (const { from, to } of round.attempts.flatMap(({ stages }) => stages))
+          expect([round.from <= from, from <= (to ?? now), round.to <= now]).not.toContain(false);
+      }
+    };
+    await replay(recording, {
+      hosts: memoryHosts(),
+      onRecords(batch) {
+        for (const record of batch) {
+          foldRecord(world, record);
+          if (isDrawnFrom(record)) records.push(record);
+          if (record.n % 100 === 0)
+            look(record.at, record.n % 200 === 0 ? [] : ['compare', 'keys']);
+        }
+      },
+    });
+    expect(attempts).toBeGreaterThan(100);
+  },
+);

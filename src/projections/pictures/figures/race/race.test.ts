@@ -1,0 +1,109 @@
+// The figure Race shows what its lessons say, and has words for a broken rule and for an empty cluster.
+
+import { expect, test } from 'vitest';
+import type { FigureAsk } from '../kit/figure.ts';
+import type { FigureRun } from '../kit/run.ts';
+import { RACE } from './race-figure.ts';
+import { newWorld } from '../../../state/world.ts';
+import type { SceneSource } from '../../../../scenes/scene-format.ts';
+import {
+  atEachStep,
+  playTry,
+  sceneOf,
+  scenesWith,
+} from '../../../../testing/harness/drivers/figure-runs.ts';
+import { txnDeadlock } from '../../../../lessons/scenes/txn-deadlock.ts';
+import { txnLockFirst } from '../../../../lessons/scenes/txn-lock-first.ts';
+import { txnReader } from '../../../../lessons/scenes/txn-reader.ts';
+import { txnSameKey } from '../../../../lessons/scenes/txn-same-key.ts';
+
+const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
+
+function wordsOf(run: FigureRun, ask: FigureAsk) {
+  const facts = RACE.facts(run, ask);
+  return {
+    verdict: spaced(RACE.verdict(facts).parts.reduce((all, { text }) => all + text, '')),
+    text: spaced(RACE.text(facts, false).join('\n')),
+    secret: spaced(RACE.text(facts, true).join('\n')),
+    stages: facts.rounds.map(({ attempts }) =>
+      attempts.map(({ client, stages }) => [client, ...stages.map(({ does }) => does)].join(' ')),
+    ),
+  };
+}
+
+async function stepsOf(source: SceneSource) {
+  const steps: Record<string, ReturnType<typeof wordsOf>> = {};
+  await atEachStep(sceneOf(source), 'race', ({ where, run, ask }) => {
+    steps[where.slice(source.id.length + 1)] = wordsOf(run, ask);
+  });
+  return steps;
+}
+
+test('checking at the end wastes work, and locking first waits', async () => {
+  const steps = await stepsOf(txnLockFirst);
+  expect(steps['checks']?.verdict).toBe('c2 throws away 0.70 s of work. Now ann = 40.');
+  expect(steps['locks']?.verdict).toBe('c2 waits 0.38 s, and no work is lost. Now ann = 40.');
+  expect(steps['twice-or-wait']).toMatchObject({
+    verdict: 'Either way, ann = 40 in the end. The price is wasted work or a wait.',
+    stages: [
+      ['c1 read check commit', 'c2 read check', 'c2 read check commit'],
+      ['c1 lock write commit', 'c2 request wait lock write commit'],
+    ],
+  });
+  expect(steps['locks']?.text).toContain('Lock, read 70');
+  expect(steps['no-conflict']?.verdict).toBe(
+    'c1 takes 0.62 s if it checks at the end, and 0.75 s if it locks first.',
+  );
+  // The heading would answer the first question.
+  expect(steps['two-clients']?.text).toContain('Check at the end');
+  expect(steps['two-clients']?.secret).not.toMatch(/end|optimistic/);
+});
+
+test('a wait becomes a deadlock, and the deadlock ends', async () => {
+  expect(Object.values(await stepsOf(txnDeadlock)).map(({ verdict }) => verdict)).toEqual([
+    'At the start, ann = 100 and bob = 100.',
+    'ann and bob are locked, so no other transaction can change them.',
+    'c1 waits for the lock on bob.',
+    'Deadlock: c1 waits for c2, and c2 would wait for c1. So c2 is refused.',
+    'c2 has given up its locks, so the deadlock is over.',
+  ]);
+});
+
+test('a client that waits for its first lock closes no cycle', async () => {
+  const { tried } = await playTry(sceneOf(txnDeadlock), 3, [{ name: '$late', value: 0.5 }]);
+  expect(wordsOf(tried.run, { region: 1, show: ['keys'], highlight: [] }).verdict).toBe(
+    'c2 waits 0.19 s, but holds no lock yet. So nobody waits for it: no cycle.',
+  );
+});
+
+test('without the check for conflicts, both commit and one withdrawal is lost', async () => {
+  const world =
+    txnSameKey.script[3]?.ask?.options.find(({ id }) => id === 'lost')?.world?.script ?? [];
+  const steps = await stepsOf({
+    ...txnSameKey,
+    script: [...txnSameKey.script.slice(0, 3), ...world],
+  });
+  expect(steps['forgotten']?.verdict).toBe('c1 and c2 commit without a conflict. Now ann = 70.');
+});
+
+test('the reader’s timestamp lies between the refused commit and the next', async () => {
+  const { released } = await stepsOf(txnReader);
+  expect(released?.text).toMatch(/commit timestamp 6.*commit timestamp 9.*\nc2.*start timestamp 7/);
+});
+
+test('a cleanup lasts until the last lock is gone', async () => {
+  const open: Record<string, boolean[] | undefined> = {};
+  for (const scene of scenesWith('race').filter(({ id }) => id === 'story-transfer'))
+    await atEachStep(scene, 'race', ({ where, run, ask }) => {
+      const lane = RACE.facts(run, ask).rounds[0]?.clients[0];
+      open[where.slice(scene.id.length + 1)] = lane?.cleanups.map(({ to }) => to === null);
+    });
+  expect(open).toMatchObject({ lost: [], back: [true], race: [false] });
+});
+
+test.each([[[]], [['compare', 'keys']]])('an empty cluster has a verdict with %j', (show) => {
+  const run = { world: newWorld(), records: [], now: 0 };
+  expect(wordsOf(run, { region: 1, show, highlight: [] }).verdict).toBe(
+    'No transaction has begun yet.',
+  );
+});

@@ -1,0 +1,241 @@
+// Divides the attempts into rounds, and gives each round its lanes: one for each client, and one for each contested key.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { bytesOf } from '../../../../base/bytes.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { ordinalOf, type Transaction, type TxnKey } from '../../../state/mvcc.ts';
+import type { World } from '../../../state/world.ts';
+import { locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
+import type { FigureAsk } from '../kit/figure.ts';
+import { isRoutineLoss, type FigureRun } from '../kit/run.ts';
+import { attemptsIn, recentRecords, type Attempt, type Stage } from './attempts.ts';
+import { idText } from '../../spacetime/happens-before.ts';
+
+export interface RaceAttempt extends Readonly<Attempt> {
+  /** The key on which it failed. `hasChanged` is false if the other transaction had only locked that key. */
+  readonly conflict: { readonly key: Bytes; readonly hasChanged: boolean } | null;
+  /** A store has committed it in two phases, or its client knows that it is committed. */
+  readonly isCommitted: boolean;
+  /** It lost to another transaction, by a conflict or a deadlock. */
+  readonly isWasted: boolean;
+  /** The timestamps of its start and its commits, if the figure is asked to show them. */
+  readonly stamps: readonly { readonly stage: Stage; readonly ts: string }[];
+}
+
+export interface ClientLane {
+  readonly client: NodeId;
+  /** Null while it runs. */
+  readonly diedAt: Micros | null;
+  readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
+  /** After a failure, it removes its locks in the background. This lasts while one of them is left. */
+  readonly cleanups: readonly Pick<Stage, 'from' | 'to'>[];
+}
+
+export interface HeldLock {
+  readonly client: NodeId;
+  readonly startTs: number;
+  readonly from: Micros;
+  readonly to: Micros | null;
+  readonly isPrimary: boolean;
+  /** It outlived its lifetime, and the figure is asked to show that. */
+  readonly isExpired: boolean;
+}
+
+export interface KeyValue {
+  readonly at: Micros;
+  readonly value: Bytes | null;
+  /** A lock was rolled back here, so the key kept this value. */
+  readonly isKept: boolean;
+}
+
+export interface KeyLane {
+  readonly key: Bytes;
+  readonly locks: readonly HeldLock[];
+  /** The first is the value at the round's start, if that is known. */
+  readonly values: readonly KeyValue[];
+}
+
+export interface Round {
+  readonly from: Micros;
+  /** The last instant at which anything happened or went on. */
+  readonly to: Micros;
+  /** A stage or a lock has not ended, and `to` is the present. */
+  readonly isGoingOn: boolean;
+  readonly attempts: readonly RaceAttempt[];
+  readonly clients: readonly ClientLane[];
+  readonly keys: readonly KeyLane[];
+}
+
+const ATTEMPTS_SHOWN = 8;
+const KEYS_SHOWN = 3;
+const CLIENTS_SHOWN = { least: 2, most: 4 } as const;
+
+/** Such a transaction only prepares the keys. It is not drawn, and a new round follows it. */
+const isSetup = ({ name }: { readonly name: string }): boolean =>
+  name.startsWith('setup') || name.startsWith('reset');
+
+interface Group {
+  readonly setup: Attempt | null;
+  readonly attempts: Attempt[];
+  /** When the next group begins. */
+  limit: Micros;
+}
+
+function groupsOf(attempts: readonly Attempt[]): Group[] {
+  let group: Group = { setup: null, attempts: [], limit: Infinity };
+  const groups = [group];
+  for (const attempt of attempts) {
+    if (isSetup(attempt) || attempt.isAfterRestart) {
+      group.limit = attempt.from;
+      group = { setup: isSetup(attempt) ? attempt : null, attempts: [], limit: Infinity };
+      groups.push(group);
+    }
+    if (!isSetup(attempt)) group.attempts.push(attempt);
+  }
+  return groups;
+}
+
+/** The newest round, or with `compare` the newest two in which anything happened. */
+export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
+  const recent = { ...run, records: recentRecords(run.records) };
+  const groups = groupsOf(attemptsIn(recent.records));
+  const played = groups.filter(({ attempts }) => attempts.length > 0);
+  const shown =
+    ask.show.includes('compare') && played.length > 0 ? played.slice(-2) : groups.slice(-1);
+  return shown.map((group) => roundOf(recent, ask, group));
+}
+
+function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Group): Round {
+  const attempts = group.attempts.slice(-ATTEMPTS_SHOWN).map((each) => judged(world, each, ask));
+  const from = attempts[0]?.from ?? now;
+  const span = { from, limit: group.limit, now, ask };
+  const keys = keysShown(attempts, group.setup, ask).map((key) => keyLane(world, key, span));
+  const during = records.filter(({ at }) => at >= from && at < group.limit);
+  const clients = clientsShown(world, attempts).map((client) => clientLane(client, during, keys));
+  const ends = [
+    ...attempts.flatMap(({ stages, to }) => [to ?? from, ...stages.map((stage) => stage.to)]),
+    ...keys.flatMap(({ locks }) => locks.map(({ to }) => to)),
+  ];
+  const to = Math.max(from, ...ends.map((end) => end ?? Math.min(now, group.limit)));
+  return { from, to, isGoingOn: ends.includes(null) && to === now, attempts, clients, keys };
+}
+
+function judged(world: World, attempt: Attempt, { show }: FigureAsk): RaceAttempt {
+  const txn = attempt.startTs === null ? null : txnOf(world, attempt.startTs);
+  const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
+  const found = attempt.stages.at(-1)?.trouble === 'refused' ? (txn?.conflict ?? null) : null;
+  const conflict = found && { key: found.key, hasChanged: found.commitTs !== null };
+  const isDecided = attempt.stages.at(-1)?.does === 'commit' && (txn?.committedAt ?? null) !== null;
+  const stamps = (show.includes('timestamps') ? attempt.stages : []).flatMap((stage, i) => {
+    const given = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
+    const ts = given === null ? null : ordinalOf(world.transactions, given);
+    return ts === null ? [] : [{ stage, ts }];
+  });
+  return {
+    ...attempt,
+    stamps,
+    conflict,
+    isCommitted: attempt.end === 'committed' || isDecided,
+    isWasted: isLost && (conflict !== null || isDeadlocked(attempt)),
+  };
+}
+
+export const isDeadlocked = ({ stages }: Readonly<Attempt>): boolean =>
+  stages.some(({ trouble }) => trouble === 'deadlock');
+
+const touchedBy = ({ stages, writes }: Readonly<Attempt>): Bytes[] => [
+  ...stages.flatMap(({ keys, values }) => [...keys, ...values.map(([key]) => key)]),
+  ...writes.map(([key]) => key),
+];
+
+function keysShown(
+  attempts: readonly RaceAttempt[],
+  setup: Attempt | null,
+  { show, highlight }: FigureAsk,
+): Bytes[] {
+  const touched = attempts.flatMap(touchedBy);
+  const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
+  const named = highlight.flatMap((ref) => /^(?:key|lock):(.+)$/.exec(ref)?.[1] ?? []).map(bytesOf);
+  const usersOf = (key: Bytes): Set<NodeId> =>
+    new Set(attempts.filter((each) => touchedBy(each).includes(key)).map(({ client }) => client));
+  const contested = [...new Set(touched)].filter((key) => usersOf(key).size > 1);
+  const prepared = setup === null ? [] : touchedBy(setup);
+  const others = show.includes('keys') ? [...known, ...prepared] : [];
+  const wanted = [...new Set([...named, ...contested, ...others])];
+  return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
+}
+
+/** A client that has not begun yet has an empty lane, so that the lanes stay where they are. */
+function clientsShown(world: World, attempts: readonly RaceAttempt[]): NodeId[] {
+  const acting = [...new Set(attempts.map(({ client }) => client))].slice(-CLIENTS_SHOWN.most);
+  const all = [...new Set([...acting, ...Object.keys(world.clients)])];
+  return all.slice(0, Math.max(CLIENTS_SHOWN.least, acting.length)).toSorted();
+}
+
+function clientLane(
+  client: NodeId,
+  records: readonly JournalRecord[],
+  keys: readonly KeyLane[],
+): ClientLane {
+  let diedAt: Micros | null = null;
+  const losses: ClientLane['losses'][number][] = [];
+  const cleanups: ClientLane['cleanups'][number][] = [];
+  const routine = new Set(records.filter(isRoutineLoss).map(({ id }) => idText(id)));
+  for (const { at, id, event } of records) {
+    if (event.type === 'node/killed' && event.node === client) diedAt = at;
+    else if (event.type === 'network/lost' && event.reason !== 'receiver-down') {
+      if (routine.has(idText(event.sent))) continue;
+      if (event.to === client) losses.push({ at, what: 'answer' });
+      else if (event.sent.node === client) losses.push({ at, what: 'request' });
+    } else if (event.type === 'client/txn-cleaning' && id.node === client) {
+      const { startTs, commitTs } = event;
+      const own = keys.flatMap(({ locks }) => locks.filter((lock) => lock.startTs === startTs));
+      const end = Math.max(...own.map(({ to }) => to ?? Infinity));
+      if (commitTs === null && end > at)
+        cleanups.push({ from: at, to: end === Infinity ? null : end });
+    }
+  }
+  return { client, diedAt, losses, cleanups };
+}
+
+interface Span {
+  readonly from: Micros;
+  readonly limit: Micros;
+  readonly now: Micros;
+  readonly ask: FigureAsk;
+}
+
+function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): KeyLane {
+  const rows = world.transactions.list.flatMap((txn) =>
+    txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
+  );
+  const held = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
+  const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): HeldLock[] => {
+    if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
+    const isExpired =
+      ask.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
+    const { client, startTs, primary } = txn;
+    return [
+      { client, startTs, from: lockedAt, to: endedAt, isPrimary: primary === key, isExpired },
+    ];
+  });
+  let values: KeyValue[] = [];
+  const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);
+  for (const { at, value } of ends.filter((each) => each.at < limit)) {
+    const before = values.at(-1);
+    if (value !== undefined && at <= from) values = [{ at: from, value, isKept: false }];
+    else if (value !== undefined) values.push({ at, value, isKept: false });
+    else if (before !== undefined && at > from) values.push({ ...before, at, isKept: true });
+  }
+  return { key, locks: locks.toSorted((a, b) => a.from - b.from), values };
+}
+
+/** The value that a transaction left on a key. It has none if its write was rolled back. */
+function endOf(txn: Transaction, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
+  const write = txn.buffer.find(([key]) => key === row.key);
+  if (write === undefined || row.endedAt === null) return [];
+  if (row.end === 'committed')
+    return [{ at: isSetup(txn) ? txn.begunAt : row.endedAt, value: write[1] }];
+  return row.end === 'rolled-back' && row.lockedAt !== null ? [{ at: row.endedAt }] : [];
+}

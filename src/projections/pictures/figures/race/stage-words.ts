@@ -1,0 +1,156 @@
+// The words on the bars of the figure Race. Each list goes from the longest wording to the shortest.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { t } from '../../../../language/translate.ts';
+import { listed, series, shown } from '../../../state/format.ts';
+import type { Pair, Stage } from './attempts.ts';
+import type { RaceAttempt, Round } from './rounds.ts';
+
+export const valueWords = (value: Bytes | null): string =>
+  value === null ? t('nothing') : shown(value);
+
+/** `ann = 70 and bob = 130`. */
+export const pairsWords = (pairs: readonly Pair[]): string =>
+  listed(
+    pairs.map(([key, value]) =>
+      t('{key} = {value}', { key: shown(key), value: valueWords(value) }),
+    ),
+  );
+
+export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): string[] {
+  const hasLane = (key: Bytes): boolean => round.keys.some((lane) => lane.key === key);
+  const pairs = stage.values.filter(([key]) => hasLane(key));
+  const values = series(pairs.map(([, value]) => valueWords(value)));
+  const keys = series(stage.keys.filter(hasLane).map(shown));
+  // With one key in the picture, a bar need not name it.
+  const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
+  const stack = (verb: string): string =>
+    [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
+  const trouble = troubleWords(stage, attempt, keys);
+  if (trouble !== null) return trouble;
+  switch (stage.does) {
+    case 'begin':
+      return [t('Begin')];
+    case 'read':
+      if (values === '') return [...named(t('Read {what}', { what: keys })), t('Read')];
+      return [
+        ...named(t('Read {what}', { what: pairsWords(pairs) })),
+        ...named(stack(t('Read'))),
+        round.keys.length > 1 && pairs.length === 1
+          ? pairsWords(pairs)
+          : t('Read {what}', { what: values }),
+        [t('Read'), ...pairs.map(([, value]) => valueWords(value))].join('\n'),
+        values,
+      ];
+    case 'meet':
+      return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
+    case 'ask':
+      return askWords(stage);
+    case 'request':
+      return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
+    case 'wait':
+      return waitWords(stage, round);
+    case 'lock':
+      if (round.keys.length > 1 && keys !== '')
+        return [t('Lock {keys}', { keys }), t('Lock (context: verb)')];
+      if (values === '') return [t('Lock (context: verb)')];
+      return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
+    case 'check':
+      return [t('Check and lock'), t('Check')];
+    case 'write':
+      return [t('Write')];
+    case 'commit':
+      if (stage.to === null && !attempt.isCommitted)
+        return [t('Commit: in progress'), t('Commit\nin progress'), t('Commit')];
+      if (values === '' || !attempt.isCommitted) return [t('Commit')];
+      // The values would tell what becomes of a lock that is left.
+      if (round.keys.length > 1 && round.keys.some(({ locks }) => locks.at(-1)?.to === null))
+        return [t('Commit')];
+      if (round.keys.length > 1)
+        return [t('Commit {what}', { what: pairsWords(pairs) }), stack(t('Commit')), t('Commit')];
+      return [t('Commit {what}', { what: values }), t('Commit')];
+    case 'rollback':
+      return [t('Give up'), t('Undo (context: a transaction)')];
+  }
+}
+
+function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): string[] | null {
+  switch (stage.trouble) {
+    case null:
+      return null;
+    case 'deadlock':
+      return [
+        t('Lock {keys}: refused', { keys }),
+        t('Lock {keys}\nrefused', { keys }),
+        t('Refused'),
+      ];
+    case 'late':
+      return [
+        t('Commit refused: timestamp too early'),
+        t('Commit refused\ntimestamp too early'),
+        t('Commit refused'),
+        t('Refused'),
+      ];
+    case 'silence':
+      if (stage.does === 'commit')
+        return [
+          t('Commit: no answer'),
+          t('Commit\nno answer'),
+          t('No answer (context: from a store)'),
+        ];
+      return [
+        t('Tries again and again: no answer'),
+        t('Tries again and again\nno answer'),
+        t('No answer (context: from a store)'),
+      ];
+    case 'refused': {
+      if (conflict === null) return [t('Fails')];
+      const key = shown(conflict.key);
+      const reasons = conflict.hasChanged
+        ? [
+            t('Check fails: {key} has changed', { key }),
+            t('Check fails\n{key} has changed', { key }),
+          ]
+        : [t('Check fails: {key} is locked', { key }), t('Check fails\n{key} is locked', { key })];
+      return [...reasons, t('Check fails'), t('Fails')];
+    }
+  }
+}
+
+function askWords({ keys: [primary = ''], answer }: Stage): string[] {
+  const key = shown(primary);
+  const short = [
+    t('Ask the primary: {key}', { key }),
+    t('Ask the primary\n{key}', { key }),
+    t('Ask\nprimary'),
+    t('Ask {key}', { key }),
+    t('Ask (context: the primary)'),
+  ];
+  if (answer === null || answer === 'unlocked') return short;
+  if (answer === 'committed')
+    return [t('Ask {key}: committed', { key }), t('Ask {key}\ncommitted', { key }), ...short];
+  if (answer === 'rolled-back')
+    return [t('Ask {key}: rolled back', { key }), t('Ask {key}\nrolled back', { key }), ...short];
+  return [t('Ask {key}: still running', { key }), t('Ask {key}\nstill running', { key }), ...short];
+}
+
+function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): string[] {
+  const client = attempts.find(({ startTs }) => startTs === lockTs)?.client;
+  if (client === undefined) return [t('Wait')];
+  return [
+    t('{client} has the lock on {key}', { client, key: shown(key) }),
+    t('{client} has the lock', { client }),
+    t('Wait'),
+  ];
+}
+
+export const stampWords = ({ stage, ts }: RaceAttempt['stamps'][number]): [string, string] => [
+  stage.does === 'commit' ? t('commit timestamp {ts}', { ts }) : t('start timestamp {ts}', { ts }),
+  t('timestamp {ts}', { ts }),
+];
+
+/** A round's heading, and the term for it. */
+export const wayWords = (way: 'optimistic' | 'pessimistic'): [title: string, term: string] =>
+  way === 'optimistic'
+    ? [t('Check at the end'), t('optimistic')]
+    : [t('Lock first'), t('pessimistic')];

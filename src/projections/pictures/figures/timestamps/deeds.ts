@@ -1,0 +1,205 @@
+// What the clients did, and whether a read missed a write that had been confirmed before it began.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { operationStatus, type OperationStatus } from '../../../topics/clients/operation-status.ts';
+import { isWrite } from '../../../fold/fold-clients.ts';
+import { ENDED_KEPT, type ClientState, type Operation } from '../../../state/clients.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface Pair {
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+}
+
+export interface Deed {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly request: ClientRequest;
+  /** `timestamp` is a `begin`, or any operation that is waiting for a timestamp now. */
+  readonly kind: 'read' | 'write' | 'timestamp' | 'other';
+  /** An operation of a transaction starts when the one before it has ended. */
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly state: 'open' | 'ok' | 'failed' | 'unknown';
+  /** What it wrote, or what it read, if that is one key. */
+  readonly pair: Pair | null;
+  /** The store that answered a read, or that the client waits for. */
+  readonly store: NodeId | null;
+  readonly servedAt: Micros | null;
+  /** The store answered from its lease, without asking anyone. */
+  readonly isLocal: boolean;
+  /** A read returned an older value than that of this write, which had been confirmed before the read began. */
+  readonly missed: Pair | null;
+}
+
+interface Write extends Pair {
+  readonly isTxn: boolean;
+  /** A transfer that has not been confirmed may have written any balance. */
+  readonly isAnyValue: boolean;
+  readonly from: Micros;
+  /** It is infinite unless the write was confirmed, because it may still happen. */
+  readonly to: Micros;
+}
+
+const STATES: Readonly<Record<OperationStatus['kind'], Deed['state']>> = {
+  'asking-pd': 'open',
+  waiting: 'open',
+  retrying: 'open',
+  abandoned: 'unknown',
+  unknown: 'unknown',
+  ok: 'ok',
+  failed: 'failed',
+};
+
+const IN_TURN = /^(?:begin|commit|rollback|txn-|insert|lock)/;
+const BUFFERED = /^(?:txn-put|txn-delete|insert)$/;
+
+interface Turn {
+  readonly operation: Operation;
+  readonly from: Micros;
+  /** A transaction reads as of its `begin`. */
+  readonly asOf: Micros;
+  readonly pairs: readonly Pair[];
+}
+
+function pairsOf({ request, outcome }: Operation): Pair[] {
+  const result = outcome?.status === 'ok' ? outcome.result : null;
+  switch (request.type) {
+    case 'put':
+    case 'txn-put':
+    case 'insert':
+      return [{ key: request.key, value: request.value }];
+    case 'cas':
+      return result?.type === 'cas' && !result.succeeded
+        ? []
+        : [{ key: request.key, value: request.value }];
+    case 'delete':
+    case 'txn-delete':
+      return [{ key: request.key, value: null }];
+    case 'batch-put':
+      return request.pairs.map(([key, value]) => ({ key, value }));
+    case 'move':
+      return result?.type === 'move' ? result.balances.map(([key, value]) => ({ key, value })) : [];
+    case 'get':
+    case 'txn-get':
+      return result?.type === 'get' ? [{ key: request.key, value: result.value }] : [];
+    default:
+      return [];
+  }
+}
+
+/** The operations that have had their turn. A commit stands for the writes that were buffered before it. */
+function turnsOf({ ended, open }: ClientState): Turn[] {
+  const turns: Turn[] = [];
+  let free = 0;
+  let begun = 0;
+  let buffered: Pair[] = [];
+  for (const operation of [...ended, ...open].toSorted((a, b) => a.op - b.op)) {
+    const { request, startedAt, endedAt } = operation;
+    const isInTurn = IN_TURN.test(request.type);
+    const from = isInTurn ? Math.max(startedAt, Math.min(free, endedAt ?? free)) : startedAt;
+    if (isInTurn) free = endedAt ?? Infinity;
+    if (request.type === 'begin') {
+      begun = request.at === undefined ? from : 0;
+      buffered = [];
+    }
+    if (BUFFERED.test(request.type)) {
+      const pairs = pairsOf(operation);
+      buffered = [...buffered.filter(({ key }) => key !== pairs[0]?.key), ...pairs];
+    } else if (from < Infinity) {
+      const pairs = request.type === 'commit' ? buffered : pairsOf(operation);
+      const isOwn = isInTurn && buffered.some(({ key }) => key === pairs[0]?.key);
+      turns.push({ operation, from, asOf: isOwn ? 0 : isInTurn ? begun : from, pairs });
+    }
+  }
+  return turns;
+}
+
+function writesOf({ operation, from, pairs }: Turn): Write[] {
+  const { request, outcome, endedAt } = operation;
+  if (!isWrite(request) || outcome?.status === 'failed') return [];
+  const to = outcome?.status === 'ok' ? (endedAt ?? Infinity) : Infinity;
+  const isTxn = request.type === 'commit' || request.type === 'move';
+  const isAnyValue = request.type === 'move' && pairs.length === 0;
+  const written = isAnyValue
+    ? [request.from, request.to].map((key) => ({ key, value: null }))
+    : pairs;
+  return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
+}
+
+/** A read is only called stale if every known write of its value had been replaced before it began. */
+function missedBy(
+  { operation, asOf, pairs }: Turn,
+  writes: readonly Write[],
+  known: Micros,
+): Pair | null {
+  const [read] = pairs;
+  if (read === undefined || read.value === null) return null;
+  const isTxn = operation.request.type === 'txn-get';
+  const ofKey = writes.filter((write) => write.key === read.key && write.isTxn === isTxn);
+  const sources = ofKey.filter(
+    ({ value, isAnyValue, from }) =>
+      (isAnyValue || value === read.value) && from <= (operation.endedAt ?? Infinity),
+  );
+  if (sources.length === 0) return null;
+  const written = Math.max(known, ...sources.map(({ to }) => to));
+  const [newest] = ofKey
+    .filter(({ from, to }) => from >= written && to <= asOf)
+    .toSorted((a, b) => b.to - a.to);
+  return newest === undefined ? null : { key: newest.key, value: newest.value };
+}
+
+/** The world forgets a client's oldest operations, and keeps none of an outside program. */
+function knownSince({ clients, program }: FigureRun['world']): Micros {
+  if (program !== undefined) return Infinity;
+  const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
+  return Math.max(0, ...full.map(({ ended }) => ended[0]?.endedAt ?? 0));
+}
+
+function kindOf(operation: Operation): Deed['kind'] {
+  const { request, pdCall, outcome } = operation;
+  if (request.type === 'begin') return 'timestamp';
+  if (outcome === null && pdCall?.wants === 'timestamp') return 'timestamp';
+  if (request.type === 'get' || request.type === 'txn-get') return 'read';
+  return isWrite(request) ? 'write' : 'other';
+}
+
+/** A lane cannot show more than these. */
+const PER_CLIENT = 16;
+
+/** The newest deeds that reach `since`, oldest first. */
+export function deedsOf({ world, records, now }: FigureRun, since: Micros): Deed[] {
+  const servings = new Map<string, Micros>();
+  for (const { at, event } of records)
+    if (at >= since && event.type === 'raftstore/read-served')
+      servings.set(`${event.client}#${event.request}`, at);
+  const turns = Object.values(world.clients).map(turnsOf);
+  const writes = turns.flat().flatMap(writesOf);
+  const known = knownSince(world);
+  return turns
+    .flatMap((own) => own.slice(-PER_CLIENT))
+    .filter(({ operation }) => (operation.endedAt ?? now) >= since)
+    .map((turn): Deed => {
+      const { operation, from, pairs } = turn;
+      const { client, op, request, endedAt, served, calls } = operation;
+      const status = operationStatus(operation);
+      const kind = kindOf(operation);
+      return {
+        client,
+        op,
+        request,
+        kind,
+        from,
+        to: endedAt ?? now,
+        state: STATES[status.kind],
+        pair: pairs.length === 1 ? (pairs[0] ?? null) : null,
+        store: status.kind === 'waiting' ? status.store : (served?.store ?? null),
+        servedAt: servings.get(`${client}#${calls.at(-1)}`) ?? null,
+        isLocal: served?.path === 'local',
+        missed: kind === 'read' ? missedBy(turn, writes, known) : null,
+      };
+    })
+    .toSorted((a, b) => a.from - b.from || a.op - b.op);
+}

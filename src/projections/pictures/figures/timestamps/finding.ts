@@ -1,0 +1,77 @@
+// The one thing that the verdict of the figure Timestamps says, as plain data.
+
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { Deed, Pair } from './deeds.ts';
+import type { Oracle } from './oracle.ts';
+import type { TimestampsFacts } from './timestamps-facts.ts';
+
+export type Finding =
+  | { readonly kind: 'stale-read'; readonly read: Deed; readonly missed: Pair }
+  /** `rival` is another value of the key, whose write was still under way when the read began. */
+  | { readonly kind: 'read'; readonly read: Deed; readonly rival: Pair | null }
+  /** `store` is the one that the client waits for, if it leads without a lease. */
+  | { readonly kind: 'unanswered'; readonly read: Deed; readonly store: NodeId | null }
+  | { readonly kind: 'leases'; readonly holders: readonly NodeId[]; readonly left: Micros }
+  | { readonly kind: 'step-back' | 'gap'; readonly before: number; readonly after: number }
+  | { readonly kind: 'no-leader'; readonly waiting: NodeId | null }
+  | { readonly kind: 'took-over'; readonly member: NodeId; readonly after: Micros }
+  | { readonly kind: 'rising'; readonly newest: number | null };
+
+/** A read stays news for this long. */
+const NEWS: Micros = 600_000;
+
+function rivalOf(read: Deed, deeds: readonly Deed[]): Pair | null {
+  const rival = deeds.findLast(
+    ({ kind, pair, from, to }) =>
+      kind === 'write' && pair?.key === read.pair?.key && from <= read.from && to > read.from,
+  );
+  return rival?.pair?.value === read.pair?.value ? null : (rival?.pair ?? null);
+}
+
+function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
+  const read = deeds.findLast(({ kind }) => kind === 'read');
+  const isReplaced = deeds.some(
+    ({ kind, from }) => kind === 'write' && read !== undefined && from > read.from,
+  );
+  if (read?.state === 'ok' && !isReplaced && now - read.to <= NEWS)
+    return read.missed === null
+      ? { kind: 'read', read, rival: rivalOf(read, deeds) }
+      : { kind: 'stale-read', read, missed: read.missed };
+  const lapsed = spans.find(
+    ({ node, kind, to }) =>
+      node === read?.store && to >= now && (kind === 'no-lease' || kind === 'suspended'),
+  );
+  const isOvertaken = spans.some(({ kind, from }) => kind === 'lease' && from > (read?.from ?? 0));
+  if (read?.state === 'open' && !isOvertaken)
+    return { kind: 'unanswered', read, store: lapsed?.node ?? null };
+  const leases = spans.filter(({ kind, to }) => kind === 'lease' && to > now);
+  const left = leases.length === 0 ? 0 : Math.min(...leases.map(({ to }) => to)) - now;
+  return { kind: 'leases', holders: leases.map(({ node }) => node), left };
+}
+
+function ofTimestamps(facts: TimestampsFacts, { stamps, earlier, takeover }: Oracle): Finding {
+  const { servers, deeds, spans } = facts;
+  const newest = stamps.at(-1);
+  const last = deeds.at(-1);
+  if (newest?.isBack === true && earlier !== null)
+    return { kind: 'step-back', before: earlier.ms, after: newest.ms };
+  if (last !== undefined && last.missed !== null)
+    return { kind: 'stale-read', read: last, missed: last.missed };
+  if (!servers.some(({ role }) => role === 'leader')) {
+    const waiting = deeds.find(({ kind, state }) => kind === 'timestamp' && state === 'open');
+    return { kind: 'no-leader', waiting: waiting?.client ?? null };
+  }
+  if (takeover !== null && (newest?.at ?? -1) < takeover.at) {
+    const before = spans.findLast(({ kind, from }) => kind === 'leads' && from < takeover.at);
+    if (before !== undefined && before.to <= takeover.at)
+      return { kind: 'took-over', member: takeover.member, after: takeover.at - before.to };
+  }
+  const isFirst = takeover !== null && earlier !== null && earlier.at < takeover.at;
+  const hasRisen = stamps.every(({ isBack }) => !isBack);
+  if (isFirst && hasRisen && newest !== undefined && newest.at >= takeover.at)
+    return { kind: 'gap', before: earlier.ms, after: newest.ms };
+  return { kind: 'rising', newest: newest?.ms ?? null };
+}
+
+export const findingOf = (facts: TimestampsFacts): Finding =>
+  facts.oracle === null ? ofLeases(facts) : ofTimestamps(facts, facts.oracle);

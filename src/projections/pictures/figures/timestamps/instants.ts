@@ -1,0 +1,41 @@
+// What happened to stores and members of PD in an instant: they died, restarted, voted, or lost links.
+
+import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Instant, Span } from './spans.ts';
+
+const LEADING = new Set<Span['kind']>(['lease', 'no-lease', 'suspended']);
+
+export function instantsOf(run: FigureRun, region: RegionId, spans: readonly Span[]): Instant[] {
+  const { world, records } = run;
+  const instants: Instant[] = [];
+  const reigns = spans.filter(({ kind }) => LEADING.has(kind));
+  const peers = world.regions[region]?.region.peers ?? [];
+  const noteCut = (node: NodeId, other: NodeId, at: number): void => {
+    const leads = reigns.some((span) => span.node === node && span.from <= at && at <= span.to);
+    if (!leads || world.nodes[other]?.kind !== 'store') return;
+    const same = instants.findIndex(
+      (each) => each.kind === 'cut' && each.node === node && each.at === at,
+    );
+    const known = same < 0 ? [] : (instants.splice(same, 1)[0]?.others ?? []);
+    instants.push({ node, kind: 'cut', at, others: [...new Set([...known, other])] });
+  };
+  for (const { at, id, event } of records) {
+    if (event.type === 'node/killed')
+      instants.push({ node: event.node, kind: 'died', at, others: [] });
+    else if (event.type === 'node/booted' && event.incarnation > 1)
+      instants.push({ node: event.node, kind: 'restart', at, others: [] });
+    else if (event.type === 'network/cut') {
+      // Only a leader's links matter to its lease.
+      noteCut(event.from, event.to, at);
+      noteCut(event.to, event.from, at);
+    } else if (event.type === 'raft/voted' && event.region === region) {
+      const candidate = peers.find((peer) => peer.id === event.candidate);
+      // The first election replaces nobody, so its votes say nothing about a lease.
+      const replaces = reigns.some(({ from }) => from < at);
+      if (event.granted && !event.pre && replaces && candidate !== undefined)
+        instants.push({ node: id.node, kind: 'vote', at, others: [storeNode(candidate.storeId)] });
+    }
+  }
+  return instants;
+}

@@ -1,0 +1,36 @@
+// When the few messages that a figure keeps were sent, and when they arrived.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { RecordId } from '../../../../sim/record-id.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { Message } from '../../../../tikv/node/message.ts';
+
+export interface Journey {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  readonly sentAt: Micros;
+  /** It may lie in the future. It is null while the message is held, and if it is lost. */
+  readonly arrivesAt: Micros | null;
+  readonly lostAt: Micros | null;
+}
+
+const keyOf = ({ node, n }: RecordId): string => `${node}#${n}`;
+
+export function journeysIn(records: readonly JournalRecord[]): Journey[] {
+  const journeys = new Map<string, Journey>();
+  const change = (sent: RecordId, arrivesAt: Micros | null, lostAt: Micros | null): void => {
+    const journey = journeys.get(keyOf(sent));
+    if (journey !== undefined) journeys.set(keyOf(sent), { ...journey, arrivesAt, lostAt });
+  };
+  for (const { at, id, event } of records) {
+    if (event.type === 'network/sent') {
+      const { from, to, message, arrivesAt, lostAt } = event;
+      journeys.set(keyOf(id), { from, to, message, sentAt: at, arrivesAt, lostAt });
+    } else if (event.type === 'network/rescheduled')
+      change(event.sent, event.arrivesAt, event.lostAt);
+    else if (event.type === 'network/held') change(event.sent, null, null);
+    else if (event.type === 'network/lost') change(event.sent, null, at);
+  }
+  return [...journeys.values()];
+}

@@ -1,0 +1,106 @@
+// The timestamps that PD gave out, the bounds that it saved, and where its newest leader began.
+
+import { newClock, readClock, setClock } from '../../../../sim/clock.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
+import type { FigureRun } from '../kit/run.ts';
+
+export interface Stamp {
+  readonly at: Micros;
+  /** The physical part. */
+  readonly ms: number;
+  readonly by: NodeId;
+  readonly to: NodeId;
+  /** It is not above every earlier one. */
+  readonly isBack: boolean;
+}
+
+export interface Bound {
+  readonly at: Micros;
+  readonly ms: number;
+  readonly by: NodeId;
+}
+
+export interface Takeover {
+  readonly at: Micros;
+  readonly member: NodeId;
+  /** The bound that it found. */
+  readonly found: Bound;
+  /** Where its own timestamps begin. */
+  readonly startMs: number;
+  readonly clockMs: number;
+  /** Its clock has run steadily from this instant and this reading on. */
+  readonly clockFrom: { readonly at: Micros; readonly ms: number };
+}
+
+export interface Oracle {
+  readonly stamps: readonly Stamp[];
+  /** The highest timestamp before the newest one. */
+  readonly earlier: Stamp | null;
+  readonly bounds: readonly Bound[];
+  readonly takeover: Takeover | null;
+  /** How far a bound lies ahead of the timestamps. */
+  readonly aheadMs: number;
+}
+
+function clockAt({ records }: FigureRun, member: NodeId, at: Micros) {
+  const clock = newClock();
+  for (const { at: when, event } of records)
+    if (event.type === 'node/clock-set' && event.node === member && when <= at)
+      setClock(clock, when, event);
+  // A clock that was set back stands still until it has caught up.
+  const steady = Math.min(at, clock.since + Math.max(0, clock.shown - clock.base));
+  const msAt = (when: Micros): number => Math.floor(readClock(clock, when) / 1000);
+  return { clockFrom: { at: steady, ms: msAt(steady) }, clockMs: msAt(at) };
+}
+
+function takeoverAt(run: FigureRun, bounds: readonly Bound[], index: number): Takeover | null {
+  const last = bounds[index - 1];
+  const first = bounds[index];
+  if (last === undefined || first === undefined) return null;
+  const startMs = first.ms - run.world.settings['pd.lease'];
+  // The last bound may have been lost with its writer. Then the successor starts just above an older one.
+  const found = bounds.slice(0, index).findLast(({ ms }) => ms + 1 === startMs) ?? last;
+  return { at: first.at, member: first.by, found, startMs, ...clockAt(run, first.by, first.at) };
+}
+
+/** A chart cannot show more than these. */
+const STAMPS_MAX = 80;
+
+export function oracleOf(run: FigureRun, since: Micros): Oracle {
+  const stamps: Stamp[] = [];
+  const bounds: Bound[] = [];
+  const fresh = new Set<NodeId>();
+  let highest: { stamp: Stamp; timestamp: number } | null = null;
+  let earlier: Stamp | null = null;
+  let firstOfReign = 0;
+  for (const { at, id, event } of run.records) {
+    if (event.type === 'pd/tso-given') {
+      const { timestamp, to } = event;
+      const isBack: boolean = highest !== null && timestamp <= highest.timestamp;
+      const stamp: Stamp = { at, ms: physicalOf(timestamp), by: id.node, to, isBack };
+      // Routine timestamps would crowd out those of the clients, so they show only if they go back.
+      if (!event.isRoutine || isBack) {
+        stamps.push(stamp);
+        earlier = highest?.stamp ?? null;
+      }
+      if (!isBack) highest = { stamp, timestamp };
+    } else if (event.type === 'pd/tso-bound-saved') {
+      if (fresh.delete(id.node)) firstOfReign = bounds.length;
+      bounds.push({ at, ms: event.boundMs, by: id.node });
+    } else if (event.type === 'pd/became-leader') fresh.add(id.node);
+    else if (event.type === 'node/killed') fresh.add(event.node);
+  }
+  const takeover = takeoverAt(run, bounds, firstOfReign);
+  return {
+    stamps: stamps.filter(({ at }) => at >= since).slice(-STAMPS_MAX),
+    earlier,
+    bounds: bounds.filter((_, i) => (bounds[i + 1]?.at ?? Infinity) > since),
+    takeover: takeover !== null && takeover.at >= since ? takeover : null,
+    aheadMs: run.world.settings['pd.lease'],
+  };
+}
+
+/** The successor began above the bound that it found, because its clock was not there yet. */
+export const hasJumped = ({ startMs, clockMs, found }: Takeover): boolean =>
+  startMs > found.ms && clockMs <= found.ms;

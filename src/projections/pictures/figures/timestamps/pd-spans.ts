@@ -1,0 +1,91 @@
+// Who led PD when. No event says when a leader's lease ends, so that is worked out from its heartbeats.
+
+import { isPdNode, type Micros, type NodeId } from '../../../../tikv/ids.ts';
+import { leaseOf } from '../../../../tikv/pd/member.ts';
+import { isPdGroup, pdMembers } from '../../../topics/cluster/pd-group.ts';
+import type { FigureRun } from '../kit/run.ts';
+import { journeysIn } from './journeys.ts';
+import { SpanList, type Span } from './spans.ts';
+
+/**
+ * When the lease that a member held at `at` ends, unless it is renewed. It counts from when the member sent the newest
+ * heartbeat that a majority had answered. Null means that there is no such heartbeat.
+ */
+export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros | null {
+  const { world, records } = run;
+  const needed = Math.floor(pdMembers(world).length / 2);
+  const rounds = new Map<string, { sentAt: Micros; answered: Set<NodeId> }>();
+  for (const { from, to, message, sentAt, arrivesAt } of journeysIn(records)) {
+    if (message.type !== 'pd-raft' || sentAt > at) continue;
+    const { msgType, context = '' } = message.message;
+    if (msgType === 'MsgHeartbeat' && from === member && !rounds.has(context))
+      rounds.set(context, { sentAt, answered: new Set() });
+    if (msgType === 'MsgHeartbeatResponse' && to === member && (arrivesAt ?? Infinity) <= at)
+      rounds.get(context)?.answered.add(from);
+  }
+  const newest = [...rounds.values()].findLast(({ answered }) => answered.size >= needed);
+  if (newest === undefined) return null;
+  const set = records.findLast(
+    ({ event, at: when }) => event.type === 'node/clock-set' && event.node === member && when <= at,
+  )?.event;
+  const rate = 1 + (set?.type === 'node/clock-set' ? set.ppm : 0) / 1_000_000;
+  return newest.sentAt + Math.round(leaseOf(world.settings) / rate);
+}
+
+function statesOf({ world, records, now }: FigureRun): Span[] {
+  const spans = new SpanList();
+  const isGroup = isPdGroup(world);
+  // A wait has a known length, and ends without an event. After it, the member still has to write its key.
+  const waitEnds = new Map<NodeId, Micros>();
+  const endWaits = (at: Micros): void => {
+    for (const [node, end] of waitEnds)
+      if (end <= at && spans.kindOf(node) === 'waits-out') spans.enter(node, null, end);
+  };
+  for (const { at, id, event } of records) {
+    endWaits(at);
+    switch (event.type) {
+      case 'node/booted':
+        if (isPdNode(event.node)) spans.enter(event.node, isGroup ? null : 'leads', at);
+        break;
+      case 'node/killed':
+      case 'node/destroyed':
+      case 'node/panicked':
+        if (isPdNode(event.node)) spans.enter(event.node, 'down', at);
+        break;
+      case 'pd/member-changed':
+        spans.enter(id.node, event.role === 'Follower' ? null : 'election', at);
+        break;
+      case 'pd/lease-awaited':
+        spans.enter(id.node, 'waits-out', at);
+        waitEnds.set(id.node, at + event.wait);
+        break;
+      case 'pd/became-leader':
+        spans.enter(id.node, 'leads', at);
+        break;
+      case 'pd/stepped-down':
+        spans.enter(id.node, null, at);
+        break;
+      default:
+    }
+  }
+  endWaits(now);
+  return spans.all((node, kind) => (kind === 'waits-out' ? (waitEnds.get(node) ?? now) : now));
+}
+
+/** The spans that end at `since` or later. */
+export function pdSpans(run: FigureRun, since: Micros): Span[] {
+  const states = statesOf(run);
+  return states
+    .filter(({ to }) => to >= since)
+    .flatMap((span): Span[] => {
+      const { node, kind, from, to } = span;
+      const hadLed = states.some(
+        (each) => each.node === node && each.kind === 'leads' && each.to === from,
+      );
+      const end = kind === 'down' && hadLed ? pdLeaseEnd(run, node, from) : null;
+      if (end === null || end <= from) return [span];
+      const isBack = to < run.now;
+      const left: Span = { node, kind: 'lease-left', from, to: isBack ? Math.min(end, to) : end };
+      return end < to ? [left, { ...span, from: end }] : [left];
+    });
+}

@@ -1,0 +1,68 @@
+// What the lane of a store or of a member of PD holds: stretches of time, and instants.
+
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+
+export type SpanKind =
+  | 'election'
+  | 'down'
+  /** A member of PD serves. */
+  | 'leads'
+  /** A member of PD has died, and its lease runs on. */
+  | 'lease-left'
+  /** A member of PD has won, and waits for the lease of the one before it. */
+  | 'waits-out'
+  /** A store leads, and may answer reads alone. This span reaches into the future. */
+  | 'lease'
+  | 'no-lease'
+  /** A store leads, but has told another to take over. */
+  | 'suspended'
+  /** That order is on its way to this store. */
+  | 'order';
+
+export interface Span {
+  readonly node: NodeId;
+  readonly kind: SpanKind;
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The sender of an order. */
+  readonly other?: NodeId;
+}
+
+export interface Instant {
+  readonly node: NodeId;
+  readonly kind: 'died' | 'restart' | 'vote' | 'cut';
+  readonly at: Micros;
+  /** The candidate of a vote, or the stores at the far end of the cut links. */
+  readonly others: readonly NodeId[];
+}
+
+/** Collects the spans of nodes that are in one state at a time. */
+export class SpanList {
+  readonly #ended: Span[] = [];
+  readonly #open = new Map<NodeId, Pick<Span, 'kind' | 'from'>>();
+
+  kindOf(node: NodeId): SpanKind | null {
+    return this.#open.get(node)?.kind ?? null;
+  }
+
+  enter(node: NodeId, kind: SpanKind | null, at: Micros): void {
+    const open = this.#open.get(node);
+    if (open?.kind === kind) return;
+    if (open !== undefined && at > open.from) this.#ended.push({ node, ...open, to: at });
+    if (kind === null) this.#open.delete(node);
+    else this.#open.set(node, { kind, from: at });
+  }
+
+  /** All spans, oldest first. `endOf` says how far those reach that have not ended. */
+  all(endOf: (node: NodeId, kind: SpanKind) => Micros): Span[] {
+    const open = [...this.#open].map(([node, each]) => ({
+      node,
+      ...each,
+      to: endOf(node, each.kind),
+    }));
+    const all = [...this.#ended, ...open].toSorted((a, b) => a.from - b.from);
+    // The first election replaces nobody, so it is left out once it has been won.
+    const won = all.find(({ kind }) => kind !== 'election' && kind !== 'down')?.from ?? 0;
+    return all.filter(({ kind, to }) => kind !== 'election' || to > won);
+  }
+}

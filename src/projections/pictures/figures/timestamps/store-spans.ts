@@ -1,0 +1,96 @@
+// Which store led a Region when, and for how long it could answer reads alone.
+
+import { instantOf, newClock, setClock, type Clock } from '../../../../sim/clock.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { FigureRun } from '../kit/run.ts';
+import { journeysIn } from './journeys.ts';
+import { SpanList, type Span, type SpanKind } from './spans.ts';
+
+/** The end of a lease, on its holder's clock and in virtual time. */
+interface LeaseEnd {
+  readonly own: Micros;
+  readonly at: Micros;
+}
+
+const AFTER: Partial<Record<JournalRecord['event']['type'], SpanKind | null>> = {
+  'raft/became-follower': null,
+  'raft/became-pre-candidate': 'election',
+  'raft/became-candidate': 'election',
+  'raft/became-leader': 'no-lease',
+  'raftstore/peer-destroyed': null,
+  'node/booted': null,
+  'node/killed': 'down',
+  'node/destroyed': 'down',
+  'node/panicked': 'down',
+};
+
+function statesOf({ world, records, now }: FigureRun, region: RegionId): Span[] {
+  const spans = new SpanList();
+  const clocks = new Map<NodeId, Clock>();
+  const ends = new Map<NodeId, LeaseEnd>();
+  const endAt = (node: NodeId, own: Micros, at: Micros): void =>
+    void ends.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
+  // A lease runs out without an event.
+  const expire = (at: Micros): void => {
+    for (const [node, end] of ends)
+      if (end.at <= at && spans.kindOf(node) === 'lease') spans.enter(node, 'no-lease', end.at);
+  };
+  for (const { at, id, event } of records) {
+    const after = AFTER[event.type];
+    if (event.type === 'node/clock-set') {
+      expire(at);
+      const clock = clocks.get(event.node) ?? newClock();
+      setClock(clock, at, event);
+      clocks.set(event.node, clock);
+      const end = ends.get(event.node);
+      if (end !== undefined) endAt(event.node, end.own, at);
+    } else if (event.type === 'raftstore/lease-changed' && event.region === region) {
+      expire(at);
+      if (event.until !== null) endAt(id.node, event.until, at);
+      if (event.state !== 'none')
+        spans.enter(id.node, event.state === 'valid' ? 'lease' : 'suspended', at);
+      else if (spans.kindOf(id.node) === 'lease' || spans.kindOf(id.node) === 'suspended')
+        spans.enter(id.node, 'no-lease', at);
+    } else if (after !== undefined && (!('region' in event) || event.region === region)) {
+      expire(at);
+      spans.enter(id.node === 'world' && 'node' in event ? event.node : id.node, after, at);
+    }
+  }
+  expire(now);
+  return spans
+    .all((node, kind) => (kind === 'lease' ? (ends.get(node)?.at ?? now) : now))
+    .filter(({ node }) => world.nodes[node]?.kind === 'store');
+}
+
+function ordersOf({ records, now }: FigureRun, region: RegionId): Span[] {
+  return journeysIn(records).flatMap(({ from, to, message, sentAt, arrivesAt, lostAt }) => {
+    if (message.type !== 'raft' || message.regionId !== region) return [];
+    if (message.message.msgType !== 'MsgTimeoutNow') return [];
+    const end = Math.min(arrivesAt ?? lostAt ?? now, now);
+    return [{ node: to, kind: 'order' as const, from: sentAt, to: end, other: from }];
+  });
+}
+
+/** A lane has room for one bar at a time, so an order is left out if its receiver did something else meanwhile. */
+export function storeSpans(run: FigureRun, region: RegionId): Span[] {
+  const states = statesOf(run, region);
+  const orders = ordersOf(run, region).filter(
+    (order) =>
+      !states.some(
+        ({ node, from, to }) => node === order.node && from < order.to && to > order.from,
+      ),
+  );
+  return [...states, ...orders].toSorted((a, b) => a.from - b.from);
+}
+
+/** The stretches in which two stores had a lease at once. Leases that have not ended count up to their ends. */
+export function overlapsOf(spans: readonly Span[]): { first: Span; second: Span }[] {
+  const leases = spans.filter(({ kind }) => kind === 'lease');
+  return leases.flatMap((first, i) =>
+    leases
+      .slice(i + 1)
+      .filter((second) => second.node !== first.node && second.from < first.to)
+      .map((second) => ({ first, second })),
+  );
+}

@@ -1,0 +1,204 @@
+// The verdict of the figure Timestamps, and the whole figure in sentences.
+
+import { assertNever } from '../../../../base/assert.ts';
+import { rich, t } from '../../../../language/translate.ts';
+import { commas, duration, nodeName, nodeNames, seconds } from '../../../state/format.ts';
+import type { Verdict } from '../kit/figure.ts';
+import type { Deed } from './deeds.ts';
+import { findingOf, type Finding } from './finding.ts';
+import { deedWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
+import { hasJumped } from './oracle.ts';
+import { unsolved, type TimestampsFacts } from './timestamps-facts.ts';
+
+const valueRead = ({ pair }: Deed): string => (pair === null ? '' : pairWords(pair));
+
+function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdict {
+  const { client, store, isLocal } = read;
+  const pair = valueRead(read);
+  if (rival !== null) {
+    const parts = rich(
+      '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
+      { client, pair, rival: pairWords(rival) },
+    );
+    return { parts, hues: ['commit'] };
+  }
+
+  const parts =
+    isLocal && store !== null
+      ? rich('{client} read {pair}, and <strong>{store} answered alone.</strong>', {
+          client,
+          pair,
+          store: nodeName(store),
+        })
+      : rich('{client} read <strong>{pair}.</strong>', { client, pair });
+  return { parts, hues: ['commit'] };
+}
+
+function unansweredVerdict(client: string, store: string | null): Verdict {
+  const parts =
+    store === null
+      ? rich('<strong>{client} has no answer yet.</strong>', { client })
+      : rich('{store} has no lease, so <strong>{client} has no answer yet.</strong>', {
+          store: nodeName(store),
+          client,
+        });
+  return { parts, hues: ['lock'] };
+}
+
+function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): Verdict {
+  const stores = nodeNames(holders);
+  if (holders.length === 0)
+    return {
+      parts: rich('<strong>No store has a lease,</strong> so none may answer a read alone.'),
+      hues: ['lock'],
+    };
+  if (holders.length > 1)
+    return {
+      parts: rich('{stores} <strong>have a lease at the same time.</strong>', { stores }),
+      hues: ['fault'],
+    };
+  const parts = rich('<strong>Only {stores} has a lease,</strong> for another {time}.', {
+    stores,
+    time: duration(left),
+  });
+  return { parts, hues: ['commit'] };
+}
+
+function noLeaderVerdict(client: string | null): Verdict {
+  const parts =
+    client === null
+      ? rich('PD has no leader, so <strong>nobody gets a timestamp.</strong>')
+      : rich('PD has no leader, so <strong>{client} waits for a timestamp.</strong>', { client });
+  return { parts, hues: ['lock'] };
+}
+
+function risingVerdict(newest: number | null): Verdict {
+  if (newest === null) return { parts: rich('PD has given out no timestamp lately.'), hues: [] };
+  const parts = rich('The newest timestamp is {newest}, <strong>above all before it.</strong>', {
+    newest: commas(newest),
+  });
+  return { parts, hues: ['commit'] };
+}
+
+export function timestampsVerdict(facts: TimestampsFacts): Verdict {
+  const finding = findingOf(facts);
+  switch (finding.kind) {
+    case 'read':
+      return readVerdict(finding);
+    case 'stale-read': {
+      const parts = rich(
+        '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
+        {
+          client: finding.read.client,
+          pair: valueRead(finding.read),
+          newer: pairWords(finding.missed),
+        },
+      );
+      return { parts, hues: ['fault'] };
+    }
+    case 'unanswered':
+      return unansweredVerdict(finding.read.client, finding.store);
+    case 'leases':
+      return leasesVerdict(finding);
+    case 'step-back':
+    case 'gap': {
+      const before = commas(finding.before);
+      const after = commas(finding.after);
+      const parts =
+        finding.kind === 'gap'
+          ? rich('After {before} comes {after}: <strong>a gap, but never a step back.</strong>', {
+              before,
+              after,
+            })
+          : rich('After {before} comes {after}: <strong>a step back in time.</strong>', {
+              before,
+              after,
+            });
+      return { parts, hues: [finding.kind === 'gap' ? 'commit' : 'fault'] };
+    }
+    case 'no-leader':
+      return noLeaderVerdict(finding.waiting);
+    case 'took-over': {
+      const parts = rich('{member} took over after <strong>{time} without a leader.</strong>', {
+        member: nameOf(facts, finding.member),
+        time: duration(finding.after),
+      });
+      return { parts, hues: ['ink'] };
+    }
+    case 'rising':
+      return risingVerdict(finding.newest);
+    default:
+      return assertNever(finding);
+  }
+}
+
+/** A listener cannot keep more of one kind in mind. */
+const TOLD = 8;
+
+function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
+  const { oracle, showsBound, showsClock } = facts;
+  if (oracle === null) return [];
+  const stamps = oracle.stamps.slice(-TOLD).map(({ at, by, to, ms }) => ({
+    at,
+    line: t('At {time}, {member} gave the timestamp {ms} to {node}.', {
+      time: seconds(at),
+      member: nameOf(facts, by),
+      ms: commas(ms),
+      node: nodeName(to),
+    }),
+  }));
+  const bounds = (showsBound ? oracle.bounds.slice(-TOLD) : []).map(({ at, by, ms }) => ({
+    at,
+    line: t('At {time}, {member} saved the bound {ms}.', {
+      time: seconds(at),
+      member: nameOf(facts, by),
+      ms: commas(ms),
+    }),
+  }));
+  const { takeover } = oracle;
+  if (!showsClock || takeover === null) return [...stamps, ...bounds];
+  const member = nameOf(facts, takeover.member);
+  const clock = commas(takeover.clockMs);
+  const start = commas(takeover.startMs);
+  const line = hasJumped(takeover)
+    ? t('{member}’s clock said {clock}, so it jumped above the saved bound, to {start}.', {
+        member,
+        clock,
+        start,
+      })
+    : t('{member}’s clock said {clock}, and it began at {start}.', { member, clock, start });
+  return [{ at: takeover.at, line }, ...stamps, ...bounds];
+}
+
+export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[] {
+  const facts = isSecret ? unsolved(all) : all;
+  const stretch = (
+    node: string,
+    { from, to }: Pick<Deed, 'from' | 'to'>,
+    [what = '']: string[],
+  ) => ({
+    at: from,
+    line: t('{node}, from {from} to {to}: {what}.', {
+      node: nameOf(facts, node),
+      from: seconds(from),
+      to: seconds(to),
+      what,
+    }),
+  });
+  const instants = facts.instants.slice(-TOLD).map((instant) => ({
+    at: instant.at,
+    line: t('{node}, at {time}: {what}.', {
+      node: nameOf(facts, instant.node),
+      time: seconds(instant.at),
+      what: instantWords(instant)[0] ?? '',
+    }),
+  }));
+  const lines = [
+    ...facts.spans.slice(-TOLD).map((span) => stretch(span.node, span, spanWords(span))),
+    ...instants,
+    ...facts.deeds.slice(-TOLD).map((deed) => stretch(deed.client, deed, deedWords(deed))),
+    ...oracleLines(facts),
+  ];
+  if (lines.length === 0) return [t('Nothing has happened yet.')];
+  return lines.toSorted((a, b) => a.at - b.at).map(({ line }) => line);
+}

@@ -1,0 +1,296 @@
+// What “Look inside” shows of one replica: its memory from the world, and its vote, log and rows from its disk. The view
+// draws this model, and the console and handouts print it.
+
+import { bytesOf } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { Cf } from '../../../tikv/kv/engine.ts';
+import type { HardState } from '../../../tikv/raft/message.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
+import { peerById } from '../../../tikv/raftstore/region.ts';
+import { isAlive, leaderOf, replicasOf, storesOf } from '../../topics/cluster/questions.ts';
+import { storeStatus } from '../../topics/cluster/store-status.ts';
+import { rowNames } from '../cluster/rows.ts';
+import { STATE_WORDS } from '../../topics/raft/entry-state-words.ts';
+import type { EntryState } from '../../topics/raft/entry.ts';
+import { entryLabel } from '../cluster/entry-label.ts';
+import { roleOf } from '../../topics/raft/replica-status.ts';
+import { standingWord } from '../../topics/raft/replica-words.ts';
+import { listed, nodeName, series } from '../../state/format.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { regionOfKey } from '../../topics/transactions/key-home.ts';
+import { insideRow, type InsideRow } from './inside-rows.ts';
+import type { DiskEntry, DiskRow, ReplicaDisk } from './replica-disk.ts';
+
+export interface InsideEntry extends Omit<DiskEntry, 'content'> {
+  readonly label: string;
+  readonly state: EntryState | 'undone';
+  readonly stateWord: string;
+}
+
+export interface InsideFamily {
+  readonly cf: Cf;
+  readonly about: string;
+  readonly rows: readonly InsideRow[];
+  readonly unlisted: number;
+  /** These rows are not in the column family. Entries that are not applied yet carry them. */
+  readonly logged: readonly InsideRow[];
+}
+
+export interface Inside {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly keys: string | null;
+  readonly isDown: boolean;
+  /** This sentence replaces everything below if there is nothing to show. */
+  readonly nothing: string | null;
+  /** A lesson shows this sentence below the picture. */
+  readonly verdict: string;
+  readonly role: string;
+  /** What a power cut would take now, or what a store that is down has still to apply. */
+  readonly waiting: string | null;
+  readonly vote: string;
+  readonly isVoteSynced: boolean;
+  readonly progress: string | null;
+  /** The log's first cell stands for all entries up to this index. */
+  readonly before: { readonly index: number; readonly label: string } | null;
+  readonly log: readonly InsideEntry[];
+  readonly families: readonly InsideFamily[];
+}
+
+const FAMILIES: readonly (readonly [Cf, () => string])[] = [
+  ['lock', () => t('who is changing a key')],
+  ['write', () => t('versions, newest first')],
+  ['default', () => t('long and raw values')],
+];
+
+/** The store that Look inside opens if none is named. */
+export const storeToOpen = (world: World, region: RegionId): NodeId =>
+  (leaderOf(world, region) ?? replicasOf(world, region)[0])?.store ??
+  storesOf(world)[0] ??
+  storeNode(1);
+
+/** A lesson's step looks into the first store that it highlights, and the first Region, or else that of its first key or lock. */
+export function replicaHighlighted(world: World, highlight: readonly string[], region: RegionId) {
+  const first = (form: RegExp): string | undefined =>
+    highlight.map((ref) => form.exec(ref)?.[1]).find(Boolean);
+  const key = first(/^(?:lock|key):(.+)$/);
+  const home = key === undefined ? null : regionOfKey(world, bytesOf(key));
+  return {
+    store: first(/^(?:store|log|timer):(s\d+)$/) ?? null,
+    region: Number(first(/^region:r(\d+)$/) ?? home ?? region),
+  };
+}
+
+export function insideOf(world: World, disk: ReplicaDisk): Inside {
+  const { store, region, described, hardState, applyState, log } = disk;
+  const isDown = !isAlive(world, store);
+  const replica = isDown ? undefined : world.replicas[store]?.[region];
+  const applied = applyState?.appliedIndex ?? 0;
+  const truncated = applyState?.truncatedState.index ?? 0;
+  const commit = Math.max(applied, hardState.written?.commit ?? 0);
+  const stateOf = ({ index, durability }: DiskEntry): InsideEntry['state'] => {
+    if (index <= truncated) return 'compacted';
+    if (durability !== 'synced') return durability === 'removed' ? 'undone' : 'memory';
+    return index <= applied ? 'applied' : index <= commit ? 'committed' : 'disk';
+  };
+  const before = (log[0]?.index ?? truncated + 1) - 1;
+  return {
+    store,
+    region,
+    keys: described && (rowNames(described)[0] ?? null),
+    isDown,
+    nothing: nothingWords(world, disk),
+    verdict: nothingWords(world, disk) ?? verdictOf(disk),
+    role: roleWords(world, store, replica),
+    waiting: isDown ? restartWords(applied, log.at(-1)?.index ?? 0) : waitingWords(disk),
+    vote: voteWords(world, disk, hardState.written),
+    isVoteSynced: isVoteSynced(disk),
+    progress:
+      described &&
+      (commit === applied
+        ? t('committed and applied up to {applied}', { applied })
+        : t('committed up to {commit}, applied up to {applied}', { commit, applied })),
+    // A new log begins after entries that never existed.
+    before:
+      before <= RAFT_INIT_LOG_INDEX
+        ? null
+        : { index: before, label: disk.earlier > 0 ? t('not listed') : STATE_WORDS.compacted() },
+    log: log.map((entry) => {
+      const { content, ...rest } = entry;
+      const state = stateOf(entry);
+      const stateWord = state === 'undone' ? t('removed') : STATE_WORDS[state]();
+      return { ...rest, label: entryLabel(content), state, stateWord };
+    }),
+    families: FAMILIES.map(([cf, about]) => {
+      const { rows, unlisted, logged } = disk.families[cf];
+      const decoded = (row: DiskRow): InsideRow => insideRow(world, cf, row);
+      return { cf, about: about(), rows: rows.map(decoded), unlisted, logged: logged.map(decoded) };
+    }),
+  };
+}
+
+const isVoteSynced = ({ hardState: { written, durable } }: ReplicaDisk): boolean =>
+  written?.term === durable?.term && written?.vote === durable?.vote;
+
+function verdictOf(disk: ReplicaDisk): string {
+  const name = nodeName(disk.store);
+  if (!isVoteSynced(disk) || disk.unsynced.entries + disk.unsynced.rows > 0)
+    return t('A power cut now would undo what {name} has not synced yet.', { name });
+  const logged = Object.values(disk.families).flatMap((family) => family.logged);
+  const index = Math.max(...logged.map(({ entry }) => entry ?? 0));
+  return logged.length === 0
+    ? t('{name}’s vote, log and rows are all on disk.', { name })
+    : t('Entry {index} is in {name}’s log, but not in its rows yet.', { index, name });
+}
+
+function nothingWords(world: World, { store, region, described }: ReplicaDisk): string | null {
+  const name = nodeName(store);
+  if (storeStatus(world, store).kind === 'destroyed') return t('{name} lost its disk.', { name });
+  return described === null && world.replicas[store]?.[region] === undefined
+    ? t('{name} has no replica of Region {region}.', { name, region })
+    : null;
+}
+
+function roleWords(world: World, store: NodeId, replica: Replica | undefined): string {
+  if (!isAlive(world, store))
+    return t('Nothing, because {name} is down.', { name: nodeName(store) });
+  if (replica === undefined) return t('No role yet');
+  const { arriving, installing, leader } = replica;
+  if (installing !== null)
+    return t('installing a snapshot up to entry {index}', { index: installing.index });
+  if (arriving !== null)
+    return t('receiving a snapshot up to entry {index}', { index: arriving.index });
+  const role = roleOf(replica);
+  if (role === 'empty') return t('waiting for its first snapshot');
+  if (role !== 'follower') return standingWord(role);
+  return leader === null
+    ? t('follower, with no leader')
+    : t('follower of {leader}', { leader: nodeName(leader) });
+}
+
+const restartWords = (applied: number, last: number): string | null =>
+  last > applied
+    ? t('Its rows end at entry {applied}. After a restart, it applies the log from there.', {
+        applied,
+      })
+    : null;
+
+function waitingWords(disk: ReplicaDisk): string {
+  const { entries, rows } = disk.unsynced;
+  const things = [
+    isVoteSynced(disk) ? [] : t('its term and vote'),
+    entries === 0 ? [] : t('{entries, plural, one {# entry} other {# entries}}', { entries }),
+    rows === 0
+      ? []
+      : t('{rows, plural, one {# change of a row} other {# changes of rows}}', { rows }),
+  ].flat();
+  return things.length === 0
+    ? t('Nothing is waiting for the disk')
+    : t('Not synced yet: {things}', { things: listed(things) });
+}
+
+function voteWords(
+  world: World,
+  { region, described }: ReplicaDisk,
+  state: HardState | null,
+): string {
+  const { term = 0, vote = 0 } = state ?? {};
+  if (vote === 0) return t('term {term}, no vote', { term });
+  const peer = described === null ? undefined : peerById(described, vote);
+  const store = peer
+    ? storeNode(peer.storeId)
+    : replicasOf(world, region).find((each) => each.peer === vote)?.store;
+  const name = store === undefined ? t('peer {id}', { id: vote }) : nodeName(store);
+  return t('term {term}, voted for {name}', { term, name });
+}
+
+/** The words on the line from an entry to its rows. */
+export function linkWords(entry: number, rows: readonly InsideRow[]): string {
+  if (rows[0]?.durability === 'logged')
+    return t('entry {index} is not applied yet', { index: entry });
+  const wrote = rows.filter(({ durability }) => durability !== 'removed').length;
+  const removed = rows.length - wrote;
+  if (removed === 0)
+    return t('entry {entry} wrote {wrote, plural, one {this row} other {these rows}}', {
+      entry,
+      wrote,
+    });
+  return wrote === 0
+    ? t('entry {entry} removed {removed, plural, one {this row} other {these rows}}', {
+        entry,
+        removed,
+      })
+    : t('entry {entry} wrote {wrote, plural, one {# row} other {# rows}} and removed {removed}', {
+        entry,
+        wrote,
+        removed,
+      });
+}
+
+/** Why a selected entry has no rows to show. */
+export const rowlessWords = ({ index, state }: InsideEntry): string =>
+  state === 'disk' || state === 'committed'
+    ? t('entry {index} is not applied yet', { index })
+    : t('none of these rows comes from entry {index}', { index });
+
+/** Null for what is safely on the disk. */
+export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): string | null {
+  if (durability === 'synced') return null;
+  if (durability === 'logged') return t('only in the log so far');
+  return durability === 'unsynced' ? t('not synced yet') : t('removed, but still on disk');
+}
+
+export type InsideSection = readonly [head: string, beside: string, lines: readonly string[]];
+
+/** The model as text, in the order of the picture. */
+export function insideSections(inside: Inside): InsideSection[] {
+  const { store, region, keys, nothing, role, waiting, vote, progress, before } = inside;
+  const title = t('Inside {name}', { name: nodeName(store) });
+  if (nothing !== null) return [[title, '', [nothing]]];
+  const known = (...parts: (string | null)[]): string[] => parts.filter((part) => part !== null);
+  const rowLine = (row: InsideRow): string => {
+    const from = row.entry === null ? null : t('entry {index}', { index: row.entry });
+    const facts = known(durabilityWords(row), from);
+    return known(`${row.name} = ${row.says}`, facts.length > 0 ? `(${series(facts)})` : null).join(
+      ' ',
+    );
+  };
+  return [
+    [title, series(known(t('Region {region}', { region }), keys)), []],
+    [t('In memory'), '', known(role, waiting)],
+    [
+      t('Raft log'),
+      series(known(vote, progress)),
+      [
+        ...known(before && [t('up to {index}', { index: before.index }), before.label].join('  ')),
+        ...inside.log.map(
+          (entry) => `${entryCaption(entry)}  ${entry.label}  (${entry.stateWord})`,
+        ),
+      ],
+    ],
+    ...inside.families.map(({ cf, about, rows, unlisted, logged }): InsideSection => [
+      cf,
+      about,
+      known(...rows.map(rowLine), unlistedWords(rows.length, unlisted), ...logged.map(rowLine)),
+    ]),
+  ];
+}
+
+export const entryCaption = ({ index, term }: InsideEntry): string =>
+  t('{index} · term {term}', { index, term });
+
+/** What stands below a column family's rows, if anything does. */
+export function unlistedWords(rows: number, more: number): string | null {
+  if (rows === 0) return t('empty');
+  return more === 0 ? null : t('and {more} more', { more });
+}
+
+export const insideText = (inside: Inside): string =>
+  insideSections(inside)
+    .flatMap(([head, beside, lines]) => [
+      `${head}  ${beside}`.trim(),
+      ...lines.map((line) => `  ${line}`),
+    ])
+    .join('\n');

@@ -1,0 +1,204 @@
+// One replica's part of an inspected disk: its vote, its log and its rows, what of them is not synced yet, and which
+// entry wrote which row. It is plain data without words, small enough to cross a thread in every frame.
+
+import { compareBytes, type Bytes } from '../../../base/bytes.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import type { InspectedDisk } from '../../../sim/disk-inspector.ts';
+import { bytesOn, type DiskImage } from '../../../tikv/disk.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Cf } from '../../../tikv/kv/engine.ts';
+import type { Entry } from '../../../tikv/raft/entry.ts';
+import type { HardState } from '../../../tikv/raft/message.ts';
+import { commandOf } from '../../../tikv/raftstore/command.ts';
+import type {
+  RaftApplyState,
+  RaftLocalState,
+  RegionLocalState,
+} from '../../../tikv/raftstore/engines.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
+import { describeEntry } from '../../../tikv/txn/apply-observer.ts';
+
+export interface ReplicaAsked {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  /** Of a list that is too long, the part around this encoded key is kept. */
+  readonly around?: Bytes | undefined;
+}
+
+/**
+ * A power cut takes what is `unsynced`, and brings back what is `removed`, because that removal is not synced yet. A `logged`
+ * row exists only inside an entry that is not applied yet.
+ */
+export type Durability = 'synced' | 'unsynced' | 'removed' | 'logged';
+
+export interface DiskRow {
+  /** The key and the value are the bytes on the disk. */
+  readonly key: Bytes;
+  readonly value: Bytes;
+  readonly durability: Durability;
+  /** The entry that wrote the row, or that removed it. Null if this log does not have that entry. */
+  readonly entry: number | null;
+}
+
+export interface DiskEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly content: EntryContent;
+  readonly durability: Durability;
+}
+
+interface DiskFamily {
+  readonly rows: readonly DiskRow[];
+  readonly unlisted: number;
+  readonly logged: readonly DiskRow[];
+}
+
+export interface ReplicaDisk extends ReplicaAsked {
+  /** Null until the replica has had its first snapshot, and after its removal. */
+  readonly described: Region | null;
+  readonly hardState: { readonly written: HardState | null; readonly durable: HardState | null };
+  readonly applyState: RaftApplyState | null;
+  readonly log: readonly DiskEntry[];
+  /** How many older entries are on the disk, but not listed. */
+  readonly earlier: number;
+  readonly families: Readonly<Record<Cf, DiskFamily>>;
+  /** These counts include what is not listed. */
+  readonly unsynced: { readonly entries: number; readonly rows: number };
+}
+
+const ENTRIES_MAX = 100;
+const ROWS_MAX = 200;
+
+interface States {
+  readonly region_state: RegionLocalState;
+  readonly apply_state: RaftApplyState;
+  readonly raft_state: RaftLocalState;
+}
+
+const stateIn = <Store extends keyof States>(
+  image: DiskImage,
+  store: Store,
+  region: RegionId,
+): States[Store] | null =>
+  (image[store]?.find(([id]) => id === region)?.[1] as States[Store] | undefined) ?? null;
+
+const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
+  rows.flatMap(([key, entry]) =>
+    typeof key === 'object' && key[0] === region ? [entry as unknown as Entry] : [],
+  );
+
+export function replicaDisk(disk: InspectedDisk, asked: ReplicaAsked): ReplicaDisk {
+  const { durable, written } = disk;
+  const { region, around = '' } = asked;
+  const state = stateIn(written, 'region_state', region);
+  const described = state === null || state.state === 'Tombstone' ? null : state.region;
+  const applyState = stateIn(written, 'apply_state', region);
+  const entries = logOf(disk, region);
+  const listed = entries.slice(-ENTRIES_MAX);
+  const applied = listed.filter(({ entry }) => entry.index <= (applyState?.appliedIndex ?? 0));
+  const writers = writersOf(
+    applied.map(({ entry }) => entry),
+    described?.epoch.version ?? 0,
+  );
+  const unapplied = listed.slice(applied.length).flatMap(loggedRows);
+  let unsyncedRows = 0;
+  const family = (cf: Cf): DiskFamily => {
+    const all = described === null ? [] : rowsOf(disk, cf, described);
+    unsyncedRows += all.filter(({ durability }) => durability !== 'synced').length;
+    const sought = countWhile(all, ({ key }) => key < around);
+    const from = Math.max(0, Math.min(sought - ROWS_MAX / 2, all.length - ROWS_MAX));
+    const rows = all.slice(from, from + ROWS_MAX).map((row) => {
+      const last = writers.get(cf + row.key);
+      const isIts =
+        last?.value === row.value ? row.durability !== 'removed' : row.durability === 'removed';
+      return { ...row, entry: last !== undefined && isIts ? last.index : null };
+    });
+    const logged = unapplied.filter((row) => row.cf === cf).slice(-ROWS_MAX);
+    return { rows, unlisted: all.length - rows.length, logged };
+  };
+  const families = { lock: family('lock'), write: family('write'), default: family('default') };
+  const hardStateIn = (image: DiskImage): HardState | null =>
+    stateIn(image, 'raft_state', region)?.hardState ?? null;
+  return {
+    ...asked,
+    described,
+    hardState: { written: hardStateIn(written), durable: hardStateIn(durable) },
+    applyState,
+    log: listed.map(({ entry, durability }) => {
+      const { index, term, content } = describeEntry(entry);
+      return { index, term, content, durability };
+    }),
+    earlier: entries.length - listed.length,
+    families,
+    unsynced: {
+      entries: entries.filter(({ durability }) => durability === 'unsynced').length,
+      rows: unsyncedRows,
+    },
+  };
+}
+
+interface StoredEntry {
+  readonly entry: Entry;
+  readonly durability: Durability;
+}
+
+const hasCommand = ({ data, entryType }: Entry): boolean =>
+  data !== '' && entryType === 'EntryNormal';
+
+function loggedRows({ entry, durability }: StoredEntry): (DiskRow & { cf: Cf })[] {
+  if (durability === 'removed' || !hasCommand(entry)) return [];
+  return commandOf(entry)
+    .ops.filter((op) => op.type === 'put')
+    .map(({ cf, key, value }) => ({ cf, key, value, durability: 'logged', entry: entry.index }));
+}
+
+/** An entry that a conflict has replaced is left out, so that each index has one place. */
+function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
+  const durable = new Map(logIn(disk.durable, region).map((entry) => [entry.index, entry]));
+  const written = logIn(disk.written, region).map((entry) => {
+    const isSynced = durable.get(entry.index)?.term === entry.term;
+    durable.delete(entry.index);
+    return { entry, durability: isSynced ? 'synced' : 'unsynced' } as const;
+  });
+  const removed = [...durable.values()].map((entry) => ({ entry, durability: 'removed' }) as const);
+  return [...removed, ...written].toSorted((a, b) => a.entry.index - b.entry.index);
+}
+
+/** A row that was overwritten appears twice until the sync: with its new value, and then with the one on the disk. */
+function rowsOf(disk: InspectedDisk, cf: Cf, region: Region): Omit<DiskRow, 'entry'>[] {
+  const held = (image: DiskImage): (readonly [Bytes, Bytes])[] =>
+    bytesOn(image, `cf_${cf}`).filter(([key]) => regionHolds(region, key));
+  const durable = new Map(held(disk.durable));
+  const written = held(disk.written).map(([key, value]) => {
+    const isSynced = durable.get(key) === value;
+    if (isSynced) durable.delete(key);
+    return { key, value, durability: isSynced ? 'synced' : 'unsynced' } as const;
+  });
+  const removed = [...durable].map(
+    ([key, value]) => ({ key, value, durability: 'removed' }) as const,
+  );
+  return [...written, ...removed].toSorted((a, b) => compareBytes(a.key, b.key));
+}
+
+/** The newest applied change of each row, by its family and key. A deletion has no value. */
+function writersOf(applied: readonly Entry[], newestVersion: number) {
+  const writers = new Map<string, { index: number; value: Bytes | null }>();
+  let version = newestVersion;
+  for (const entry of applied.toReversed()) {
+    if (!hasCommand(entry)) continue;
+    const { epoch, ops, admin } = commandOf(entry);
+    // A merge brings rows that another log wrote.
+    if (admin?.type === 'commit-merge') break;
+    if (admin?.type === 'batch-split' || admin?.type.endsWith('-merge')) version = epoch.version;
+    // An entry that was proposed for other bounds is refused when it is applied, and writes nothing.
+    if (epoch.version !== version) continue;
+    for (const op of ops.toReversed())
+      if (op.type !== 'delete-range' && !writers.has(op.cf + op.key))
+        writers.set(op.cf + op.key, {
+          index: entry.index,
+          value: op.type === 'put' ? op.value : null,
+        });
+  }
+  return writers;
+}

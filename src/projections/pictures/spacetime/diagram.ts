@@ -1,0 +1,273 @@
+// The content of a space-time diagram: messages, marks and changes of state, collected from the journal record by record.
+
+import { countWhile } from '../../../base/sorted.ts';
+import { t } from '../../../language/translate.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { sameId } from '../../../sim/record-id.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { commandMark } from '../../topics/commands/all.ts';
+import { traitsOf } from '../../topics/network/message-kind.ts';
+import { nodeName } from '../../state/format.ts';
+import type { Flight, MessageKind } from '../../state/messages.ts';
+import type { Span } from '../../topics/journal/search.ts';
+import { messageLabel } from '../../topics/network/message-label.ts';
+import { regionOf, type Filter } from './focus.ts';
+import { idText, isInPast, laneOf, type Past } from './happens-before.ts';
+import { signOf, type NodeEventType, type Shape } from './marks.ts';
+import { Routine } from './routine.ts';
+
+interface Placed {
+  /** The record's number in the journal. For a message, that of its send. */
+  readonly n: number;
+  readonly at: Micros;
+  readonly label: string;
+  readonly region: RegionId | null;
+}
+
+export interface Arrow extends Placed {
+  readonly type: 'message';
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly kind: MessageKind;
+  /** Whether an answer says yes or no. */
+  readonly sign: Flight['sign'];
+  /** It is a heartbeat with which a leader confirms a read. */
+  readonly checksRead: boolean;
+  /** When it is expected to arrive or be lost. Null while it is held. */
+  due: Micros | null;
+  end: { readonly n: number; readonly at: Micros; readonly lost: boolean } | null;
+}
+
+export interface Mark extends Placed {
+  readonly type: 'mark';
+  /** Null for a command that acts on no single node, such as a partition. */
+  readonly lane: NodeId | null;
+  readonly shape: Shape;
+  /** The number of the command that it stands for. */
+  readonly command: number | null;
+}
+
+export type Item = Arrow | Mark;
+
+export type LaneState = 'follower' | 'candidate' | 'leader' | 'up' | 'paused' | 'down';
+
+export interface Change {
+  readonly at: Micros;
+  /** Null if the whole node changes. */
+  readonly region: RegionId | null;
+  readonly state: LaneState;
+  readonly term: number;
+}
+
+/** Every event of a node's life needs an entry, which is null if the lane stays as it is. */
+const STATES: Record<NodeEventType, LaneState | null> &
+  Partial<Record<LoomEvent['type'], LaneState | null>> = {
+  'raft/became-follower': 'follower',
+  'raft/became-pre-candidate': 'candidate',
+  'raft/became-candidate': 'candidate',
+  'raft/became-leader': 'leader',
+  'raftstore/peer-destroyed': 'follower',
+  'node/booted': 'up',
+  'node/resumed': 'up',
+  'node/paused': 'paused',
+  'node/killed': 'down',
+  'node/panicked': 'down',
+  'node/destroyed': 'down',
+  'node/joined': null,
+  'node/clock-set': null,
+  'node/rule-asked': null,
+};
+
+export class Diagram {
+  /** In the order in which they begin. */
+  items: Item[] = [];
+  /** When each heartbeat that was left out was sent. */
+  heartbeats: Micros[] = [];
+  readonly changes = new Map<NodeId, Change[]>();
+  /** The number of the next record to take. */
+  next = 0;
+  /** From the first to the last thing that the filter accepted. Faults do not count. */
+  ownSpan: Span | null = null;
+  readonly #filter: Filter;
+  readonly #showsHeartbeats: boolean;
+  readonly #arrows = new Map<string, Arrow>();
+  readonly #routine = new Routine();
+  #command: JournalRecord | null = null;
+
+  constructor(filter: Filter, showsHeartbeats = false) {
+    this.#filter = filter;
+    this.#showsHeartbeats = showsHeartbeats;
+  }
+
+  /** Takes the records that it has not seen yet. */
+  take(records: readonly JournalRecord[]): this {
+    for (let i = Math.max(0, this.next - (records[0]?.n ?? 0)); i < records.length; i++) {
+      this.#take(records[i]!);
+      this.next = records[i]!.n + 1;
+    }
+    return this;
+  }
+
+  /** Frees what is older than this instant. */
+  forgetBefore(at: Micros): void {
+    const countBefore = <T>(list: T[], when: (each: T) => Micros) =>
+      countWhile(list, (each) => when(each) < at);
+    this.items.splice(
+      0,
+      countBefore(this.items, (item) => item.at),
+    );
+    this.heartbeats.splice(0, countBefore(this.heartbeats, Number));
+    for (const [id, arrow] of this.#arrows) {
+      if (arrow.at >= at) break;
+      this.#arrows.delete(id);
+    }
+  }
+
+  heartbeatsIn({ from, to }: Span): number {
+    const upTo = (limit: Micros) => countWhile(this.heartbeats, (at) => at <= limit);
+    return upTo(to) - upTo(from - 1);
+  }
+
+  /** What begins in the span, and the messages that were in flight when it began. */
+  within({ from, to }: Span): Item[] {
+    const begun = this.items.slice(
+      0,
+      countWhile(this.items, ({ at }) => at <= to),
+    );
+    return begun.filter(
+      (item) => item.at >= from || (item.type === 'message' && (item.end?.at ?? to) > from),
+    );
+  }
+
+  #take(record: JournalRecord): void {
+    const { event, n, at } = record;
+    const isOurs = this.#filter(record);
+    if (event.type === 'network/sent') return isOurs ? this.#send(record, event) : undefined;
+    if ('sent' in event) return this.#follow(record, event);
+    if (event.type === 'command/given') {
+      if (event.command.type === 'request') return;
+      const { text: label, kind } = commandMark(event.command);
+      const shape = kind === 'fault' ? 'fault' : 'repair';
+      this.#command = record;
+      this.items.push({ type: 'mark', n, at, label, region: null, lane: null, shape, command: n });
+      return;
+    }
+    const lane = laneOf(record);
+    if (lane === null) return;
+    const region = regionOf(record);
+    const state = STATES[event.type] ?? null;
+    if (state !== null) {
+      if (!this.changes.has(lane)) this.changes.set(lane, []);
+      this.changes.get(lane)?.push({ at, region, state, term: 'term' in event ? event.term : 0 });
+    }
+    const isOfNode = event.type.startsWith('node/');
+    const sign = isOurs || isOfNode ? signOf(event) : null;
+    if (sign === null) return;
+    const [shape, label] = sign;
+    if (!isOfNode) this.#reach(at);
+    const command = isOfNode ? this.#replaceCommand(record) : null;
+    this.items.push({ type: 'mark', n, at, label, region, lane, shape, command });
+  }
+
+  #reach(at: Micros): void {
+    this.ownSpan = { from: this.ownSpan?.from ?? at, to: at };
+  }
+
+  /** A kill or a restart is drawn on its node's lane, in place of the command. */
+  #replaceCommand({ cause }: JournalRecord): number | null {
+    const given = this.#command;
+    if (given === null || cause === null || !sameId(given.id, cause)) return null;
+    const place = countWhile(this.items, ({ n }) => n < given.n);
+    if (this.items[place]?.n === given.n) this.items.splice(place, 1);
+    return given.n;
+  }
+
+  #send({ id, n, at }: JournalRecord, sent: Extract<LoomEvent, { type: 'network/sent' }>): void {
+    const { from, to, message } = sent;
+    const traits = traitsOf(message);
+    const { kind, region, sign } = traits;
+    if (!this.#showsHeartbeats && this.#routine.has(at, sent, traits)) {
+      this.heartbeats.push(at);
+      return;
+    }
+    const label = messageLabel(message);
+    const due = sent.arrivesAt ?? sent.lostAt;
+    const checksRead =
+      kind === 'read-index' &&
+      message.type === 'raft' &&
+      message.message.msgType === 'MsgHeartbeat';
+    const arrow: Arrow = {
+      type: 'message',
+      n,
+      at,
+      label,
+      region,
+      from,
+      to,
+      kind,
+      sign,
+      checksRead,
+      due,
+      end: null,
+    };
+    this.#reach(at);
+    this.items.push(arrow);
+    this.#arrows.set(idText(id), arrow);
+  }
+
+  #follow({ n, at }: JournalRecord, event: Extract<LoomEvent, { sent: unknown }>): void {
+    const arrow = this.#arrows.get(idText(event.sent));
+    if (arrow === undefined || event.type === 'network/duplicated') return;
+    if (event.type === 'network/held') arrow.due = null;
+    else if (event.type === 'network/rescheduled') arrow.due = event.arrivesAt ?? event.lostAt;
+    else {
+      const end = { n, at, lost: event.type === 'network/lost' };
+      this.#reach(at);
+      if (arrow.end === null) arrow.end = end;
+      else {
+        const place = countWhile(this.items, (item) => item.n <= arrow.n);
+        const label = t('{label} (duplicate)', { label: arrow.label });
+        this.items.splice(place, 0, { ...arrow, label, end });
+      }
+    }
+  }
+}
+
+/** The record that selecting the item means: for a message its arrival or loss, once there is one. */
+export const recordOf = (item: Item): number =>
+  item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
+
+/** A message is in a past only if it arrived in it. */
+export const isItemInPast = (past: Past, item: Item): boolean =>
+  item.type === 'mark'
+    ? isInPast(past, item.lane, item.n)
+    : item.end?.lost === false && isInPast(past, item.to, item.end.n);
+
+const rank = (node: NodeId): number => ['c', 'p', 's'].indexOf(node.charAt(0));
+
+/** Clients first, then PD, then the stores. */
+export function lanesOf(items: readonly Item[], more: readonly NodeId[] = []): NodeId[] {
+  const used = items.flatMap((item) =>
+    item.type === 'message' ? [item.from, item.to] : (item.lane ?? []),
+  );
+  return [...new Set([...used, ...more])].toSorted(
+    (a, b) => rank(a) - rank(b) || a.length - b.length || (a < b ? -1 : 1),
+  );
+}
+
+export const regionsOf = (items: readonly Item[]): RegionId[] => [
+  ...new Set(items.flatMap(({ region }) => region ?? [])),
+];
+
+/** `S1 to S2: entry 12, lost`, `S2: leads term 7`. */
+export function itemWords(item: Item): string {
+  const { label } = item;
+  if (item.type === 'mark')
+    return item.lane === null ? label : t('{node}: {label}', { node: nodeName(item.lane), label });
+  const from = nodeName(item.from);
+  const to = nodeName(item.to);
+  if (item.end === null) return t('{from} to {to}: {label}, in flight', { from, to, label });
+  return item.end.lost
+    ? t('{from} to {to}: {label}, lost', { from, to, label })
+    : t('{from} to {to}: {label}', { from, to, label });
+}

@@ -1,0 +1,104 @@
+// The part of a diagram that is drawn or exported: a bounded number of items, and what each node was doing meanwhile.
+
+import { countWhile } from '../../../base/sorted.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import type { Span } from '../../topics/journal/search.ts';
+import type { Change, Diagram, Item, LaneState } from './diagram.ts';
+
+export interface Excerpt {
+  readonly span: Span;
+  readonly items: readonly Item[];
+  /** How many earlier items of the range did not fit. */
+  readonly omitted: number;
+}
+
+/** The newest items of a range. If some do not fit, the span begins with the first that does. */
+export function excerptOf(diagram: Diagram, range: Span, most: number): Excerpt {
+  const all = diagram.within(range);
+  const items = all.slice(-most);
+  const omitted = all.length - items.length;
+  const from = omitted > 0 ? Math.max(range.from, items[0]!.at) : range.from;
+  return { span: { from, to: range.to }, items, omitted };
+}
+
+/** The range that ends at `to` and has about `count` items. If a pause is near its start, it begins after the pause. */
+export function rangeUpTo({ items }: Diagram, to: Micros, count: number): Span {
+  const end = countWhile(items, ({ at }) => at <= to);
+  let first = Math.max(0, end - count);
+  const pause = (i: number): Micros => items[i]!.at - (items[i - 1]?.at ?? -Infinity);
+  const last = Math.min(end - 1, first + count / 3);
+  for (let i = first + 1; i <= last; i++) if (pause(i) > pause(first)) first = i;
+  return { from: Math.min(to, items[first]?.at ?? to), to };
+}
+
+export interface Stint extends Span {
+  readonly state: LaneState;
+  readonly term: number;
+}
+
+/** The journal may no longer reach back to the change that a node's state began with. The world still knows its result. */
+function changesOf(diagram: Diagram, world: World, node: NodeId): Change[] {
+  const changes = diagram.changes.get(node) ?? [];
+  const known = new Set(changes.map(({ region }) => region));
+  const older: Change[] = Object.values(world.replicas[node] ?? {})
+    .filter(({ region, role }) => role === 'leader' && !known.has(region))
+    .map(({ region, term }) => ({ at: 0, region, state: 'leader', term }));
+  const status = world.nodes[node]?.status;
+  if (!known.has(null) && status !== undefined && status !== 'up')
+    older.push({ at: 0, region: null, state: status === 'paused' ? status : 'down', term: 0 });
+  return [...older, ...changes];
+}
+
+export interface Lane {
+  readonly node: NodeId;
+  /** What it is at the end of the span. */
+  readonly role: string;
+  readonly stints: readonly Stint[];
+}
+
+/** Roles are drawn only if the picture is about one Region, since a store has another role in each. */
+export function laneIn(
+  diagram: Diagram,
+  world: World,
+  node: NodeId,
+  { span, regions }: { span: Span; regions: readonly RegionId[] },
+): Lane {
+  const roles = new Map<RegionId, Change>();
+  const only = regions.length === 1 ? regions[0] : undefined;
+  const stints: Stint[] = [];
+  let status: LaneState = 'up';
+  let open: Omit<Stint, 'to'> = { from: span.from, state: status, term: 0 };
+  for (const change of changesOf(diagram, world, node)) {
+    if (change.at > span.to) break;
+    if (change.region === null) status = change.state;
+    else roles.set(change.region, change);
+    if (status === 'down') roles.clear();
+    const role = status === 'up' && only !== undefined ? roles.get(only) : undefined;
+    const now = { state: role?.state ?? status, term: role?.term ?? 0 };
+    if (now.state === open.state && now.term === open.term) continue;
+    if (change.at > open.from) stints.push({ ...open, to: change.at });
+    open = { ...now, from: Math.max(span.from, change.at) };
+  }
+  stints.push({ ...open, to: span.to });
+  const led = regions.filter((region) => roles.get(region)?.state === 'leader');
+  return { node, stints, role: roleWords(node, open, led) };
+}
+
+function roleWords(node: NodeId, { state, term }: Omit<Stint, 'to'>, led: RegionId[]): string {
+  if (state === 'leader') return t('leads term {term}', { term });
+  if (state !== 'up') return STATE_LABELS[state]();
+  const [region] = led;
+  if (led.length > 1)
+    return t('leads {count, plural, one {# Region} other {# Regions}}', { count: led.length });
+  if (region !== undefined) return t('leads R{region}', { region });
+  return node.startsWith('c') ? t('client') : node.startsWith('s') ? t('store') : '';
+}
+
+const STATE_LABELS = {
+  follower: () => t('follower'),
+  candidate: () => t('candidate'),
+  paused: () => t('paused'),
+  down: () => t('down'),
+};

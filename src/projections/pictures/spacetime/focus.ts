@@ -1,0 +1,167 @@
+// Which records belong to a Region, an operation or a transaction. Faults are not asked about: they belong to everything.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import { isForResolvedTs, traitsOf } from '../../topics/network/message-kind.ts';
+import { idText } from './happens-before.ts';
+
+export type Focus =
+  | { readonly type: 'all' }
+  | { readonly type: 'region'; readonly region: RegionId }
+  | { readonly type: 'operation'; readonly op: number }
+  | { readonly type: 'transaction'; readonly startTs: number };
+
+/** It has a memory, so it must be asked about every record, in the journal's order. */
+export type Filter = (record: JournalRecord) => boolean;
+
+export function regionOf({ event }: JournalRecord): RegionId | null {
+  if (event.type === 'network/sent') {
+    const { message } = event;
+    if ('regionId' in message) return message.regionId;
+    return 'context' in message ? message.context.regionId : null;
+  }
+  if ('regionId' in event) return event.regionId;
+  if (event.type === 'pd/operator-created') return event.operator.regionId;
+  if (!('region' in event) || event.region === null) return null;
+  return typeof event.region === 'number' ? event.region : event.region.id;
+}
+
+/** `records` is what is known so far. A transaction's first operation starts before the transaction has a timestamp. */
+export function filterFor(focus: Focus, records: readonly JournalRecord[]): Filter {
+  if (focus.type === 'all') return () => true;
+  if (focus.type === 'region') return (record) => regionOf(record) === focus.region;
+  if (focus.type === 'operation') return new Trail([focus.op], null).has;
+  const begins = records.flatMap(({ event }) =>
+    event.type === 'client/txn-begun' && event.startTs === focus.startTs ? [event.op] : [],
+  );
+  return new Trail(begins, focus.startTs).has;
+}
+
+const ELECTION = /^raft\/became-|^raftstore\/hard-state-written$/;
+
+/** Follows operations through their calls and their log entries, and through the elections that they wait for. */
+class Trail {
+  readonly #ops: Set<number>;
+  readonly #startTs: number | null;
+  /** The client in which the transaction is open. */
+  #txnClient: NodeId | null = null;
+  readonly #open = new Set<number>();
+  readonly #regions = new Set<RegionId>();
+  readonly #records = new Set<string>();
+  readonly #calls = new Set<string>();
+  readonly #entries = new Map<RegionId, number[]>();
+  /** The highest index that a node has stored, acknowledged or committed in a Region. */
+  readonly #reached = new Map<string, number>();
+  /** For each client, the operations that have chosen a store and not yet sent their call. */
+  readonly #routed = new Map<NodeId, number[]>();
+  /** A client runs its transactional operations one after the other. */
+  readonly #queues = new Map<NodeId, Set<number>>();
+  readonly #newest = new Map<NodeId, { op: number; at: number }>();
+
+  constructor(ops: readonly number[], startTs: number | null) {
+    this.#ops = new Set(ops);
+    this.#startTs = startTs;
+  }
+
+  readonly has: Filter = (record) => {
+    const isOurs = this.#decide(record);
+    if (isOurs) this.#records.add(idText(record.id));
+    return isOurs;
+  };
+
+  #decide(record: JournalRecord): boolean {
+    const { event, id } = record;
+    if (event.type === 'command/given') return false;
+    if (event.type === 'node/killed') this.#queues.delete(event.node);
+    if ('op' in event) return this.#ofClient(record, event.op);
+    if (event.type === 'network/sent') return this.#ofMessage(record, event.to, event.message);
+    if (event.type === 'raftstore/proposed') {
+      if (!this.#calls.has(`${event.client} ${event.request}`)) return false;
+      this.#entries.set(event.region, [...(this.#entries.get(event.region) ?? []), event.index]);
+      return true;
+    }
+    if (event.type === 'raftstore/persisted' || event.type === 'raft/committed')
+      return this.#passes(`${event.type} ${id.node}`, event.region, event.index);
+    if (ELECTION.test(event.type)) return this.#waitsFor(regionOf(record));
+    if (event.type === 'raftstore/read-served')
+      return this.#calls.has(`${event.client} ${event.request}`);
+    return event.type.startsWith('txn/') && this.#follows(record);
+  }
+
+  #ofClient({ event, id, at }: JournalRecord, op: number): boolean {
+    const queue = this.#queues.get(id.node) ?? new Set<number>();
+    this.#queues.set(id.node, queue);
+    if (event.type === 'client/op-started' && !isRaw(event.request)) {
+      queue.add(op);
+      this.#join(id.node, op, event.request);
+    }
+    if (event.type === 'client/op-ended') queue.delete(op);
+    if (event.type === 'client/txn-ended' && event.startTs === this.#startTs)
+      this.#txnClient = null;
+    // When an operation ends, the next one in the queue makes its first call without a record of its own.
+    const isOver = event.type === 'client/op-ended' || 'startTs' in event;
+    const [next = op] = isOver ? queue : [];
+    this.#newest.set(id.node, { op: next, at });
+    if (event.type === 'client/routed')
+      this.#routed.set(id.node, [...(this.#routed.get(id.node) ?? []), op]);
+    if (!this.#ops.has(op)) return false;
+    if (event.type === 'client/op-started') this.#open.add(op);
+    if (event.type === 'client/op-ended') this.#open.delete(op);
+    if (event.type === 'client/routed') this.#regions.add(event.regionId);
+    return true;
+  }
+
+  /** A transaction has the operations of its client from `begin` to `commit` or `rollback`. */
+  #join(client: NodeId, op: number, { type }: ClientRequest): void {
+    if (this.#startTs === null) return;
+    if (type === 'begin' && this.#ops.has(op)) this.#txnClient = client;
+    if (client !== this.#txnClient) return;
+    this.#ops.add(op);
+    if (type === 'commit' || type === 'rollback') this.#txnClient = null;
+  }
+
+  #ofMessage(record: JournalRecord, to: NodeId, message: Message): boolean {
+    const from = record.id.node;
+    if (message.type === 'raft') {
+      const { regionId: region, message: raft } = message;
+      if (!this.#regions.has(region)) return false;
+      const ours = this.#entries.get(region) ?? [];
+      if (raft.msgType === 'MsgAppend')
+        return raft.entries.some(({ index }) => ours.includes(index));
+      if (raft.msgType === 'MsgAppendResponse')
+        return raft.reject === true
+          ? this.#follows(record)
+          : this.#passes(`acknowledged-by-${from}`, region, raft.index);
+      if (raft.msgType.includes('Vote')) return this.#waitsFor(region);
+      return this.#follows(record) && traitsOf(message).kind.startsWith('read-index');
+    }
+    if (!('id' in message) || isForResolvedTs(message)) return false;
+    if (!from.startsWith('c')) return this.#calls.has(`${to} ${message.id}`);
+    const newest = this.#newest.get(from);
+    const routed = message.type === 'pd-request' ? undefined : this.#routed.get(from)?.shift();
+    const op = routed ?? (newest?.at === record.at ? newest.op : undefined);
+    const isOurs = op === undefined ? this.#follows(record) : this.#ops.has(op);
+    if (isOurs) this.#calls.add(`${from} ${message.id}`);
+    return isOurs;
+  }
+
+  #follows({ cause }: JournalRecord): boolean {
+    return cause !== null && this.#records.has(idText(cause));
+  }
+
+  #waitsFor(region: RegionId | null): boolean {
+    return region !== null && this.#open.size > 0 && this.#regions.has(region);
+  }
+
+  /** Whether an index that only grows has just passed one of our entries. */
+  #passes(what: string, region: RegionId, index: number): boolean {
+    const ours = this.#entries.get(region);
+    if (ours === undefined) return false;
+    const key = `${what} ${region}`;
+    const before = this.#reached.get(key) ?? 0;
+    this.#reached.set(key, Math.max(before, index));
+    return ours.some((entry) => before < entry && entry <= index);
+  }
+}

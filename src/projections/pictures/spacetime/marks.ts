@@ -1,0 +1,86 @@
+// The events that get a mark on a lane of the space-time diagram, each with a shape and a few words.
+
+import { t } from '../../../language/translate.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
+import { duration, shown } from '../../state/format.ts';
+import { requestWords } from '../../topics/clients/request-words.ts';
+
+export type Shape =
+  | 'step'
+  | 'timer'
+  | 'election'
+  | 'leader'
+  | 'disk'
+  | 'commit'
+  | 'wait'
+  | 'fault'
+  | 'repair';
+
+export type Sign = readonly [shape: Shape, label: string];
+
+type SignOf<Type> = (event: Extract<LoomEvent, { type: Type }>) => Sign | null;
+
+export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
+
+/** Every event of a node's life needs an entry, because a lane without its mark misleads. Other marks are a selection. */
+type Signs = { readonly [Type in NodeEventType]: SignOf<Type> } & {
+  readonly [Type in LoomEvent['type']]?: SignOf<Type>;
+};
+
+const KILLED = {
+  command: () => t('killed'),
+  'power-cut': () => t('loses power'),
+  crash: () => t('crashes'),
+};
+
+const noSign = (): null => null;
+
+const SIGNS: Signs = {
+  'node/killed': ({ why }) => ['fault', KILLED[why]()],
+  'node/panicked': () => ['fault', t('stops with an error')],
+  'node/destroyed': () => ['fault', t('destroyed')],
+  'node/paused': () => ['fault', t('paused')],
+  'node/resumed': () => ['repair', t('resumes')],
+  'node/booted': ({ incarnation }) => ['repair', incarnation > 1 ? t('restarts') : t('starts')],
+  'node/joined': noSign,
+  'node/clock-set': noSign,
+  'node/rule-asked': noSign,
+  'raft/became-pre-candidate': () => ['timer', t('pre-candidate')],
+  'raft/became-candidate': ({ term }) => ['election', t('candidate, term {term}', { term })],
+  'raft/became-leader': ({ term }) => ['leader', t('leads term {term}', { term })],
+  'raft/truncated': ({ from }) => ['wait', t('drops entries from {index}', { index: from })],
+  'raft/committed': ({ index, by }) =>
+    by === 'quorum' ? ['commit', t('{index} committed', { index })] : null,
+  'raftstore/persisted': ({ index }) => ['disk', t('{index} on disk', { index })],
+  'raftstore/read-served': ({ path }) => [
+    'step',
+    path === 'local' ? t('lease read') : path === 'stale' ? t('stale read') : t('reads'),
+  ],
+  'raftstore/region-split': () => ['step', t('splits')],
+  'raftstore/merge-prepared': () => ['step', t('freezes')],
+  'raftstore/region-merged': () => ['step', t('merges')],
+  'raftstore/merge-rolled-back': () => ['step', t('rolls back')],
+  'raftstore/snapshot-installed': () => ['disk', t('snapshot installed')],
+  'txn/lock-wait-started': ({ key }) => ['wait', t('waits for {key}', { key: shown(key) })],
+  'txn/deadlock-found': () => ['fault', t('deadlock')],
+  'pd/lease-awaited': () => ['wait', t('waits out the lease')],
+  'pd/became-leader': ({ term }) => ['leader', t('leads PD, term {term}', { term })],
+  'pd/stepped-down': () => ['step', t('steps down')],
+  'pd/operator-created': ({ operator }) => ['step', operator.desc],
+  'client/op-started': ({ request }) => ['step', requestWords(request)],
+  'client/backed-off': ({ waitMs }) => [
+    'wait',
+    t('backs off {wait}', { wait: duration(waitMs * 1000) }),
+  ],
+  'client/lock-met': ({ key }) => ['wait', t('{key} is locked', { key: shown(key) })],
+  'client/op-ended': ({ outcome: { status } }) => {
+    if (status === 'ok') return ['commit', t('done')];
+    return ['fault', status === 'failed' ? t('failed') : t('undetermined')];
+  },
+};
+
+export function signOf(event: LoomEvent): Sign | null {
+  // An entry fits its own event, which the compiler cannot see in a lookup.
+  const sign = SIGNS[event.type] as ((event: LoomEvent) => Sign | null) | undefined;
+  return sign?.(event) ?? null;
+}

@@ -1,0 +1,90 @@
+// A range of the space-time diagram as a Mermaid sequence diagram. People put it on slides, so its labels are in their
+// language. Only Mermaid's keywords are not.
+
+import { clipped, escapeControls } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
+import { PD_NODE, type Micros } from '../../../tikv/ids.ts';
+import { clock, duration, nameAmong } from '../../state/format.ts';
+import type { Span } from '../../topics/journal/search.ts';
+import { lanesOf, regionsOf, type Diagram, type Item } from './diagram.ts';
+import { excerptOf } from './excerpt.ts';
+import { silencesOf } from './time-axis.ts';
+
+/** Mermaid refuses a text of more than 50,000 characters, and a slide is full long before that. */
+const MOST_IN_MERMAID = 240;
+const LONGEST_TEXT = 60;
+const LONGEST_ESCAPED = 150;
+
+/** Anything that could be syntax, markup or a formula becomes an entity, so keys and values stay text. */
+const withEntities = (text: string): string =>
+  text.replace(/[^\p{L}\p{N} ,.?=()'’…-]/gu, (char) => `#${char.codePointAt(0)};`);
+
+function escaped(text: string): string {
+  const visible = escapeControls(text);
+  let most = LONGEST_TEXT;
+  while (withEntities(clipped(visible, most)).length > LONGEST_ESCAPED) most--;
+  return withEntities(clipped(visible, most));
+}
+
+// Untranslated: this is Mermaid's syntax.
+const noteOver = (lanes: string, text: string): string => `Note over ${lanes}: ${text}`;
+
+function lineOf(item: Item, { to }: Span, everyone: string, namesRegions: boolean): string {
+  const region = namesRegions && item.region !== null ? `R${item.region} ` : '';
+  const text = `${region}${escaped(item.label)}`;
+  if (item.type === 'mark') return noteOver(item.lane ?? everyone, text);
+  const stroke = item.kind.endsWith('answer') ? '--' : '-';
+  const arrow = (head: string, label: string): string =>
+    `${item.from}${stroke}${head}${item.to}: ${label}`;
+  if (item.end === null || item.end.at > to)
+    return arrow(')', t('{label} (in flight)', { label: text }));
+  return item.end.lost ? arrow('x', t('{label} (lost)', { label: text })) : arrow('>>', text);
+}
+
+/** Messages are in the order of their sends. */
+export function mermaidOf(diagram: Diagram, range: Span): string {
+  const { span, items, omitted } = excerptOf(diagram, range, MOST_IN_MERMAID);
+  const used = lanesOf(items);
+  const lanes = used.length > 0 ? used : [PD_NODE];
+  const everyone = [...new Set([lanes[0], lanes.at(-1)])].join(',');
+  const namesRegions = regionsOf(items).length > 1;
+  // Untranslated: this is Mermaid's syntax.
+  const lines = lanes.map((node) => `participant ${node} as ${nameAmong(lanes, node)}`);
+  const note = (text: string): void => void lines.push(noteOver(everyone, text));
+  const silences = silencesOf(items, span);
+  const noteSilencesBefore = (at: Micros): void => {
+    while (silences[0] !== undefined && silences[0].to <= at) {
+      const silence = silences.shift()!;
+      const beats = diagram.heartbeatsIn(silence);
+      const time = duration(silence.to - silence.from);
+      note(
+        beats === 0
+          ? t('{time} later', { time })
+          : t(
+              '{time} later, after {beats, plural, one {# routine message} other {# routine messages}}',
+              {
+                time,
+                beats,
+              },
+            ),
+      );
+    }
+  };
+  const from = clock(span.from);
+  const to = clock(span.to);
+  note(
+    omitted === 0
+      ? t('{from} s to {to} s', { from, to })
+      : t('{from} s to {to} s, without {omitted, number} earlier messages and events', {
+          from,
+          to,
+          omitted,
+        }),
+  );
+  for (const item of items) {
+    noteSilencesBefore(item.at);
+    lines.push(lineOf(item, span, everyone, namesRegions));
+  }
+  noteSilencesBefore(span.to);
+  return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}

@@ -1,0 +1,50 @@
+// Which messages an idle cluster sends too: Raft's heartbeats, the rounds that renew a lease or a safe-ts, and calls to PD on a timer.
+
+import type { LoomEvent } from '../../../sim/record.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { isReplication } from '../../../tikv/raft/message.ts';
+import {
+  REPORTS,
+  isForResolvedTs,
+  isHeartbeat,
+  type MessageTraits,
+} from '../../topics/network/message-kind.ts';
+
+/** The journal does not say whether a client waits for a read index round. One that begins this soon after a call is shown. */
+const SOON: Micros = 500_000;
+
+/** It must be asked about messages in the journal's order, because an answer is routine if its question was. */
+export class Routine {
+  readonly #reports = new Set<string>();
+  readonly #calledAt = new Map<RegionId, Micros>();
+  readonly #rounds = new Map<RegionId, { context: string; isRenewal: boolean }>();
+
+  has(
+    at: Micros,
+    sent: Extract<LoomEvent, { type: 'network/sent' }>,
+    { kind, region }: MessageTraits,
+  ): boolean {
+    const { from, to, message, arrivesAt } = sent;
+    if (isForResolvedTs(message)) return true;
+    if (message.type === 'pd-response') return this.#reports.delete(`${to} ${message.id}`);
+    if (message.type === 'pd-request') {
+      const isReport = REPORTS.test(message.call.type);
+      if (isReport) this.#reports.add(`${from} ${message.id}`);
+      return isReport;
+    }
+    // A PD group commits a new bound for timestamps every second.
+    if (message.type === 'pd-raft') return isReplication(message.message.msgType);
+    if (region === null) return false;
+    if (kind === 'client') this.#calledAt.set(region, arrivesAt ?? at);
+    if (isHeartbeat(kind)) return true;
+    if (message.type !== 'raft' || !message.message.msgType.startsWith('MsgHeartbeat'))
+      return false;
+    const { context = '', msgType } = message.message;
+    if (msgType === 'MsgHeartbeat' && this.#rounds.get(region)?.context !== context) {
+      const isRenewal = at - (this.#calledAt.get(region) ?? -Infinity) > SOON;
+      this.#rounds.set(region, { context, isRenewal });
+    }
+    const round = this.#rounds.get(region);
+    return round?.context === context && round.isRenewal;
+  }
+}

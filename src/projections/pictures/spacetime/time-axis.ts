@@ -1,0 +1,97 @@
+// The time axis of a space-time diagram. Long silences are folded into narrow bands, and all other time shares one scale.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Span } from '../../topics/journal/search.ts';
+import type { Item } from './diagram.ts';
+
+export interface Stretch extends Span {
+  readonly left: number;
+  readonly right: number;
+  readonly folded: boolean;
+}
+
+/** A shorter silence is never folded. */
+const SHORTEST_FOLD: Micros = 60_000;
+/** A message that takes longer than this crosses a fold. */
+const LONGEST_FLIGHT: Micros = 400_000;
+const FOLD_WIDTH = 34;
+/** Folds get narrower rather than take more of the width than this. */
+const FOLDS_SHARE = 0.3;
+
+/** The long stretches of the span in which nothing is drawn. */
+export function silencesOf(items: readonly Item[], span: Span): Span[] {
+  const clamp = (at: Micros): Micros => Math.min(span.to, Math.max(span.from, at));
+  const busy = items
+    .flatMap((item): [Micros, Micros][] => {
+      const end = item.type === 'message' ? (item.end?.at ?? span.to) : item.at;
+      if (end - item.at <= LONGEST_FLIGHT) return [[item.at, end]];
+      return [item.at, end].map((at) => [at, at]);
+    })
+    .toSorted(([a], [b]) => a - b);
+  const gaps: Span[] = [];
+  let reached = span.from;
+  for (const [from, to] of [...busy, [span.to, span.to] as const]) {
+    if (clamp(from) > reached) gaps.push({ from: reached, to: clamp(from) });
+    reached = Math.max(reached, clamp(to));
+  }
+  const idle = gaps.reduce((sum, { from, to }) => sum + to - from, 0);
+  const shortest = Math.max(SHORTEST_FOLD, Math.min(0.15 * (span.to - span.from - idle), 300_000));
+  return gaps.filter(({ from, to }) => to - from > shortest);
+}
+
+/** The stretches cover the span from `left` to `right` without a gap. */
+export function axisOf(items: readonly Item[], span: Span, left: number, right: number): Stretch[] {
+  const silences = silencesOf(items, span);
+  const busy = silences.reduce((sum, { from, to }) => sum - (to - from), span.to - span.from);
+  // A margin keeps a mark from sitting on the edge of a fold.
+  const margin = Math.min(
+    SHORTEST_FOLD / 3,
+    Math.max(1000, Math.round((busy * 14) / (right - left))),
+  );
+  const folds = silences.map(({ from, to }) => ({ from: from + margin, to: to - margin }));
+  const foldWidth = Math.min(FOLD_WIDTH, (FOLDS_SHARE * (right - left)) / folds.length);
+  const shown = busy + 2 * margin * folds.length;
+  const scale = (right - left - foldWidth * folds.length) / Math.max(1, shown);
+  const stretches: Stretch[] = [];
+  const add = (to: Micros, folded: boolean): void => {
+    const { to: from, right: x } = stretches.at(-1) ?? { to: span.from, right: left };
+    const width = folded ? foldWidth : (to - from) * scale;
+    stretches.push({ from, to, left: x, right: x + width, folded });
+  };
+  for (const fold of folds) {
+    add(fold.from, false);
+    add(fold.to, true);
+  }
+  add(span.to, false);
+  return stretches;
+}
+
+const between = (value: number, [a, b]: readonly number[], [c, d]: readonly number[]): number =>
+  a === b ? c! : c! + Math.min(1, Math.max(0, (value - a!) / (b! - a!))) * (d! - c!);
+
+export function xAt(axis: readonly Stretch[], at: Micros): number {
+  const { from, to, left, right } = axis.find((each) => at <= each.to) ?? axis.at(-1)!;
+  return between(at, [from, to], [left, right]);
+}
+
+export function instantAt(axis: readonly Stretch[], x: number): Micros {
+  const { from, to, left, right } = axis.find((each) => x <= each.right) ?? axis.at(-1)!;
+  return Math.round(between(x, [left, right], [from, to]));
+}
+
+/** Round instants outside the folds, at least `apart` from each other. */
+export function ticksOf(axis: readonly Stretch[], apart: number): Micros[] {
+  const ticks: Micros[] = [];
+  for (const { from, to, left, right, folded } of axis) {
+    if (folded || right <= left) continue;
+    const least = Math.max(1000, (apart * (to - from)) / (right - left));
+    let decade = 1000;
+    while (decade * 10 <= least) decade *= 10;
+    const step = decade * ([1, 2, 5].find((factor) => factor * decade >= least) ?? 10);
+    for (let at = Math.ceil(from / step) * step; at <= to; at += step) {
+      const before = ticks.at(-1);
+      if (before === undefined || xAt(axis, at) - xAt(axis, before) > apart - 1) ticks.push(at);
+    }
+  }
+  return ticks;
+}

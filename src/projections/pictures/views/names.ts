@@ -1,0 +1,81 @@
+// The lists and types of names that follow from the registry of views, and what each name asks for.
+
+import { VIEWS } from './view-table.ts';
+import type { Alias, ViewRow } from './view-row.ts';
+
+type Views = typeof VIEWS;
+type KeysWith<Table, Shape> = Table extends unknown
+  ? { [Key in keyof Table]: Table[Key] extends Shape ? Key : never }[keyof Table]
+  : never;
+type Field<Key extends keyof ViewRow> = Extract<Views[ViewName], Record<Key, unknown>>[Key];
+
+export type ViewName = keyof Views;
+export type FigureName = KeysWith<Views, { family: 'figure' }>;
+export type ViewAddress = Field<'address'>;
+/** What a lesson can name as its `picture`. */
+export type Picture = KeysWith<Views | Field<'aliases'>, { namedIn: 'lessons' }>;
+/** What a demo can name in `view`. */
+export type DemoView = KeysWith<Views | Field<'aliases'>, { namedIn: string }>;
+
+export const VIEW_NAMES = Object.keys(VIEWS) as readonly ViewName[];
+
+export const rowOf = (view: ViewName): ViewRow => VIEWS[view];
+
+/** A view with the options of one of its names. */
+export interface Named extends Alias {
+  readonly view: ViewName;
+}
+
+const NAMED = Object.fromEntries(
+  VIEW_NAMES.flatMap((view) =>
+    Object.entries({ [view]: rowOf(view), ...rowOf(view).aliases }).map(([name, options]) => [
+      name,
+      { ...options, view },
+    ]),
+  ),
+) as Readonly<Record<ViewName | DemoView, Named>>;
+
+/** A lesson without a picture gets the same as with `regions`. */
+export const named = (name: ViewName | DemoView | null): Named => NAMED[name ?? 'regions'];
+
+export const DEMO_VIEWS: readonly DemoView[] = (Object.keys(NAMED) as DemoView[]).filter(
+  (name) => named(name).namedIn !== undefined,
+);
+
+export const PICTURES: readonly Picture[] = DEMO_VIEWS.filter(
+  (name): name is Picture => named(name).namedIn === 'lessons',
+);
+
+export const familyOf = (name: ViewName | DemoView | null): ViewRow['family'] =>
+  rowOf(named(name).view).family;
+
+export const isFigure = (name: ViewName | DemoView | null): name is FigureName =>
+  name === named(name).view && familyOf(name) === 'figure';
+
+/** The figure that draws this name, which may be an alias. */
+export function figureOf(name: ViewName | DemoView | null): FigureName | null {
+  const { view } = named(name);
+  return isFigure(view) ? view : null;
+}
+
+export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
+
+/** Whether lessons and Present draw this view in place of the cluster, as they do a figure. */
+export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
+  rowOf(named(name).view).namedIn === 'lessons';
+
+/** On a phone, a lesson's words make room for such a picture. */
+export const isTall = (name: DemoView | null): boolean =>
+  replacesCluster(name) || (named(name).topic ?? 'stores') !== 'stores';
+
+/** Whether a demo shows this name in Present, and not on the workbench. */
+export const isLarge = (name: DemoView): boolean => named(name).isLarge ?? replacesCluster(name);
+
+export const addressOfView = (view: ViewName | null): ViewAddress | undefined =>
+  view === null ? undefined : (rowOf(view).address as ViewAddress | undefined);
+
+export const viewAt = (address: string | null = null): ViewName | null =>
+  VIEW_NAMES.find((view) => addressOfView(view) === address) ?? null;
+
+/** The view whose tab and stored panels this one uses. */
+export const tabOf = (view: ViewName): ViewName => viewAt(addressOfView(view)) ?? view;

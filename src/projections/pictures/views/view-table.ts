@@ -1,0 +1,256 @@
+// Every view, and every name by which a lesson, a demo or an address asks for one. All these names are stored or public.
+// This half of the registry needs no DOM, and `ui/views/view-components.tsx` has the components. (architecture.md#adding-a-view)
+
+import { t } from '../../../language/translate.ts';
+import type { Entry, ViewRow } from './view-row.ts';
+
+const OF_KEYS = {
+  family: 'keys',
+  namedIn: 'lessons',
+  address: 'keys',
+  manual: 'views.md#keys',
+} as const;
+
+const WITH_TOPIC = { namedIn: 'lessons', isLarge: true, isWhole: true } as const;
+
+/** A figure's marks and text form stay with its facts in `figures/`, because the first screen loads this file. */
+const figure = <Name extends string>(name: Name, entry: () => Entry) =>
+  ({
+    family: 'figure',
+    namedIn: 'lessons',
+    address: name,
+    manual: `figures.md#${name}`,
+    entry,
+  }) as const;
+
+/** Tabs and menus have the order of these rows. */
+export const VIEWS = {
+  logs: {
+    ...figure('logs', () => ({
+      label: t('Logs'),
+      title: t('Figure: each replica’s log, and what is committed'),
+    })),
+    aliases: {
+      reads: { namedIn: 'lessons', about: () => t('what a read waits for'), parts: ['read'] },
+    },
+  },
+  election: figure('election', () => ({
+    label: t('Election'),
+    title: t('Figure: the timers and votes of an election'),
+  })),
+  majority: figure('majority', () => ({
+    label: t('Majority'),
+    title: t('Figure: who saved the last write, and who voted'),
+  })),
+  timestamps: figure('timestamps', () => ({
+    label: t('Timestamps'),
+    title: t('Figure: the timestamps that PD gave out'),
+  })),
+  race: figure('race', () => ({
+    label: t('Race'),
+    title: t('Figure: transactions that want the same key'),
+  })),
+  merge: figure('merge', () => ({
+    label: t('Merge'),
+    title: t('Figure: who serves each key in a merge or a split'),
+  })),
+  freshness: figure('freshness', () => ({
+    label: t('Freshness'),
+    title: t('Figure: which moments each replica can read alone'),
+  })),
+  ring: {
+    family: 'cluster',
+    namedIn: 'demos',
+    address: 'region',
+    manual: 'views.md#cluster',
+    entry: () => ({
+      label: t('One Region'),
+      title: t('Cluster: one Region, with its replicas and their leader'),
+    }),
+    // Untranslated: only the English page had the former name.
+    tab: { icon: 'stage', digit: 1, formerName: 'Ring' },
+    aliases: {
+      auto: {
+        namedIn: 'demos',
+        about: () => t('`cards`, or `keys` during transactions'),
+        isLarge: true,
+        pins: 'in-use',
+      },
+      cards: {
+        namedIn: 'lessons',
+        about: () => t('large cards with the newest writes'),
+        isLarge: true,
+        isPlain: true,
+      },
+      sides: {
+        namedIn: 'lessons',
+        about: () => t('the two sides of a partition'),
+        hasSides: true,
+      },
+    },
+  },
+  weave: {
+    family: 'cluster',
+    namedIn: 'demos',
+    address: 'regions',
+    manual: 'views.md#cluster',
+    entry: () => ({
+      label: t('All Regions'),
+      title: t('Cluster: all Regions, and which store holds which'),
+    }),
+    // Untranslated: only the English page had the former name.
+    tab: { icon: 'panels', digit: 2, formerName: 'Weave' },
+    aliases: {
+      cluster: {
+        namedIn: 'lessons',
+        about: () => t('the whole cluster, even with one Region'),
+        isWhole: true,
+      },
+      regions: {
+        namedIn: 'lessons',
+        about: () => t('the whole cluster, which a lesson shows from its first split on'),
+      },
+      splits: {
+        ...WITH_TOPIC,
+        topic: 'sizes',
+        about: () => t('the size of each Region'),
+        marks: { cut: () => t('the place where a Region will be cut') },
+      },
+      locks: {
+        ...WITH_TOPIC,
+        topic: 'locks',
+        about: () => t('a transaction’s locks'),
+        marks: {
+          checks: () => t('what a reader found at each key'),
+          records: () => t('the commit and rollback records'),
+        },
+      },
+      zones: {
+        ...WITH_TOPIC,
+        topic: 'zones',
+        about: () => t('the distances between zones'),
+        hasPower: true,
+      },
+      stores: {
+        namedIn: 'lessons',
+        topic: 'stores',
+        about: () => t('replicas without their keys'),
+      },
+      load: { ...WITH_TOPIC, topic: 'load', about: () => t('the load on each store') },
+      transactions: {
+        namedIn: 'demos',
+        about: () => t('the same as `cluster`'),
+      },
+      bank: {
+        namedIn: 'lessons',
+        about: () => t('the cluster’s accounts'),
+        pins: 'given',
+        marks: {
+          primary: () => t('the account that is the primary'),
+          total: () => t('the total that a read returns'),
+        },
+      },
+      keys: {
+        namedIn: 'demos',
+        about: () => t('transactional keys as accounts'),
+        isLarge: true,
+        pins: 'given',
+      },
+    },
+  },
+  inside: {
+    family: 'cluster',
+    namedIn: 'lessons',
+    address: 'inside',
+    manual: 'views.md#inside-a-store',
+    about: () => t('one replica’s memory, log and rows'),
+    marks: {
+      memory: () => t('what is in memory'),
+      vote: () => t('the saved term and vote'),
+      rows: () => t('the column families'),
+      primary: () => t('the words that name a lock’s primary'),
+    },
+  },
+  map: {
+    ...OF_KEYS,
+    about: () => t('all keys in order'),
+    entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
+    // Untranslated: only the English page had the former name.
+    tab: { icon: 'map', digit: 4, formerName: 'Map' },
+    marks: {
+      seek: () => t('the field in which a key is sought'),
+      asked: () => t('the leaders that the scan asks'),
+    },
+  },
+  versions: {
+    ...OF_KEYS,
+    about: () => t('each key’s versions as rows on disk'),
+    marks: {
+      found: () => t('the version that answers the read'),
+      removed: () => t('the versions that garbage collection has removed'),
+      seek: () => t('the read’s Seek'),
+      'safe-point': () => t('the safe point'),
+    },
+  },
+  'range-or-hash': {
+    ...OF_KEYS,
+    about: () => t('the keys beside a cluster that hashes them'),
+    marks: {
+      range: () => t('the cluster that places keys by range'),
+      hash: () => t('the cluster that places keys by hash'),
+      asked: () => t('the Regions that the scan asks'),
+      busiest: () => t('a Region that gets every new write'),
+      scan: () => t('the fields of the scan'),
+    },
+  },
+  'client-map': {
+    ...OF_KEYS,
+    about: () => t('a client’s cached Regions'),
+    marks: {
+      epoch: () => t('the epochs of the true Regions'),
+      stale: () => t('the cached Regions that are out of date'),
+      request: () => t('the newest request'),
+      rejection: () => t('a store’s rejection'),
+    },
+  },
+  chronicle: {
+    namedIn: 'demos',
+    address: 'versions',
+    manual: 'views.md#versions',
+    entry: () => ({ label: t('Versions'), title: t('Versions: what each key held, and when') }),
+    // Untranslated: only the English page had the former name.
+    tab: { icon: 'versions', digit: 3, formerName: 'Chronicle' },
+  },
+  spacetime: {
+    namedIn: 'demos',
+    address: 'messages',
+    manual: 'views.md#messages',
+    entry: () => ({
+      label: t('Messages'),
+      title: t('Messages: who sent what, and what came first'),
+    }),
+    // Untranslated: only the English page had the former name.
+    tab: { icon: 'zigzag', digit: 5, formerName: 'Space-time' },
+  },
+  calls: {
+    namedIn: 'demos',
+    address: 'calls',
+    manual: 'views.md#calls',
+    needsProgram: true,
+    entry: () => ({
+      label: t('Calls'),
+      title: t('Calls: what your program asked, and the requests behind it'),
+    }),
+    tab: { icon: 'console', digit: 6 },
+    aliases: {
+      program: { namedIn: 'lessons', about: () => t('the calls of an outside program') },
+    },
+  },
+  trace: {
+    namedIn: 'lessons',
+    address: 'trace',
+    manual: 'views.md#trace',
+    about: () => t('where an operation’s time went'),
+  },
+  compare: { manual: 'views.md#commit-paths' },
+} as const satisfies Record<string, ViewRow>;

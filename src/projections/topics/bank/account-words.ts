@@ -1,0 +1,34 @@
+// The transfer that the bank's sentences are about, and what they call it.
+
+import { transferOf } from './accounts.ts';
+import type { Bank } from './bank.ts';
+import { moveOf } from './transfer.ts';
+import { lockedKeys, txnState, type TxnState } from '../transactions/transaction.ts';
+import { shown } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+
+/** A transfer that starts over keeps its letter, so `B-2` is shown as `B`. */
+export const letterOf = ({ name }: Pick<Transaction, 'name'>): string => name.replace(/-\d+$/, '');
+
+export const primaryOf = (txn: Transaction): string =>
+  shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
+
+/** The transaction that the sentences are about. A writer with something left to do comes before anyone who reads. */
+export function transferInFocus({ transfers }: Bank): Transaction | null {
+  const isOpen = (txn: Transaction) => txn.endedAt === null || lockedKeys(txn).length > 0;
+  const isSettledBy = (txn: Transaction, { client, buffer }: Transaction) =>
+    buffer.length === 0 && txn.met.some((met) => met.client === client && met.status !== null);
+  const open = transfers.find(isOpen);
+  if (open === undefined) return transfers.at(-1) ?? null;
+  // A reader that has cleaned up after a dead client leaves the focus on that client.
+  return transfers.find((txn) => txn.phase === 'abandoned' && isSettledBy(txn, open)) ?? open;
+}
+
+/** Only a transaction that moves money is called a transfer. */
+export const movesMoney = (world: World, txn: Transaction): boolean =>
+  (moveOf(world, txn) ?? transferOf(world, txn)) !== null;
+
+/** The state as the transaction's client sees it. An unknown outcome stays unknown until its locks are resolved. */
+export const stateFor = (txn: Transaction): TxnState =>
+  txn.phase === 'undetermined' && lockedKeys(txn).length > 0 ? 'undetermined' : txnState(txn);

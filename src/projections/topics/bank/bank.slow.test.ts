@@ -1,0 +1,307 @@
+// Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
+
+import { expect, test } from 'vitest';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { transferInFocus } from './account-words.ts';
+import { invitation, narrateKeys } from '../../explanations/narrator/accounts.ts';
+import { narrate } from '../../explanations/narrator/narrate.ts';
+import { meetingWords } from './meeting-words.ts';
+import { textOfParts } from '../wording/line.ts';
+import { stepUnder, stepWords, transferWords } from './transfer-words.ts';
+import { explain } from '../../explanations/events/all.ts';
+import { foldRecord } from '../../fold/fold.ts';
+import { newWorld } from '../../state/world.ts';
+import { clientCard } from '../../pictures/cluster/client-card.ts';
+import { txnNotes } from '../../pictures/cluster/txn-notes.ts';
+import { heldKey } from '../../pictures/cluster/replica-keys.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { regionOfKey } from '../transactions/key-home.ts';
+import { bankOf } from './bank.ts';
+import { transferSteps } from './transfer.ts';
+
+type Lab = Awaited<ReturnType<typeof labOf>>;
+
+const KEYS = ['ann', 'bob'];
+const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
+
+const reason = ({ world, conductor }: Lab): string | null =>
+  narrateKeys(world, conductor.now, KEYS).then;
+
+const lastChip = ({ world }: Lab, client: string): string | undefined =>
+  clientCard(world, client, world.at).steps.at(-1)?.words;
+
+/** The longest words on the leader's tile of a key. */
+function onTile({ world }: Lab, key: string): string {
+  const leader = leaderOf(world, regionOfKey(world, key) ?? 0);
+  if (leader === null) return '';
+  const name = { space: 'txn', key } as const;
+  const { state } = heldKey(world, leader, name, world.at);
+  const { role, news } = txnNotes(world, world.at, leader, { ...name, state, fate: null });
+  return [role[0], news[0]].join('; ');
+}
+
+async function bank(apart: boolean, records: JournalRecord[] = []) {
+  const lab = await labOf(3, { clients: 2, settings: SETTINGS }, (more) => records.push(...more));
+  const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open'];
+  await runAll(lab, ["wait until {leader('r1')}", ...open, 'wait until {quiet()}']);
+  if (apart) await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
+  await runAll(lab, ['wait 1s']);
+  const now = () => bankOf(lab.world, lab.conductor.now, KEYS);
+  const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS).what;
+  /** Every sentence while so many milliseconds pass, each once. */
+  const watch = async (ms: number, say = headline): Promise<string[]> => {
+    const said = [say()];
+    for (let i = 0; i < ms; i += 10) {
+      await lab.pass(10_000);
+      if (said.at(-1) !== say()) said.push(say());
+    }
+    return said;
+  };
+  return { lab, now, watch, headline };
+}
+
+test('a transfer over two Regions: for a while less is stored than a read returns', async () => {
+  const { lab, now, watch, headline } = await bank(true);
+  const { world } = lab;
+  expect(invitation(world, world.at, KEYS, narrate(world, world.at).kind)).toBe(
+    'Two accounts, 200 in all. Move some money.',
+  );
+  await runAll(lab, ['move 30 ann bob']);
+  const sums = new Set<string>();
+  const reasons = new Set<string | null>();
+  const said = await watch(1200, () => {
+    const { stored, read } = now();
+    sums.add(`${stored} ${read}`);
+    reasons.add(reason(lab));
+    return headline();
+  });
+  expect(said).toEqual([
+    'No transfer is under way, and the total is 200.',
+    'First, c1 reads both balances.',
+    'c1 locks ann and bob.',
+    'Both keys are locked.',
+    'It is committed. bob is still locked.',
+    'Both changed. No money is lost.',
+  ]);
+  expect([...sums]).toEqual(['200 200', '170 200']);
+  expect([...reasons]).toContain(
+    'Committing ann decided it all. A read that finds bob locked asks ann, and gets the new value.',
+  );
+  expect(onTile(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
+  const txn = transferInFocus(now());
+  const of = { txn, client: 'c1', primary: 'ann' };
+  const steps = transferSteps(lab.world, KEYS, txn);
+  expect(txn && transferWords(lab.world, txn)).toBe('c1 moves 30 from ann to bob');
+  expect(steps.map((step) => stepWords(lab.world, step, of))).toEqual([
+    'Reads ann and bob',
+    'Locks ann, the primary',
+    'Locks bob',
+    expect.stringMatching(/^Commits ann at timestamp \d+$/),
+    'c1 gets its answer: committed',
+    'Commits bob',
+  ]);
+  for (const step of steps.filter(({ kind }) => kind !== 'read' && kind !== 'answer'))
+    expect(stepUnder(lab.world, step, of)).toMatch(/^\d\.\d{3} · entry \d+ of R1(001)?$/);
+  await runAll(lab, ['c2: read ann bob', 'wait 1s']);
+  expect(lastChip(lab, 'c2')).toBe('ann = 70, bob = 130');
+});
+
+test('a reader’s card has the values that it got, and the writer’s says who finished its commit', async () => {
+  const { lab } = await bank(true);
+  await runAll(lab, ['kill c1 at before-secondary-commit', 'move 30 ann bob', 'wait 5s']);
+  expect(onTile(lab, 'bob')).toBe('lock says: ask ann; locked by A · counts as 130');
+  await runAll(lab, ['c2: begin', 'c2: get ann', 'c2: get bob', 'wait 2s']);
+  expect(lastChip(lab, 'c2')).toBe('Read ann = 70 and bob = 130');
+  expect(lastChip(lab, 'c1')).toBe('Commit bob: c2 helped');
+});
+
+test('a transaction that is run by hand has only the steps that it takes', async () => {
+  const { lab } = await bank(false);
+  const steps = (): string[] =>
+    transferSteps(lab.world, [], lab.world.transactions.list.at(-1) ?? null).map(({ kind, keys }) =>
+      [kind, ...keys].join(' '),
+    );
+  await runAll(lab, ['begin', 'put ann 1', 'wait 1s']);
+  expect(steps()).toEqual(['lock ann', 'commit ann', 'answer']);
+  await runAll(lab, ['c2: begin', 'c2: get bob', 'c2: put ann 2', 'wait 1s']);
+  await runAll(lab, ['commit', 'wait 1s', 'c2: commit', 'wait 1s']);
+  expect(steps()).toEqual(['read bob', 'meet ann']);
+});
+
+test('in one Region both keys are locked by one entry, and committed by one', async () => {
+  const { lab, now, watch } = await bank(false);
+  await runAll(lab, ['move 30 ann bob']);
+  expect(await watch(1200)).not.toContain('It is committed. bob is still locked.');
+  const steps = transferSteps(lab.world, KEYS, transferInFocus(now()));
+  expect(steps.map(({ kind, keys }) => `${kind} ${keys.join(' ')}`)).toEqual([
+    'read ann bob',
+    'lock ann bob',
+    'commit ann bob',
+    'answer ',
+  ]);
+});
+
+test('two at once: the second waits for the first, starts over, and no money is lost', async () => {
+  const { lab, now, watch } = await bank(true);
+  await runAll(lab, ['move 30 ann bob', 'wait 40ms', 'c2: move 30 ann bob']);
+  const said = await watch(3000);
+  expect(said.join('\n')).toMatch(/c1 locked \w+ first, so c2 waits/);
+  expect(said.at(-1)).toBe('Both changed. No money is lost.');
+  expect(now().accounts.map(({ stored }) => stored)).toEqual(['40', '160']);
+});
+
+const DEATHS = [
+  ['before-locks', 'c1 died before anything was locked', 'free free', '100 100'],
+  ['between-locks', 'c1 died and left ann locked', 'locked free', '100 100'],
+  ['before-primary-commit', 'c1 died and left ann and bob locked', 'locked locked', '100 100'],
+  ['before-answer', 'c1 died after the commit point', 'committed locked', '70 130'],
+  ['before-secondary-commit', 'c1 died after the commit point', 'committed locked', '70 130'],
+] as const;
+
+test('locks that were taken by hand hold no value, and show who waits for whom', async () => {
+  const { lab, now, headline } = await bank(false);
+  await runAll(lab, ['begin pessimistic as A', 'c2: begin pessimistic as B', 'wait 200ms']);
+  await runAll(lab, ['lock ann &', 'c2: lock bob &', 'wait 500ms']);
+  expect(headline()).toBe('A holds the lock on ann.');
+  expect(now().accounts.map(({ state, other }) => [state, other])).toEqual([
+    ['locked', null],
+    ['locked', null],
+  ]);
+  await runAll(lab, ['lock bob &', 'wait 300ms']);
+  expect([lastChip(lab, 'c1'), onTile(lab, 'bob')]).toEqual([
+    'Lock bob: waits for B',
+    'primary: decides for all; locked by B',
+  ]);
+});
+
+test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
+  const { lab, now, headline } = await bank(true);
+  await runAll(lab, [`kill c1 at ${step}`, 'move 30 ann bob', 'wait 1500ms']);
+  expect(headline()).toContain(says);
+  // The timeline marks its death, not only the click that planned it.
+  expect(lab.world.timeline.faults.at(-1)?.at).toBe(now().tellers[0]?.deadSince);
+  const { accounts } = now();
+  expect(accounts.map(({ state }) => state).join(' ')).toBe(left);
+  expect(accounts.map(({ read }) => read).join(' ')).toBe(then);
+  expect(now().transfers.at(-1)?.killedAt).toBe(step);
+  if (left.endsWith('locked'))
+    expect(onTile(lab, 'bob')).toMatch(
+      now().transfers.at(-1)?.committedAt
+        ? /^lock says: ask ann; locked by A · counts as 130$/
+        : /^lock says: ask ann; locked by A · expires in \d s$/,
+    );
+  // Whoever reads the accounts later cleans up, and finds what was foretold.
+  await runAll(lab, ['wait 4s', 'c2: read ann bob', 'wait 2s']);
+  expect(
+    now()
+      .accounts.map(({ stored }) => stored)
+      .join(' '),
+  ).toBe(then);
+  expect(now().accounts.some(({ state }) => state === 'locked' || state === 'expired')).toBe(false);
+});
+
+/** Everything that the bank says at this moment, in the picture and in the panel. */
+function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
+  const { world } = lab;
+  const shown = bankOf(world, lab.conductor.now, keys);
+  const { what, then } = narrateKeys(world, lab.conductor.now, keys);
+  return [
+    what,
+    then,
+    ...keys.map((key) => onTile(lab, key)),
+    ...shown.transfers.flatMap((txn) => {
+      const of = { txn, client: txn.client, primary: keys[0] ?? '' };
+      return [
+        transferWords(world, txn),
+        ...meetingWords(txn).map(({ words }) => words),
+        ...transferSteps(world, keys, txn).flatMap((step) => [
+          stepWords(world, step, of),
+          stepUnder(world, step, of),
+        ]),
+      ];
+    }),
+  ].join('\n');
+}
+
+/** The list of events for these records. */
+function linesOf(records: readonly JournalRecord[]): string {
+  const world = newWorld();
+  return records
+    .map((record) => {
+      foldRecord(world, record);
+      return textOfParts(explain(world, record)?.parts ?? []);
+    })
+    .join('\n');
+}
+
+const OF_TWO_PHASES =
+  /decides for|decided it all|will decide|ann is (not )?committed|ann was (never )?committed|Only ann/;
+
+test('an async commit is decided by all its locks, and whoever recovers it only reads', async () => {
+  const records: JournalRecord[] = [];
+  const { lab, watch } = await bank(true, records);
+  await runAll(lab, ['kill c1 at before-answer', 'move 30 ann bob async']);
+  const said = await watch(1000, () => everythingSaid(lab));
+  await runAll(lab, ['c2: begin as C', 'c2: get ann', 'c2: get bob']);
+  const later = await watch(4000, () => everythingSaid(lab));
+  expect([...said, ...later].join('\n')).not.toMatch(OF_TWO_PHASES);
+  expect(later.join('\n')).not.toMatch(/(c2|Both clients) moves? |A writer has to wait/);
+  expect(later.at(-1)).toContain('c2 checked every key of A and found them all locked');
+  const [txn] = bankOf(lab.world, lab.world.at, KEYS).transfers;
+  expect(meetingWords(txn!)[0]?.at).toBeGreaterThan(txn!.keys[0]!.expiresAt!);
+  const lines = linesOf(records);
+  expect(lines).toContain('committed bob: every key of A was locked');
+  expect(lines).not.toContain('the primary of A is committed');
+});
+
+test.each(['async', 'pessimistic async'])('%s: the last lock is the commit point', async (mode) => {
+  const { lab, now } = await bank(true);
+  await runAll(lab, ['kill c1 at before-answer', `move 30 ann bob ${mode}`, 'wait 1500ms']);
+  const txn = transferInFocus(now());
+  expect(txn?.committedAt).not.toBeNull();
+  const steps = transferSteps(lab.world, KEYS, txn);
+  expect(steps.map(({ kind, decides }) => `${kind}${decides ? '!' : ''}`).join(' ')).toBe(
+    'read lock lock! answer follow follow',
+  );
+});
+
+test('a one-phase commit has no locks and no primary', async () => {
+  const { lab, watch } = await bank(false);
+  await runAll(lab, [
+    'move 30 ann bob 1pc',
+    "wait until {seen('client/txn-prewriting', e => e.path == '1pc')}",
+  ]);
+  const said = await watch(600, () => everythingSaid(lab));
+  expect(said.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|primary/);
+});
+
+test('with a rule off, the bank does not claim that the total holds', async () => {
+  const { lab, now, headline } = await bank(true);
+  await runAll(lab, ['mutate M20 on', 'kill c1 at before-answer', 'move 30 ann bob', 'wait 1s']);
+  expect(now()).toMatchObject({ read: 170, isWrong: true });
+  expect(reason(lab)).toBe(
+    'Reads ignore locks now. A read takes the old value of bob, although A is committed.',
+  );
+  await runAll(lab, ['mutate M20 off', 'mutate M23 on', 'wait 4s', 'c2: read ann bob', 'wait 1s']);
+  expect(now()).toMatchObject({ stored: 170, isWrong: true });
+  expect(headline()).toBe('Only part of A took effect.');
+  expect(reason(lab)).toMatch(/^ann is committed without the rest of A/);
+  expect(everythingSaid(lab)).not.toMatch(/had to follow|asked ann/);
+});
+
+test('readers that ignore locks are not said to clean up', async () => {
+  const { lab } = await bank(true);
+  await runAll(lab, ['mutate M20 on', 'kill c1 at between-locks', 'move 30 ann bob', 'wait 1s']);
+  expect(reason(lab)).toContain('no reader will clean up');
+});
+
+test('keys that hold no numbers are not called accounts', async () => {
+  const { lab, watch } = await bank(false);
+  const doctors = ['amy', 'ben'];
+  await runAll(lab, ['begin', 'put amy on', 'put ben on', 'commit', 'wait 1s']);
+  const said = await watch(1, () => everythingSaid(lab, doctors));
+  await runAll(lab, ['begin', 'get amy', 'get ben', 'put amy off', 'put ben on', 'commit']);
+  said.push(...(await watch(1200, () => everythingSaid(lab, doctors))));
+  expect(said.join('\n')).not.toMatch(/account|money|transfer|total|adds? up|move/i);
+});

@@ -1,0 +1,221 @@
+// Accounts: keys that hold money. What is stored of each, what a read returns, and which transfers are under way between them.
+
+import { pdLeader } from '../cluster/pd-group.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Operation } from '../../state/clients.ts';
+import { canTalk } from '../cluster/reach.ts';
+import { regionOfKey, versionsOfKey } from '../transactions/key-home.ts';
+import { isBalance, type KeyVersions, type Transaction } from '../../state/mvcc.ts';
+import { canDecide, storesOf } from '../cluster/questions.ts';
+import {
+  asksPrimary,
+  missesCommit,
+  readAt,
+  settledRead,
+  type Resolved,
+} from '../transactions/read-at.ts';
+import type { World } from '../../state/world.ts';
+import { expiryOf, isTorn, txnOf } from '../transactions/transaction.ts';
+
+/** `committed` and `undone`: by a transfer that is still of interest. */
+export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
+
+export interface Account {
+  readonly key: Bytes;
+  /** The newest committed value, as the leader has it; null: there is none. */
+  readonly stored: Bytes | null;
+  /** What any new read returns, under the rules that are in force; null: nothing, or it gets no answer. */
+  readonly read: Bytes | null;
+  /** That read misses a commit, because a rule is off. */
+  readonly isMisread: boolean;
+  readonly state: AccountState;
+  /** The transaction behind this state. */
+  readonly txn: Transaction | null;
+  /** The value that waits in the lock, that was there before the commit, or that never came. */
+  readonly other: Bytes | null;
+  /** From then on others may remove the lock. Null if there is none. */
+  readonly expiresAt: Micros | null;
+}
+
+export interface Bank {
+  readonly accounts: readonly Account[];
+  /** Those that are under way or have just ended, in the order in which they began. */
+  readonly transfers: readonly Transaction[];
+  readonly tellers: readonly Teller[];
+  /** Null where a value is no number. */
+  readonly stored: number | null;
+  readonly read: number | null;
+  /** Why nobody can say what a new read returns; null: it is certain. */
+  readonly outage: Outage | null;
+  /** A read sees only part of a transaction. */
+  readonly isWrong: boolean;
+  /** False if a key holds something that is not a number: then these are not accounts. */
+  readonly isMoney: boolean;
+}
+
+/** PD hands out no timestamp, a Region has no majority, or a broken rule leaves the result to a race. */
+export type Outage =
+  | { readonly type: 'pd' | 'race' }
+  | { readonly type: 'region'; readonly key: Bytes };
+
+/** A client in front of the accounts. */
+export interface Teller {
+  readonly client: NodeId;
+  /** Since when it is dead; null: it lives. */
+  readonly deadSince: Micros | null;
+  /** What it works on. */
+  readonly op: Operation | null;
+}
+
+export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank {
+  const transfers = transfersOf(world, keys);
+  const outage = outageOf(world, keys);
+  const accounts = keys
+    .map((key) => accountOf(world, now, key, transfers))
+    .map((account) => (outage === null ? account : { ...account, read: null }));
+  return {
+    accounts,
+    transfers,
+    tellers: tellersOf(world, transfers),
+    stored: sumOf(accounts.map(({ stored }) => stored)),
+    read: sumOf(accounts.map(({ read }) => read)),
+    outage,
+    isWrong: accounts.some(({ isMisread }) => isMisread) || transfers.some(isTorn),
+    isMoney: accounts.every(({ stored }) => stored === null || isBalance(stored)),
+  };
+}
+
+function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
+  const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
+  if (pdLeader(world) === null) return { type: 'pd' };
+  // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
+  const isAwaited = (key: Bytes) => {
+    const lock = versionsOfKey(world, key)?.lock;
+    return (
+      lock?.useAsyncCommit === true && lock.primary === key && world.at < expiryOf(world, lock)
+    );
+  };
+  if (!asksPrimary(world) && keys.some(isAwaited)) return { type: 'race' };
+  const isServed = (region: RegionId | null) =>
+    region === null ||
+    storesOf(world).some(
+      (store) =>
+        runs(store) &&
+        canDecide(world, region, (voter) => runs(voter) && canTalk(world, store, voter)),
+    );
+  const key = keys.find((each) => !isServed(regionOfKey(world, each)));
+  return key === undefined ? null : { type: 'region', key };
+}
+
+const sumOf = (values: readonly (Bytes | null)[]): number | null =>
+  values.every(isBalance) ? values.reduce((sum, value) => sum + Number(value), 0) : null;
+
+function accountOf(
+  world: World,
+  now: Micros,
+  key: Bytes,
+  transfers: readonly Transaction[],
+): Account {
+  const versions = versionsOfKey(world, key);
+  const base = { key, expiresAt: null, isMisread: false };
+  if (versions === null)
+    return { ...base, stored: null, read: null, state: 'free', txn: null, other: null };
+  const { lock } = versions;
+  const newest = Number.MAX_SAFE_INTEGER;
+  const stored = valueAt(versions, newest, 'passed');
+  if (lock !== null)
+    return {
+      ...base,
+      stored,
+      read: settledRead(world, versions, newest).value,
+      isMisread: missesCommit(world, versions, newest),
+      state: now >= expiryOf(world, lock) ? 'expired' : 'locked',
+      txn: txnOf(world, lock.startTs),
+      other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, newest, 'committed'),
+      expiresAt: expiryOf(world, lock),
+    };
+  return { ...base, stored, read: stored, ...lastChange(versions, transfers) };
+}
+
+function lastChange(
+  versions: KeyVersions,
+  transfers: readonly Transaction[],
+): Pick<Account, 'state' | 'txn' | 'other'> {
+  const endOf = ({ keys }: Transaction) => keys.find(({ key }) => key === versions.key)?.end;
+  const newest = versions.writes.find(
+    ({ writeType }) => writeType === 'Put' || writeType === 'Delete',
+  );
+  const committed = transfers.findLast(
+    (txn) => endOf(txn) === 'committed' && txn.startTs === newest?.startTs,
+  );
+  if (committed !== undefined) {
+    const at = committed.commitTs ?? committed.startTs;
+    return { state: 'committed', txn: committed, other: valueAt(versions, at - 1, null) };
+  }
+  const undone = transfers.findLast((txn) => endOf(txn) === 'rolled-back');
+  if (undone === undefined) return { state: 'free', txn: null, other: null };
+  const [, other = null] = undone.buffer.find(([key]) => key === versions.key) ?? [];
+  return { state: 'undone', txn: undone, other };
+}
+
+function valueAt(versions: KeyVersions, ts: number, resolved: Resolved | null): Bytes | null {
+  const { result } = readAt(versions, ts, { resolved });
+  return result.type === 'found' ? result.value : null;
+}
+
+/** The newest transfer, and all that were under way beside it or have left locks. */
+function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
+  const all = world.transactions.list.filter((txn) => isTransfer(world, txn, keys));
+  const newest = all.at(-1);
+  if (newest === undefined) return [];
+  return all.filter((txn) => {
+    const over = overAt(txn);
+    return txn === newest || over === null || over > newest.begunAt;
+  });
+}
+
+/** It reads or locks accounts to change them. One that only writes counts only while it is under way, because it opens accounts. */
+function isTransfer(world: World, txn: Transaction, keys: readonly Bytes[]): boolean {
+  const { reads, buffer, phase, client } = txn;
+  if (txn.pessimistic && txn.keys.some(({ key }) => keys.includes(key))) return true;
+  if (buffer.length > 0)
+    return (reads.length > 0 || overAt(txn) === null) && buffer.some(([key]) => keys.includes(key));
+  if (phase !== 'open' && phase !== 'abandoned' && phase !== 'failed') return false;
+  if (reads.length > 0) return reads.some(({ key }) => keys.includes(key));
+  const { open = [], ended = [] } = world.clients[client] ?? {};
+  const asked = (phase === 'open' ? open : ended).at(-1)?.request;
+  return asked?.type === 'move' && keys.includes(asked.from);
+}
+
+/** When its client had its answer and the last lock was gone; null: not yet. */
+function overAt({ endedAt, keys }: Transaction): Micros | null {
+  const ends = [endedAt, ...keys.map((key) => key.endedAt)];
+  return ends.some((end) => end === null) ? null : Math.max(...ends.map(Number));
+}
+
+/** The total that a transaction began with; null if that is no longer known. */
+export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction): number | null =>
+  sumOf(
+    accounts.map(({ key }) => {
+      const versions = versionsOfKey(world, key);
+      return versions === null ? null : valueAt(versions, txn.startTs, 'passed');
+    }),
+  );
+
+/** Two clients: those with a transfer first. */
+const TELLERS = 2;
+
+function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
+  const busy = transfers.map(({ client }) => client).toReversed();
+  const clients = [...new Set([...busy, ...Object.keys(world.clients)])].slice(0, TELLERS);
+  return clients.toSorted().map((client) => {
+    const node = world.nodes[client];
+    const dead = node !== undefined && node.status !== 'up' && node.status !== 'paused';
+    return {
+      client,
+      deadSince: dead ? node.since : null,
+      op: world.clients[client]?.open.at(-1) ?? null,
+    };
+  });
+}

@@ -1,0 +1,42 @@
+// The two totals of the accounts: what is stored, and what any new read returns.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import { valuesRead } from '../transactions/transaction.ts';
+import { type Bank, totalBefore } from './bank.ts';
+
+export interface Totals {
+  /** Both are sums with their terms, such as `70 + 130 = 200`. */
+  readonly stored: string;
+  readonly read: string;
+  /** They rightly differ while a committed transfer still has a lock. A bad read fails, or sees half a transfer. */
+  readonly verdict: 'same' | 'differ' | 'bad';
+}
+
+/** It is null unless there are several accounts, and each holds a number. */
+export function totalsOf(bank: Bank): Totals | null {
+  const { accounts, stored, read, isWrong, outage } = bank;
+  if (stored === null || accounts.length < 2) return null;
+  const sum = (of: 'stored' | 'read'): string =>
+    `${accounts.map((account) => account[of]).join(' + ')} = ${bank[of]}`;
+  const unknown = outage?.type === 'race' ? t('uncertain') : t('no answer');
+  return {
+    stored: sum('stored'),
+    read: read === null ? unknown : sum('read'),
+    verdict: read === null || isWrong ? 'bad' : stored === read ? 'same' : 'differ',
+  };
+}
+
+/** Finds an open transaction that has read every account, and whose values do not add up to the total of its own snapshot. */
+export function wrongTotal(world: World, bank: Bank): { client: NodeId; sum: string } | null {
+  for (const txn of world.transactions.list) {
+    if (txn.phase !== 'open' || txn.buffer.length > 0 || txn.pessimistic) continue;
+    const read = valuesRead(world, txn);
+    const values = bank.accounts.map(({ key }) => Number(read.get(key)));
+    const total = values.reduce((a, b) => a + b, 0);
+    if (!Number.isNaN(total) && total !== (totalBefore(world, bank, txn) ?? total))
+      return { client: txn.client, sum: `${values.join(' + ')} = ${total}` };
+  }
+  return null;
+}

@@ -1,0 +1,31 @@
+// The one diagnosis of a client's operation. Views word it differently, but none works it out again.
+
+import type { ClientOutcome } from '../../../tikv/client/request.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Operation } from '../../state/clients.ts';
+
+type Outcome<Status> = Extract<ClientOutcome, { readonly status: Status }>;
+
+export type OperationStatus =
+  /** It needs PD before it can call a store, as a commit does between its two phases. */
+  | { readonly kind: 'asking-pd'; readonly wants: 'region' | 'timestamp' }
+  | { readonly kind: 'waiting'; readonly store: NodeId }
+  /** Its last call failed, and it waits before the next one. */
+  | { readonly kind: 'retrying'; readonly backoff: NonNullable<Operation['waiting']> }
+  /** Its client lost power, so it will never have an outcome. */
+  | { readonly kind: 'abandoned' }
+  | { readonly kind: 'ok'; readonly outcome: Outcome<'ok'> }
+  | { readonly kind: 'failed'; readonly outcome: Outcome<'failed'> }
+  /** It may or may not have happened. */
+  | { readonly kind: 'unknown'; readonly outcome: Outcome<'undetermined'> };
+
+export function operationStatus(operation: Operation): OperationStatus {
+  const { outcome, abandoned, waiting, to, pdCall } = operation;
+  if (outcome?.status === 'ok') return { kind: 'ok', outcome };
+  if (outcome?.status === 'failed') return { kind: 'failed', outcome };
+  if (outcome !== null) return { kind: 'unknown', outcome };
+  if (abandoned) return { kind: 'abandoned' };
+  if (waiting !== null) return { kind: 'retrying', backoff: waiting };
+  if (to !== null && pdCall === undefined) return { kind: 'waiting', store: to };
+  return { kind: 'asking-pd', wants: pdCall?.wants ?? 'region' };
+}

@@ -1,0 +1,296 @@
+// How a client's operation ended, and what else its reader should know.
+
+import { assertNever } from '../../../base/assert.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { rich, t, type Part } from '../../../language/translate.ts';
+import {
+  isRaw,
+  type ClientOutcome,
+  type ClientRequest,
+  type ClientResult,
+} from '../../../tikv/client/request.ts';
+import type { Fallback, Setback, UnseenPair } from '../../state/clients.ts';
+import { nodeName, series, shown } from '../../state/format.ts';
+import { setbackStatement, statements, whyWords } from './failure-words.ts';
+import { wordOf } from '../wording/line-word.ts';
+import { asSentence, textOfParts } from '../wording/line.ts';
+import { firstFew, pairWords, requestWords, touchedKeysWords, withAge } from './request-words.ts';
+import { keysWord } from '../transactions/txn-words.ts';
+
+/** What has become of a request. */
+export interface Ended {
+  readonly request: ClientRequest;
+  readonly outcome: ClientOutcome;
+  readonly unseen: readonly UnseenPair[];
+  readonly isUnlocked?: boolean;
+  readonly fallback?: Fallback;
+  readonly setback?: Setback | null;
+}
+
+/** An operation that has ended, as a line of the event list. What happened is strong, and the last period is left out. */
+export function endedLine(client: string, ended: Ended): Part[] {
+  const { request, outcome } = ended;
+  const detail = endedDetail(ended);
+  if (outcome.status === 'ok') {
+    const what = doneStatement(client, request, outcome.result);
+    return detail === null
+      ? [{ text: what, tone: 'strong' }]
+      : rich('<strong>{what}</strong>. {notes}', { what, notes: detail });
+  }
+  const operation = requestWords(request);
+  const reason = detail ?? '';
+  return outcome.status === 'undetermined'
+    ? rich('<strong>Outcome unknown: {client} tried to {operation}</strong>, but {reason}', {
+        client,
+        operation,
+        reason,
+      })
+    : rich('<strong>{client} could not {operation}</strong>: {reason}', {
+        client,
+        operation,
+        reason,
+      });
+}
+
+/** What follows the strong part of that line: the reason for a failure, or the notes on a success. */
+export function endedDetail(ended: Ended): string | null {
+  const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
+  if (outcome.status === 'undetermined') return whyWords(outcome, setback);
+  if (outcome.status === 'failed')
+    return statements(
+      whyWords(outcome, setback),
+      outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null,
+    );
+  const [note, ...more] = [
+    fallbackNote(request, fallback),
+    idleWaitNote(request, outcome.result),
+    setback && setbackStatement(setback),
+    isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
+  ].filter((each) => each !== null);
+  return note === undefined ? null : statements(note, ...more);
+}
+
+/** The same as plain text, for use in a frame: `c1 wrote a = 3`, `c1 read a: not found`. */
+export const endedWords = (client: string, ended: Ended): string =>
+  textOfParts(endedLine(client, ended));
+
+/** The same with its last period. */
+export const endedSentence = (client: string, ended: Ended): string =>
+  asSentence(endedWords(client, ended));
+
+/** Only what happened, without reasons or notes: `c1 could not write a = 3`. */
+export const endedHeadline = (client: string, ended: Ended): string =>
+  textOfParts(endedLine(client, ended).filter(({ tone }) => tone === 'strong'));
+
+function fallbackNote(request: ClientRequest, fallback: Fallback | undefined): string | null {
+  if (fallback === undefined || !('read' in request)) return null;
+  const store = nodeName(fallback.store);
+  if (fallback.why === 'no-lease')
+    return t('{store} used a read index, because it could not use its lease', { store });
+  const asked = nodeName(fallback.asked);
+  if (fallback.why === 'not-ready')
+    return t(
+      '{store} served it as an ordinary read, because {asked}’s safe-ts had not reached that moment',
+      { store, asked },
+    );
+  if (fallback.why === 'locked')
+    return t('{store} served it as an ordinary read, because it met a lock on {asked}', {
+      store,
+      asked,
+    });
+  return fallback.why === 'no-replica'
+    ? t('{store} served this read, because {asked} has no replica of Region {region}', {
+        store,
+        asked,
+        region: fallback.region,
+      })
+    : t('{store} served this read, because the replica on {asked} was not available', {
+        store,
+        asked,
+      });
+}
+
+/** Only an optimistic transaction locks keys without learning their values. */
+function idleWaitNote(request: ClientRequest, result: ClientResult): string | null {
+  if (request.type !== 'lock' || request.wait === null) return null;
+  if (result.type !== 'lock' || result.values.length > 0) return null;
+  return t(
+    'Warning: {flag} has no effect in an optimistic transaction, which takes its locks when it commits',
+    { flag: request.wait === 0 ? '--nowait' : '--wait' },
+  );
+}
+
+function unlockedNote(request: ClientRequest): string | null {
+  if (!('key' in request)) return null;
+  return t(
+    'Warning: {key} is not locked, so this pessimistic transaction can overwrite another one’s update. Lock a key before you read or write it: {line}',
+    { key: shown(request.key), line: consoleLine('lock', [request.key]) },
+  );
+}
+
+const consoleLine = (verb: string, keys: readonly Bytes[]): string =>
+  [verb, ...keys.map(wordOf)].join(' ');
+
+/** Tells that the other key space holds the keys that were read, and gives the line that reads them there. */
+function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): string | null {
+  const count = unseen.length;
+  if (count === 0) return null;
+  const keys = unseen.map(([key]) => key);
+  const pairs = pairsWords(unseen);
+  if (isRaw(request))
+    return t(
+      'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}, type: {line}',
+      { pairs, count, line: consoleLine('read', keys) },
+    );
+  const twins = t(
+    '{count, plural, one {There is also a raw key, {pairs}; transactions do not see it} other {There are also raw keys, {pairs}; transactions do not see them}}',
+    { count, pairs },
+  );
+  const line = consoleLine(count > 1 ? 'scan' : 'get', keys.slice(0, 1));
+  return statements(
+    twins,
+    request.type === 'read' || request.type === 'move'
+      ? t('To see {count, plural, one {it} other {them}}: {line}', { count, line })
+      : t('To see {count, plural, one {it} other {them}}, commit first, then: {line}', {
+          count,
+          line,
+        }),
+  );
+}
+
+/** `c1 wrote a = 3` */
+function doneStatement(client: string, request: ClientRequest, result: ClientResult): string {
+  const keys = touchedKeysWords(request);
+  const value = 'value' in request ? shown(request.value) : null;
+  switch (result.type) {
+    case 'put':
+      return value === null
+        ? t('{client} wrote {keys}', { client, keys })
+        : t('{client} wrote {key} = {value}', { client, key: keys, value });
+    case 'delete':
+      return t('{client} deleted {keys}', { client, keys });
+    case 'get':
+      return result.value === null
+        ? t('{client} read {keys}: not found', { client, keys })
+        : t('{client} read {key} = {value}', { client, key: keys, value: shown(result.value) });
+    case 'scan':
+      return t('{client} scanned: {found}', { client, found: pairsWords(result.pairs) });
+    case 'keys':
+      return t('{client} scanned: {found}', { client, found: foundWords(result.keys, shown) });
+    case 'cas':
+      if (result.succeeded)
+        return t('{client} swapped {key} to {value}', { client, key: keys, value: value ?? '' });
+      return result.previous === null
+        ? t('{client} did not swap {key}: it does not exist', { client, key: keys })
+        : t('{client} did not swap {key}: it is {value}', {
+            client,
+            key: keys,
+            value: shown(result.previous),
+          });
+    case 'begin':
+      return t('{client} began transaction {txn}', { client, txn: result.name });
+    case 'buffered':
+      return value === null
+        ? t('{client} buffered the deletion of {key}: nothing is sent before the commit', {
+            client,
+            key: keys,
+          })
+        : t('{client} buffered {key} = {value}: nothing is sent before the commit', {
+            client,
+            key: keys,
+            value,
+          });
+    case 'commit':
+      return result.commitTs === null
+        ? t('{client} committed its transaction, which had nothing to write', { client })
+        : t('{client} committed its transaction', { client });
+    case 'rollback':
+      return t('{client} rolled back its transaction', { client });
+    case 'move':
+      return t('{client} moved {amount}: {balances}', {
+        client,
+        amount: 'amount' in request ? request.amount : '',
+        balances: pairsWords(result.balances),
+      });
+    case 'lock':
+      return t('{client} locked {keys}', { client, keys: lockedWords(request, result) });
+    case 'read':
+      return result.pairs.length === 0 && 'keys' in request
+        ? t('{client} read {keys}: not found', {
+            client,
+            keys: withAge(keysWord(request.keys), request),
+          })
+        : t('{client} read {pairs}', { client, pairs: withAge(pairsWords(result.pairs), request) });
+    case 'gc':
+      return t('{client} collected {count, plural, one {# old version} other {# old versions}}', {
+        client,
+        count: result.deleted,
+      });
+  }
+  return assertNever(result);
+}
+
+function lockedWords(
+  request: ClientRequest,
+  { values }: Extract<ClientResult, { type: 'lock' }>,
+): string {
+  const keys = 'keys' in request ? request.keys : [];
+  // An optimistic transaction has not looked at the values.
+  if (values.length === 0) return series(keys.map(shown));
+  return series(
+    values.map(([key, value]) => (value === null ? shown(key) : pairWords(key, value))),
+  );
+}
+
+/** A sentence lists this many keys or pairs, and counts the rest. */
+const LISTED = 4;
+
+const foundWords = <Item>(found: readonly Item[], words: (item: Item) => string): string =>
+  found.length === 0 ? t('no keys') : firstFew(found, LISTED, words);
+
+const pairsWords = (pairs: readonly (readonly [Bytes, Bytes])[]): string =>
+  foundWords(pairs, ([key, value]) => pairWords(key, value));
+
+/** The answer alone, for a table that shows the request next to it: `written`, `a = 3`, `not found`. */
+export function answerWords(outcome: ClientOutcome, setback?: Setback | null): string {
+  if (outcome.status === 'failed')
+    return t('failed: {reason}', { reason: whyWords(outcome, setback) });
+  if (outcome.status === 'undetermined')
+    return t('outcome unknown: {reason}', { reason: whyWords(outcome, setback) });
+  const { result } = outcome;
+  switch (result.type) {
+    case 'put':
+      return t('written');
+    case 'delete':
+      return t('deleted');
+    case 'get':
+      return result.value === null ? t('not found') : shown(result.value);
+    case 'scan':
+    case 'read':
+      return pairsWords(result.pairs);
+    case 'keys':
+      return foundWords(result.keys, shown);
+    case 'cas':
+      if (result.succeeded) return t('swapped');
+      return result.previous === null
+        ? t('not swapped: it does not exist')
+        : t('not swapped: it is {value}', { value: shown(result.previous) });
+    case 'begin':
+      return t('{txn} begun', { txn: result.name });
+    case 'buffered':
+      return t('buffered until the commit');
+    case 'commit':
+      return result.commitTs === null ? t('nothing to commit') : t('committed');
+    case 'rollback':
+      return t('rolled back');
+    case 'move':
+      return t('committed: {balances}', { balances: pairsWords(result.balances) });
+    case 'lock':
+      return t('locked');
+    case 'gc':
+      return t('{count, plural, one {# old version} other {# old versions}} collected', {
+        count: result.deleted,
+      });
+  }
+  return assertNever(result);
+}

@@ -1,0 +1,53 @@
+// Why a store rejects a request, from TiKV's errors of a Region.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import { t } from '../../../language/translate.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import type { RegionError, WriteDoubt } from '../../../tikv/raftstore/message.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
+import { nodeName, nodeNames } from '../../state/format.ts';
+
+const ERRORS: ByType<RegionError, string> = {
+  NotLeader: ({ leader, regionId }) =>
+    leader === null
+      ? t('it is not the leader, and knows none')
+      : t('it thinks that {leader} leads Region {region}', {
+          leader: nodeName(storeNode(leader.storeId)),
+          region: regionId,
+        }),
+  RegionNotFound: ({ regionId }) => t('it has no replica of Region {region}', { region: regionId }),
+  KeyNotInRegion: ({ region }) => t('the key is not in Region {region}', { region: region.id }),
+  // The store may be the one that is behind.
+  EpochNotMatch: () => t('the Region has changed, and the client has a different epoch'),
+  StaleCommand: () => t('the Region’s leadership has changed'),
+  StoreNotMatch: ({ actual, requested }) =>
+    t('it is store {actual}, not {requested}', { actual, requested }),
+  MismatchPeerId: ({ actual, requested }) =>
+    t('its peer has the id {actual}, not {requested}', { actual, requested }),
+  ServerIsBusy: ({ reason }) => t('it is busy: {reason}', { reason: journalWords(reason) }),
+  DiskFull: ({ storeIds }) =>
+    t('the disk of {stores} is full', { stores: nodeNames(storeIds.map(storeNode)) }),
+  RaftEntryTooLarge: ({ size, limit }) =>
+    t('the entry has {size, number} bytes, and the limit is {limit, number}', { size, limit }),
+  RegionNotInitialized: ({ regionId }) =>
+    t('its replica of Region {region} has no data yet', { region: regionId }),
+  ProposalInMergingMode: ({ regionId }) =>
+    t('Region {region} is frozen for a merge', { region: regionId }),
+  RecoveryInProgress: ({ regionId }) =>
+    t('an unsafe recovery of Region {region} is under way', { region: regionId }),
+  ReadIndexNotReady: ({ reason }) =>
+    t('it cannot read yet: {reason}', { reason: journalWords(reason) }),
+  DataIsNotReady: ({ safeTs }) =>
+    safeTs === 0 ? t('its replica has no safe-ts yet') : t('the read is newer than its safe-ts'),
+  UndeterminedResult: ({ why }) =>
+    t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
+};
+
+/** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
+export const regionErrorWords = (error: RegionError): string => byType(ERRORS, error);
+
+/** A clause that says why a store will never know whether a write was committed. */
+export const writeDoubtWords = (why: WriteDoubt): string =>
+  why === 'peer-removed'
+    ? t('its replica was removed before it applied the write')
+    : t('it installed a snapshot before it applied the write');

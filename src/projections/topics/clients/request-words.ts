@@ -1,0 +1,158 @@
+// What clients ask for.
+
+import { assertNever } from '../../../base/assert.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { duration, series, shown } from '../../state/format.ts';
+import { keysWord } from '../transactions/txn-words.ts';
+
+/** An operation in its dictionary form, which frames such as `c1 asked to {operation}` take: `write a = 3`. */
+export function requestWords(request: ClientRequest): string {
+  switch (request.type) {
+    case 'put':
+    case 'txn-put':
+      return t('write {key} = {value}', { key: shown(request.key), value: shown(request.value) });
+    case 'get':
+    case 'txn-get':
+    case 'batch-get':
+      return t('read {keys}', { keys: touchedKeysWords(request) });
+    case 'delete':
+    case 'txn-delete':
+    case 'batch-delete':
+    case 'delete-range':
+      return t('delete {keys}', { keys: touchedKeysWords(request) });
+    case 'scan':
+    case 'txn-scan':
+      if ('reverse' in request)
+        return request.to === ''
+          ? t('scan back from the last key')
+          : t('scan back from {key}', { key: shown(request.to) });
+      return request.from === ''
+        ? t('scan from the first key')
+        : t('scan from {key}', { key: shown(request.from) });
+    case 'batch-put':
+      return t('write {keys}', { keys: touchedKeysWords(request) });
+    case 'cas': {
+      const key = shown(request.key);
+      const value = shown(request.value);
+      return request.previous === null
+        ? t('swap {key} from absent to {value}', { key, value })
+        : t('swap {key} from {old} to {value}', { key, old: shown(request.previous), value });
+    }
+    case 'begin':
+      return beginWords(request);
+    case 'insert':
+      return t('insert {key} = {value}', { key: shown(request.key), value: shown(request.value) });
+    case 'lock':
+      return t('lock {keys}', { keys: keysWord(request.keys) });
+    case 'read':
+      return t('read {keys}', { keys: withAge(keysWord(request.keys), request) });
+    case 'gc':
+      return t('collect garbage');
+    case 'move':
+      return t('move {amount} from {from} to {to}', {
+        amount: request.amount,
+        from: shown(request.from),
+        to: shown(request.to),
+      });
+    case 'commit':
+      return request.name === null
+        ? t('commit its transaction')
+        : t('commit transaction {txn}', { txn: request.name });
+    case 'rollback':
+      return request.name === null
+        ? t('roll back its transaction')
+        : t('roll back transaction {txn}', { txn: request.name });
+  }
+  return assertNever(request);
+}
+
+function beginWords({ name, pessimistic }: Extract<ClientRequest, { type: 'begin' }>): string {
+  if (name === null)
+    return pessimistic ? t('begin its pessimistic transaction') : t('begin its transaction');
+  return pessimistic
+    ? t('begin pessimistic transaction {txn}', { txn: name })
+    : t('begin transaction {txn}', { txn: name });
+}
+
+/** `a = 3` */
+export const pairWords = (key: Bytes, value: Bytes): string => `${shown(key)} = ${shown(value)}`;
+
+/** Lists the first items and counts the rest: `a, b, c and 7 more`. */
+export function firstFew<Item>(
+  items: readonly Item[],
+  most: number,
+  words: (item: Item) => string,
+): string {
+  const first = series(items.slice(0, most).map((item) => words(item)));
+  return items.length > most
+    ? t('{first} and {count, number} more', { first, count: items.length - most })
+    : first;
+}
+
+/** A sentence lists this many keys. It only counts a longer list. */
+const KEYS_LISTED = 4;
+
+export const keysOrCount = (keys: readonly Bytes[]): string =>
+  keys.length > KEYS_LISTED
+    ? t('{count, plural, one {# key} other {# keys}}', { count: keys.length })
+    : keysWord(keys);
+
+/** `all raw keys from a up to m` */
+export function keyRangeWords(range: {
+  readonly from: Bytes;
+  readonly to: Bytes;
+  readonly space?: string;
+}): string {
+  const keys = range.space === 'txn' ? t('all transactional keys') : t('all raw keys');
+  const from = shown(range.from);
+  const to = shown(range.to);
+  if (range.from === '') return range.to === '' ? keys : t('{keys} up to {to}', { keys, to });
+  return range.to === ''
+    ? t('{keys} from {from}', { keys, from })
+    : t('{keys} from {from} up to {to}', { keys, from, to });
+}
+
+/** The keys that a request names: `a`, `a and b`, `7 keys`, `all raw keys from a`. */
+export function touchedKeysWords(request: ClientRequest): string {
+  if (request.type === 'delete-range') return keyRangeWords(request);
+  if ('pairs' in request) return keysOrCount(request.pairs.map(([key]) => key));
+  if ('keys' in request) return keysOrCount(request.keys);
+  return 'key' in request ? shown(request.key) : '';
+}
+
+const LOADS: Readonly<Record<Load['kind'], () => string>> = {
+  uniform: () => t('reads and writes of random keys'),
+  hot: () => t('writes, mostly to a few keys'),
+  append: () => t('writes to increasing keys'),
+  names: () => t('writes of people’s names'),
+};
+
+const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
+  uniform: () => t('uniform (context: a kind of load)'),
+  hot: () => t('hot (context: a kind of load)'),
+  append: () => t('append (context: a kind of load)'),
+  names: () => t('names (context: a kind of load)'),
+};
+
+export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();
+
+/** A noun phrase: `reads and writes of random keys, 10 a second, for 5 s`. */
+export function loadWords({ kind, rate, duration: time }: Load): string {
+  const requests = LOADS[kind]();
+  return time === null
+    ? t('{requests}, {rate} a second', { requests, rate })
+    : t('{requests}, {rate} a second, for {time}', { requests, rate, time: duration(time) });
+}
+
+/** Adds how old a stale read may be to its keys or pairs: `ann = 100 as of 3 s ago`. */
+export function withAge(what: string, request: ClientRequest): string {
+  if (request.type !== 'read' || request.read?.type !== 'stale' || request.at !== null) return what;
+  if (request.read.agoMs === 0) return t('{what} as of now', { what });
+  const age = duration(request.read.agoMs * 1000);
+  return request.read.isBound
+    ? t('{what} as of at most {age} ago', { what, age })
+    : t('{what} as of {age} ago', { what, age });
+}

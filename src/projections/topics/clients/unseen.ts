@@ -1,0 +1,76 @@
+// Raw keys and the keys of transactions are two worlds: a read of one does not see what the other holds under the same
+// key. Whoever reads is told, so that nothing looks lost.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import type { UnseenPair } from '../../state/clients.ts';
+import { dataAt } from '../../state/region-data.ts';
+import { versionsNow } from '../transactions/key-home.ts';
+import { newestValue, type KeyVersions } from '../../state/mvcc.ts';
+import { mapRegions } from '../cluster/region-map.ts';
+import type { World } from '../../state/world.ts';
+
+/** More are not listed. */
+const UNSEEN_KEPT = 8;
+
+/** What the other key space holds at the keys that a request reads. */
+export function unseenBy(world: World, request: ClientRequest): UnseenPair[] {
+  const space = isRaw(request) ? 'txn' : 'raw';
+  switch (request.type) {
+    case 'get':
+    case 'txn-get':
+      return pairsAt(world, space, [request.key]);
+    case 'batch-get':
+    case 'read':
+    case 'lock':
+      return pairsAt(world, space, request.keys);
+    case 'move':
+      return pairsAt(world, space, [request.from, request.to]);
+    case 'scan':
+    case 'txn-scan':
+      return pairsBetween(world, space, request).slice(0, UNSEEN_KEPT);
+    default:
+      return [];
+  }
+}
+
+const pairsAt = (world: World, space: KeySpace, keys: readonly Bytes[]): UnseenPair[] =>
+  keys.flatMap((key) => {
+    const value = valueIn(world, space, key);
+    return value === null ? [] : [[key, value] as const];
+  });
+
+/** The newest committed value of a key; null where there is none. */
+export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null {
+  if (space === 'raw') {
+    const bound = boundOf('raw', key);
+    const home = Object.values(world.regions).find(({ region }) => regionHolds(region, bound));
+    return home === undefined ? null : dataAt(home, key);
+  }
+  const rows = Object.values(world.transactions.versions).flatMap((store) => {
+    const found = store.find((each) => each.key === key);
+    return found === undefined ? [] : [found];
+  });
+  // Some replicas lag.
+  const newestOf = ({ writes }: KeyVersions) => Number(writes[0]?.commitTs ?? 0);
+  const [newest] = rows.toSorted((a, b) => newestOf(b) - newestOf(a));
+  return newest === undefined ? null : newestValue(newest);
+}
+
+function pairsBetween(
+  world: World,
+  space: KeySpace,
+  { from, to }: { readonly from: Bytes; readonly to: Bytes },
+): UnseenPair[] {
+  const isInside = (key: Bytes) => key >= from && (to === '' || key < to);
+  if (space === 'raw')
+    return mapRegions(world).flatMap(({ id }) =>
+      (world.regions[id]?.data ?? []).filter(([key]) => isInside(key)),
+    );
+  return versionsNow(world).flatMap((versions): UnseenPair[] => {
+    const value = isInside(versions.key) ? newestValue(versions) : null;
+    return value === null ? [] : [[versions.key, value]];
+  });
+}

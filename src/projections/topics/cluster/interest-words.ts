@@ -1,0 +1,29 @@
+// The kinds of events that the timeline can run on to, for its menu.
+
+import { t } from '../../../language/translate.ts';
+import type { Interest } from './interest.ts';
+
+const NAMES: Readonly<Record<Interest, () => string>> = {
+  election: () => t('election'),
+  commit: () => t('commit'),
+  transaction: () => t('step of a transaction'),
+  fault: () => t('fault'),
+  refusal: () => t('refusal'),
+  answer: () => t('answer'),
+  region: () => t('change of a Region'),
+};
+
+const MEANINGS: Readonly<Record<Interest, () => string>> = {
+  election: () => t('A store asks for votes or becomes leader'),
+  commit: () => t('A leader commits entries'),
+  transaction: () => t('A transaction begins, locks its keys or ends'),
+  fault: () => t('Something breaks or is repaired, or a node dies'),
+  refusal: () => t('A vote, a request or a lock is refused'),
+  answer: () => t('A client’s operation ends'),
+  region: () => t('A Region is split or merged, or its members change'),
+};
+
+/** A noun, as in “next election”. */
+export const interestName = (interest: Interest): string => NAMES[interest]();
+
+export const interestMeaning = (interest: Interest): string => MEANINGS[interest]();

@@ -1,0 +1,125 @@
+// What is worth stopping at: elections, commits, faults, refusals, answers, changes of Regions. Each is defined twice: as
+// a test of a record, for looking back, and as an expression of the lab, for running on.
+// Untranslated file: its texts are expressions.
+
+import type { LoomEvent } from '../../../sim/record.ts';
+
+export type Interest =
+  | 'election'
+  | 'commit'
+  | 'transaction'
+  | 'fault'
+  | 'refusal'
+  | 'answer'
+  | 'region';
+
+interface Source {
+  readonly type: LoomEvent['type'];
+  /** A predicate on the event `e`; null: each of this type. */
+  readonly when: string | null;
+  readonly holds: (event: LoomEvent) => boolean;
+}
+
+const each = (...types: LoomEvent['type'][]): Source[] =>
+  types.map((type) => ({ type, when: null, holds: () => true }));
+
+function some<Type extends LoomEvent['type']>(
+  type: Type,
+  when: string,
+  holds: (event: Extract<LoomEvent, { type: Type }>) => boolean,
+): Source {
+  return { type, when, holds: (event) => holds(event as Extract<LoomEvent, { type: Type }>) };
+}
+
+interface InterestInfo {
+  readonly id: Interest;
+  readonly sources: readonly Source[];
+}
+
+export const INTERESTS: readonly InterestInfo[] = [
+  {
+    id: 'election',
+    sources: each('raft/became-candidate', 'raft/became-leader'),
+  },
+  {
+    id: 'commit',
+    sources: [some('raft/committed', 'e.by == "quorum"', (event) => event.by === 'quorum')],
+  },
+  {
+    id: 'transaction',
+    sources: each(
+      'client/txn-begun',
+      'client/txn-prewriting',
+      'txn/prewritten',
+      'client/txn-committing',
+      'txn/committed',
+      'txn/rolled-back',
+      'client/txn-ended',
+    ),
+  },
+  {
+    id: 'fault',
+    sources: [
+      some(
+        'command/given',
+        'e.command.type != "request"',
+        (event) => event.command.type !== 'request',
+      ),
+      ...each('node/killed', 'node/panicked', 'node/destroyed'),
+    ],
+  },
+  {
+    id: 'refusal',
+    sources: [
+      some('raft/voted', 'e.granted == false', (event) => !event.granted),
+      ...each(
+        'raft/append-rejected',
+        'raft/commit-held',
+        'raftstore/request-refused',
+        'raftstore/admin-refused',
+        'txn/prewrite-rejected',
+        'txn/commit-rejected',
+        'txn/read-rejected',
+        'txn/lock-rejected',
+      ),
+    ],
+  },
+  {
+    id: 'answer',
+    sources: each('client/op-ended'),
+  },
+  {
+    id: 'region',
+    sources: each(
+      'raftstore/region-changed',
+      'raftstore/region-split',
+      'raftstore/merge-prepared',
+      'raftstore/region-merged',
+      'raftstore/merge-rolled-back',
+      'raft/conf-changed',
+    ),
+  },
+];
+
+const BY_TYPE = new Map<string, { readonly id: Interest; readonly source: Source }>(
+  INTERESTS.flatMap(({ id, sources }) =>
+    sources.map((source) => [source.type, { id, source }] as const),
+  ),
+);
+
+/** Which kind of interest an event is; null: none. */
+export function interestOf(event: LoomEvent): Interest | null {
+  const found = BY_TYPE.get(event.type);
+  return found?.source.holds(event) === true ? found.id : null;
+}
+
+/** Holds as soon as an event of one of these kinds has come with a number of at least `from`. */
+export function expressionFor(kinds: readonly Interest[], from: number): string {
+  return INTERESTS.filter(({ id }) => kinds.includes(id))
+    .flatMap(({ sources }) => sources)
+    .map(({ type, when }) => {
+      const predicate = when === null ? '' : `, e => ${when}`;
+      return `last("${type}"${predicate}).n >= ${from}`;
+    })
+    .join(' || ');
+}

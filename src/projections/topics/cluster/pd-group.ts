@@ -1,0 +1,30 @@
+// PD's members, and which of them leads. A lone PD is a group of one that leads whenever it runs.
+
+import { PD_NODE, pdNodes, type NodeId } from '../../../tikv/ids.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+type Seen = Pick<StableWorld, 'nodes' | 'pd' | 'settings'>;
+
+export const isPdGroup = ({ settings }: Pick<Seen, 'settings'>): boolean =>
+  settings['pd.members'] > 1;
+
+export const pdMembers = ({ settings }: Pick<Seen, 'settings'>): NodeId[] =>
+  pdNodes(settings['pd.members']);
+
+/** The member that serves now; null: none does. */
+export function pdLeader(world: Seen): NodeId | null {
+  const leader = isPdGroup(world) ? world.pd.group.leader : PD_NODE;
+  return leader !== null && world.nodes[leader]?.status === 'up' ? leader : null;
+}
+
+/** The member that stands for PD: its leader, or else the one that led last. */
+export const pdNode = ({ pd }: Pick<Seen, 'pd'>): NodeId => pd.group.last ?? PD_NODE;
+
+export type MemberRole = 'leader' | 'follower' | 'candidate' | 'elected';
+
+/** `elected`: it leads the group's Raft, but not PD. */
+export function memberRole({ pd: { group } }: Pick<Seen, 'pd'>, member: NodeId): MemberRole {
+  if (group.leader === member) return 'leader';
+  const role = group.roles[member]?.role ?? 'Follower';
+  return role === 'Leader' ? 'elected' : role === 'Follower' ? 'follower' : 'candidate';
+}

@@ -1,0 +1,195 @@
+// What views, sentences and conditions ask of a world. Everything here is derived on the spot and stored nowhere.
+
+import { nodeRank, storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import { instantOf } from '../../../sim/clock.ts';
+import type { Operation } from '../../state/clients.ts';
+import {
+  decides,
+  membersOf,
+  noMembers,
+  votersIn,
+  type Membership,
+} from '../../state/membership.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { TermSpan } from '../../state/timeline.ts';
+import { linkKey, type StableWorld, type World } from '../../state/world.ts';
+
+/** The replicas of a Region, in the order of stores. */
+export function replicasOf(world: StableWorld, region: RegionId): Replica[] {
+  const found: Replica[] = [];
+  for (const node in world.nodes) {
+    const replica = world.replicas[node]?.[region];
+    if (replica !== undefined) found.push(replica);
+  }
+  return found;
+}
+
+export const storesOf = (world: StableWorld): NodeId[] =>
+  Object.values(world.nodes)
+    .filter((node) => node.kind === 'store')
+    .map((node) => node.id);
+
+/** With several Regions, a sentence has to say which one it means. */
+export const hasManyRegions = ({ regions }: World): boolean => Object.keys(regions).length > 1;
+
+/** The node has power. A paused node counts as alive. */
+export function isAlive(world: StableWorld, node: NodeId): boolean {
+  const status = world.nodes[node]?.status;
+  return status === 'up' || status === 'paused';
+}
+
+export const isPaused = (world: StableWorld, node: NodeId): boolean =>
+  world.nodes[node]?.status === 'paused';
+
+const leads = (world: StableWorld, { role, store }: Replica): boolean =>
+  role === 'leader' && isAlive(world, store);
+
+/** Every replica that believes it leads, the newest term first. A leader that is cut off may not know better. */
+export function leadersOf(world: StableWorld, region: RegionId): Replica[] {
+  return replicasOf(world, region)
+    .filter((replica) => leads(world, replica))
+    .toSorted((a, b) => b.term - a.term);
+}
+
+/** The leader of the newest term that has one; null where nobody leads. */
+export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
+  let newest: Replica | null = null;
+  for (const store in world.replicas) {
+    const replica = world.replicas[store]?.[region];
+    if (replica === undefined || !leads(world, replica)) continue;
+    // Two leaders of one term exist only under a broken rule. The first store then counts.
+    if (
+      newest === null ||
+      (replica.term - newest.term || nodeRank(newest.store) - nodeRank(store)) > 0
+    )
+      newest = replica;
+  }
+  return newest;
+}
+
+/** The newest term that anybody is in. */
+export const newestTerm = (world: World, region: RegionId): number =>
+  Math.max(0, ...replicasOf(world, region).map((replica) => replica.term));
+
+/** The replicas that ask for votes, the newest term first. */
+export function candidatesOf(world: StableWorld, region: RegionId): Replica[] {
+  return replicasOf(world, region)
+    .filter((replica) => replica.campaign !== null && isAlive(world, replica.store))
+    .toSorted((a, b) => (b.campaign?.term ?? 0) - (a.campaign?.term ?? 0));
+}
+
+/** Who votes in a Region: as its leader has applied it, unless that leader is out of date. Else as its newest description says. */
+export function membersIn(world: StableWorld, region: RegionId): Membership {
+  const leader = leaderOf(world, region);
+  const known = world.regions[region]?.region;
+  const isBehind = (leader?.described?.epoch.confVer ?? Infinity) < (known?.epoch.confVer ?? 0);
+  if (leader !== null && !isBehind && votersIn(leader.members).length > 0) return leader.members;
+  return known === undefined ? noMembers() : membersOf(known);
+}
+
+/** Whether the voters of a Region on the stores that `has` accepts are a majority, of both sets while it is joint. */
+export function canDecide(
+  world: StableWorld,
+  region: RegionId,
+  has: (store: NodeId) => boolean,
+): boolean {
+  const peers = world.regions[region]?.region.peers ?? [];
+  const those = peers.filter(({ storeId }) => has(storeNode(storeId))).map(({ id }) => id);
+  return decides(membersIn(world, region), (peer) => those.includes(peer));
+}
+
+/** The replicas of a Region that vote. */
+export function votingReplicas(world: World, region: RegionId): Replica[] {
+  const voters = votersIn(membersIn(world, region));
+  return replicasOf(world, region).filter(({ peer }) => voters.includes(peer));
+}
+
+/** The highest index that anybody knows committed. */
+export const commitOf = (world: World, region: RegionId): number =>
+  Math.max(0, ...replicasOf(world, region).map((replica) => replica.commit));
+
+export const termSpans = (world: StableWorld, region: RegionId): readonly TermSpan[] =>
+  world.timeline.terms[region] ?? [];
+
+export function openOperations(world: World): Operation[] {
+  return Object.values(world.clients).flatMap((client) => client.open);
+}
+
+/** `C` after `B`, `A2` after `Z`: the name for a transaction that is begun without one. */
+export function nextTransaction(world: World, skipped = 0): string {
+  const begun = world.transactions.list.map(({ name }) => name);
+  const asked = openOperations(world).map(({ request }) => {
+    return 'name' in request ? (request.name ?? '') : '';
+  });
+  const next = Math.max(-1, ...[...begun, ...asked].map(letterNumber)) + 1 + skipped;
+  const round = Math.floor(next / 26) + 1;
+  return `${String.fromCharCode(65 + (next % 26))}${round === 1 ? '' : round}`;
+}
+
+/** `A` is 0, `Z` 25, `A2` 26; −1 for a name that somebody chose. */
+function letterNumber(name: string): number {
+  const [, letter = '', round = '1'] = /^([A-Z])([2-9]|[1-9]\d{1,5})?$/.exec(name) ?? [];
+  return letter === '' ? -1 : letter.charCodeAt(0) - 65 + 26 * (Number(round) - 1);
+}
+
+/** The operation of that number, open or ended; null where it is unknown or too old to be kept. */
+export function operation(world: World, op: number): Operation | null {
+  for (const client of Object.values(world.clients)) {
+    const found =
+      client.open.find((each) => each.op === op) ?? client.ended.findLast((each) => each.op === op);
+    if (found !== undefined) return found;
+  }
+  return null;
+}
+
+/** The operation of a client that made this call to a store; null where it is unknown or too old to be kept. */
+export function operationOfCall(world: World, node: NodeId, call: number): Operation | null {
+  const client = world.clients[node];
+  const made = ({ calls }: Operation) => calls.includes(call);
+  return client?.open.find(made) ?? client?.ended.findLast(made) ?? null;
+}
+
+/**
+ * When a follower should have heard from its leader at the latest. Null if it expects nothing, as while either of them
+ * hibernates. The wait starts again when they wake.
+ */
+export function heartbeatDue(world: World, replica: Replica): Micros | null {
+  if (replica.role !== 'follower' || replica.leader === null || replica.heardAt === null)
+    return null;
+  if (world.nodes[replica.store]?.status !== 'up') return null;
+  const { settings } = world;
+  const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
+  const link = world.links[linkKey(replica.leader, replica.store)];
+  const swing = 2 * (link?.jitter ?? 0);
+  const leader = world.replicas[replica.leader]?.[replica.region];
+  if (replica.sleep.asleep || leader?.sleep.asleep === true) return null;
+  const woken = (leader?.sleep.since ?? 0) + (link?.latency ?? 0);
+  const since = Math.max(replica.heardAt, replica.sleep.since, woken);
+  return since + tick * settings['raftstore.raft-heartbeat-ticks'] + swing;
+}
+
+/** The virtual instant at which the clock of a node shows `time`. */
+export function instantOn(world: World, node: NodeId, time: Micros): Micros {
+  const { offset, ppm, since } = world.nodes[node]?.clock ?? { offset: 0, ppm: 0, since: 0 };
+  return instantOf({ since, base: since + offset, ppm, shown: 0 }, time, 0);
+}
+
+export interface Lease {
+  readonly state: 'valid' | 'suspect' | 'expired';
+  readonly from: Micros;
+  readonly until: Micros;
+}
+
+/** The lease of a leader at `now`, in virtual time, although it counts on the store's own clock. Null if it has none. */
+export function leaseOf(world: World, { store, role, lease }: Replica, now: Micros): Lease | null {
+  if (role !== 'leader' || lease === null) return null;
+  const length = microsOf(world.settings['raftstore.raft-store-max-leader-lease']);
+  const from = instantOn(world, store, lease.until - length);
+  const until = instantOn(world, store, lease.until);
+  return { state: lease.state === 'valid' && until <= now ? 'expired' : lease.state, from, until };
+}
+
+/** The stores whose replicas this leader is catching up with a snapshot. */
+export const snapshotReceivers = ({ progress }: Replica): NodeId[] =>
+  progress.filter(({ state }) => state === 'snapshot').map(({ store }) => store);

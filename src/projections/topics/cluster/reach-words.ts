@@ -1,0 +1,20 @@
+// How a picture marks a client that cannot reach everyone.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { storesOf } from './questions.ts';
+import { cutFrom } from './reach.ts';
+import { nameIn } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+
+/** `cut off`, `no link to S2`, `no link to 3 nodes`; null if none of its links is cut. */
+export function cutWords(world: World, client: NodeId): string | null {
+  const lost = cutFrom(world, client);
+  const [first] = lost;
+  if (first === undefined) return null;
+  if (storesOf(world).every((store) => lost.includes(store))) return t('cut off');
+  return t('{count, plural, =1 {no link to {node}} other {no link to # nodes}}', {
+    count: lost.length,
+    node: nameIn(world, first),
+  });
+}

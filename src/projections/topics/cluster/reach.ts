@@ -1,0 +1,19 @@
+// Who can talk to whom, as far as cut links go.
+
+import type { NodeId } from '../../../tikv/ids.ts';
+import { pdNode } from './pd-group.ts';
+import { linkKey, type StableWorld } from '../../state/world.ts';
+
+/** A request needs the link in both directions: there, and back for its answer. */
+export const canTalk = ({ links }: StableWorld, a: NodeId, b: NodeId): boolean =>
+  links[linkKey(a, b)]?.cut !== true && links[linkKey(b, a)]?.cut !== true;
+
+/** The stores and PD's leader that a node cannot talk to. */
+export const cutFrom = (world: StableWorld, node: NodeId): NodeId[] =>
+  Object.values(world.nodes)
+    .filter(({ id, kind }) => kind === 'store' || id === pdNode(world))
+    .filter(({ id }) => !canTalk(world, node, id))
+    .map(({ id }) => id);
+
+export const hasCuts = ({ links }: StableWorld): boolean =>
+  Object.values(links).some(({ cut }) => cut);

@@ -1,0 +1,197 @@
+import { describe, expect, test } from 'vitest';
+import {
+  bigFixture,
+  partitionFixture,
+  splitFixture,
+  deadStoreFixture,
+} from '../../../testing/fixtures/cluster-fixtures.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
+import { alarmsOf } from '../status/alarms.ts';
+import {
+  groupsOf,
+  holdsUnsplit,
+  mapRegions,
+  reachesMajority,
+  holdsMajority,
+} from './region-map.ts';
+import { alarmWords, clusterSentence } from '../status/alarm-words.ts';
+import { isJoint } from '../../state/membership.ts';
+import { membersIn } from './questions.ts';
+import { own, ownEntry } from '../../state/copy-on-write.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
+
+const deadStore = await deadStoreFixture();
+const torn = await partitionFixture();
+const split = await splitFixture();
+
+const alarmsIn = (fixture: HandJournal) => {
+  const world = worldOf(fixture);
+  return alarmsOf(world, fixture.at).map((alarm) => {
+    const { title, line } = alarmWords(world, alarm);
+    expect(title).toContain(`R${alarm.region}`);
+    return [alarm.region, alarm.kind, numbersIn(`${title} ${line}`)];
+  });
+};
+
+/** `S1 8`: the stores and the numbers that words name, without the Region. */
+const numbersIn = (words: string) =>
+  [...words.matchAll(/\bS\d+|(?<![\w/])\d+(?:\.\d+)?/g)].map(([found]) => found).join(' ');
+
+describe('the map of Regions', () => {
+  const world = worldOf(deadStore);
+
+  test('follows their keys, with bounds as people write them', () => {
+    expect(mapRegions(world).map(({ id, from, to }) => [id, from, to])).toEqual([
+      [1001, null, 'b'],
+      [1005, 'b', 'd'],
+      [1009, 'd', 'h'],
+      [1013, 'h', 'm'],
+      [1017, 'm', 'p'],
+      [1021, 'p', 's'],
+      [1025, 's', 'v'],
+      [1, 'v', null],
+    ]);
+  });
+
+  test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {
+    expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
+    expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toBe(
+      'Store 4 is down. Region 1001 is unavailable: S4 is down and S5 is cut off.',
+    );
+    expect(alarmsIn(deadStore)).toEqual([
+      [1001, 'no-majority', 'S4 S5'],
+      [1025, 'no-majority', 'S4 S5'],
+      [1013, 'electing', 'S1 9'],
+    ]);
+  });
+});
+
+describe('a torn network', () => {
+  const world = worldOf(torn);
+
+  test('has its sides, and each Region one that can write', () => {
+    const groups = groupsOf(world);
+    expect(groups).toEqual([
+      ['s1', 's4'],
+      ['s2', 's3', 's5'],
+    ]);
+    const sides = mapRegions(world).map((region) => [
+      region.id,
+      groups.findIndex((group) => holdsMajority(world, region.id, group)),
+    ]);
+    expect(sides).toEqual([
+      [1001, 1],
+      [1005, 1],
+      [1009, 1],
+      [1013, 0],
+      [1017, 0],
+      [1021, 1],
+      [1025, 1],
+      [1, 1],
+    ]);
+  });
+
+  test('a leader that is cut off reaches no majority', () => {
+    expect(['s1', 's2'].map((store) => reachesMajority(world, 1021, store))).toEqual([false, true]);
+  });
+
+  test('a leader reaches no majority while the others are paused', () => {
+    const paused = Object.entries(world.nodes).map(([id, node]) => {
+      return [id, id === 's2' ? node : { ...node, status: 'paused' as const }];
+    });
+    const still = { ...world, nodes: Object.fromEntries(paused) };
+    expect(reachesMajority(still, 1021, 's2')).toBe(false);
+  });
+
+  test('two leaders are in different terms, and said to be', () => {
+    expect(alarmsIn(torn)).toContainEqual([1021, 'rivals', 'S2 S1']);
+  });
+});
+
+test('a store that has not applied a split still holds both parts', () => {
+  const world = worldOf(split);
+  const [left, right] = mapRegions(world);
+  if (left === undefined || right === undefined) throw new Error('no split');
+  expect([left.id, right.id]).toEqual([1013, 1001]);
+  const held = (store: string) => holdsUnsplit(world.replicas[store]?.[1001], left);
+  expect([held('s1'), held('s2'), held('s3')]).toEqual([false, false, true]);
+});
+
+test('a split under way is said, and which stores have still to apply it', () => {
+  const world = worldOf(split);
+  expect(clusterSentence(world, alarmsOf(world, split.at))).toMatch(
+    /Regions 1013 and 1001 .* b\. S1 and S2 have .*, S3 has not/,
+  );
+});
+
+test('nothing is called quiet while a client works, PD moves something or a Region is hot', () => {
+  const fixture = new HandJournal({
+    regions: [
+      { id: 1, from: null, to: 'm', stores: [1, 2, 3], leader: 1, term: 6, last: 9 },
+      { id: 2, from: 'm', to: null, stores: [1, 2, 3], leader: 2, term: 6, last: 9 },
+    ],
+  }).go(2);
+  const says = (...events: LoomEvent[]) => {
+    for (const event of events) fixture.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
+    const world = worldOf(fixture);
+    return clusterSentence(world, alarmsOf(world, fixture.at));
+  };
+  expect(says()).toMatch(/quiet/);
+  const load = { kind: 'hot', rate: 20, duration: null } as const;
+  expect(says({ type: 'client/load-started', load })).toMatch(/^c1 (?!.*quiet).* 20 a second/);
+  const flow = {
+    approximateSize: 100,
+    approximateKeys: 4,
+    writtenBytesRate: 400,
+    writtenKeysRate: 20,
+    readBytesRate: 0,
+    readKeysRate: 0,
+    pending: [],
+    down: [],
+    hot: true,
+  };
+  expect(says({ type: 'pd/region-measured', regionId: 2, flow })).toContain('Region 2 is hot.');
+});
+
+test('of 300 Regions three ask for attention, the most urgent first', () => {
+  expect(alarmsIn(bigFixture())).toEqual([
+    [117, 'electing', 'S1 9'],
+    [203, 'old-lock', '3.1'],
+    [271, 'lag', 'S2 40 S3 400'],
+  ]);
+});
+
+test('too few stores for a majority is said first', () => {
+  const world = worldOf(deadStore);
+  for (const store of ['s1', 's3']) {
+    const node = ownEntry(world, own(world, world, 'nodes'), store);
+    if (node !== undefined) node.status = 'down';
+  }
+  const [first] = alarmsOf(world, deadStore.at);
+  expect(first?.kind).toBe('no-majority');
+  expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toMatch(
+    /^S1, S3 and S4 are down\./,
+  );
+});
+
+test('in a joint configuration the alarm asks both sets of voters, as the ring does', async () => {
+  const lab = await labOf(7, { stores: 5, settings: { 'replication.max-replicas': 5 } });
+  await runAll(lab, ["wait until {region('r1').stores.length == 5 && quiet()}", 'wait 1s']);
+  await runAll(lab, ['joint r1 -s3,-s4']);
+  for (let i = 0; i < 100 && !isJoint(membersIn(lab.world, 1)); i++) await lab.run('wait 10ms');
+  expect(isJoint(membersIn(lab.world, 1))).toBe(true);
+  await runAll(lab, ['kill s1', 'kill s2']);
+  const alarms = alarmsOf(lab.world, lab.world.at);
+  expect(alarms.map(({ kind }) => kind)).toEqual(['no-majority']);
+  expect(clusterSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
+});
+
+test('two worlds keep their own maps', () => {
+  const one = worldOf(deadStore);
+  const other = worldOf(split);
+  const map = mapRegions(one);
+  expect(mapRegions(other)).not.toEqual(map);
+  expect(mapRegions(one)).toBe(map);
+});

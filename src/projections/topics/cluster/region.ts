@@ -1,0 +1,27 @@
+// What follows from the description of a Region.
+
+import { t } from '../../../language/translate.ts';
+import { storeNode, type NodeId, type PeerId, type RegionId } from '../../../tikv/ids.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
+import { mapped, type MappedRegion } from './region-map.ts';
+import { nodeName } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+
+/** The store of a peer; null where the Region has no such peer (0: nobody). */
+export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | null {
+  const found = region?.peers.find(({ id }) => id === peer);
+  return found === undefined ? null : storeNode(found.storeId);
+}
+
+/** `S2`, or `peer 7` where that is no longer a member. */
+export function peerName(world: World, region: RegionId, peer: PeerId): string {
+  const store = storeOfPeer(world.regions[region]?.region, peer);
+  return store === null ? t('peer {peer}', { peer }) : nodeName(store);
+}
+
+/** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */
+export const rangeWords = (region: Region): string => endsWords(mapped(region));
+
+export function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
+}

@@ -1,0 +1,49 @@
+// The one diagnosis of a store. Views word it differently, but none works it out again.
+
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { storesOf } from './questions.ts';
+import { canTalk } from './reach.ts';
+
+/** If several things are wrong with a store, the first in this list is its status. */
+export type StoreStatus =
+  /** It is down, and its disk is gone. */
+  | { readonly kind: 'destroyed'; readonly since: Micros }
+  /** `panic` is the text of the bug that stopped it, or null after a power loss. */
+  | { readonly kind: 'down'; readonly since: Micros; readonly panic: string | null }
+  | { readonly kind: 'paused'; readonly since: Micros }
+  /** It runs, but its disk takes no new entries. */
+  | { readonly kind: 'disk-trouble'; readonly fault: 'stuck' | 'full' }
+  /** It runs, but can exchange messages with no other store. */
+  | { readonly kind: 'cut-off' }
+  /** PD is moving its replicas away. */
+  | { readonly kind: 'retiring' }
+  /** PD has removed it from the cluster, but it still runs. */
+  | { readonly kind: 'retired' }
+  | { readonly kind: 'running' };
+
+export function storeStatus(world: StableWorld, store: NodeId): StoreStatus {
+  const failure = failureOf(world, store);
+  if (failure !== null) return failure;
+  const others = storesOf(world).filter((other) => other !== store);
+  if (others.length > 0 && !others.some((other) => canTalk(world, store, other)))
+    return { kind: 'cut-off' };
+  const state = Object.values(world.pd.stores).find(({ node }) => node === store)?.state;
+  if (state === 'Offline') return { kind: 'retiring' };
+  return { kind: state === 'Tombstone' ? 'retired' : 'running' };
+}
+
+/** A store counts toward a majority if it runs and its disk takes new entries. */
+export const canServe = (world: StableWorld, store: NodeId): boolean =>
+  failureOf(world, store) === null;
+
+/** What is wrong with the store itself, whatever the network and PD do. */
+function failureOf(world: StableWorld, store: NodeId): StoreStatus | null {
+  const node = world.nodes[store];
+  if (node === undefined) return { kind: 'down', since: 0, panic: null };
+  const { status, since, panic, diskFault } = node;
+  if (status === 'down') return { kind: status, since, panic };
+  if (status !== 'up') return { kind: status, since };
+  const fault = diskFault.type;
+  return fault === 'stuck' || fault === 'full' ? { kind: 'disk-trouble', fault } : null;
+}

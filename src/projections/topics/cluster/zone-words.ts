@@ -1,0 +1,31 @@
+// Zones and their distances, in words.
+
+import { t } from '../../../language/translate.ts';
+import type { Timing } from '../../../sim/geography.ts';
+import { duration, namesIn } from '../../state/format.ts';
+import { defaultTiming, type World } from '../../state/world.ts';
+import { nodesIn, zoneNames } from './zone.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+
+export const zonePair = (a: string, b: string): string =>
+  a === b ? t('within zone {zone}', { zone: a }) : t('between zones {a} and {b}', { a, b });
+
+export const timingWords = ({ latency, jitter }: Timing): string =>
+  jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
+
+export const eachWay = (latency: Micros): string =>
+  t('{time} each\u00a0way', { time: duration(latency) });
+
+export function zonesText(world: World): string {
+  const zones = zoneNames(world);
+  const members = (zone: string | null): string => namesIn(world, nodesIn(world, zone));
+  const lines = zones.map((zone) => t('Zone {zone}: {nodes}', { zone, nodes: members(zone) }));
+  if (zones.length === 0) lines.push(t('No node is in a zone yet. Try: store label s1 zone=west'));
+  else if (members(null) !== '') lines.push(t('In no zone: {nodes}', { nodes: members(null) }));
+  const usual = defaultTiming(world);
+  for (const { a, b, timing } of world.geography.distances)
+    lines.push(
+      t('Latency {zones}: {time}', { zones: zonePair(a, b), time: timingWords(timing ?? usual) }),
+    );
+  return [...lines, t('Default latency: {time}', { time: timingWords(usual) })].join('\n');
+}

@@ -1,0 +1,38 @@
+// The zones that nodes are in, and how long a message takes between them.
+
+import { zoneIn, zoneTiming, spans, type Timing } from '../../../sim/geography.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { defaultTiming, type StableWorld } from '../../state/world.ts';
+import type { LinkState } from '../../state/cluster.ts';
+
+export const zoneOf = (world: StableWorld, node: NodeId): string | null =>
+  zoneIn(world.geography, node);
+
+export const nodesIn = (world: StableWorld, zone: string | null): NodeId[] =>
+  Object.keys(world.nodes).filter((node) => zoneOf(world, node) === zone);
+
+/** The zones come in the order of their first nodes. */
+export const zoneNames = (world: StableWorld): string[] => [
+  ...new Set(Object.keys(world.nodes).flatMap((node) => zoneOf(world, node) ?? [])),
+];
+
+export const timingBetween = (world: StableWorld, a: string | null, b: string | null): Timing =>
+  zoneTiming(world.geography, a, b) ?? defaultTiming(world);
+
+/** No message on a healthy link takes longer than this. */
+export function longestWay(world: StableWorld): Micros {
+  const zones = zoneNames(world);
+  const timings = zones.flatMap((a) => zones.map((b) => timingBetween(world, a, b)));
+  return Math.max(
+    ...[defaultTiming(world), ...timings].map(({ latency, jitter }) => latency + jitter),
+  );
+}
+
+/** It has both directions of every link from one zone to the other. */
+export const linksBetween = (world: StableWorld, a: string, b: string): LinkState[] =>
+  Object.values(world.links).filter(({ from, to }) =>
+    spans({ a, b }, zoneOf(world, from), zoneOf(world, to)),
+  );
+
+export const areCutApart = (world: StableWorld, a: string | null, b: string | null): boolean =>
+  a !== null && b !== null && a !== b && linksBetween(world, a, b).every(({ cut }) => cut);

@@ -1,0 +1,48 @@
+// All commands: the families joined.
+
+import type { Command } from '../../../sim/command.ts';
+import type { GivenCommand } from '../../state/acts.ts';
+import { LONE_PD, type WithPds } from '../../state/format.ts';
+import type { EventLine } from '../wording/event-line.ts';
+import { textOfParts } from '../wording/line.ts';
+import { actorSubject, OWN_VOICE } from '../wording/voice.ts';
+import { clients } from './clients.ts';
+import { network } from './network.ts';
+import { nodes } from './nodes.ts';
+import { pd } from './pd.ts';
+import { raft } from './raft.ts';
+import { settings } from './settings.ts';
+import type { CommandMark, CommandWords, WordsTable } from './table.ts';
+
+const COMMANDS: WordsTable<Command['type']> = {
+  ...nodes,
+  ...network,
+  ...raft,
+  ...pd,
+  ...clients,
+  ...settings,
+};
+
+/** An entry fits its own command, which the compiler cannot see in a look-up. */
+const commandWords = ({ type }: Command): CommandWords<Command> =>
+  COMMANDS[type] as unknown as CommandWords<Command>;
+
+/** A command in two or three words. */
+export const commandMark = (command: Command, world: WithPds = LONE_PD): CommandMark =>
+  commandWords(command).mark(command, world);
+
+/** A command's line in the event list, or null if an event tells it. */
+export function commandLine(given: GivenCommand, voice = OWN_VOICE): EventLine | null {
+  const { command } = given;
+  // Untranslated: this is a name.
+  const actor = given.isSetup ? 'Loom' : actorSubject(voice.actor);
+  const telling = { ...given, actor, isRuleSecret: voice.isRuleSecret };
+  const line = commandWords(command).line?.(command, telling);
+  return line === undefined ? null : { ...line, act: { type: 'command', given } };
+}
+
+/** The same as plain text: `You killed S1`. */
+export function commandText(given: GivenCommand, voice = OWN_VOICE): string | null {
+  const line = commandLine(given, voice);
+  return line === null ? null : textOfParts(line.parts);
+}

@@ -1,0 +1,48 @@
+// Takes from the world the few facts that a command's line needs, so that the line can be written later.
+
+import type { Command } from '../../../sim/command.ts';
+import { PD_NODE, type NodeId } from '../../../tikv/ids.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import type { GivenCommand, Standing } from '../../state/acts.ts';
+import { flightSentBy } from '../../state/flights.ts';
+import { LONE_PD, type WithPds } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+
+/** For a reader that no longer has the world of that moment. */
+export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): GivenCommand => ({
+  command,
+  settings: { 'pd.members': settings['pd.members'] ?? 1 },
+  pd: PD_NODE,
+  standing: null,
+  flight: null,
+});
+
+/** `world` is as it was before the command. */
+export function givenIn(world: World, command: Command): GivenCommand {
+  const stops = command.type === 'kill' || command.type === 'pause' || command.type === 'destroy';
+  return {
+    ...givenAlone(command, world),
+    pd: pdNode(world),
+    standing: stops ? standingOf(world, command.node) : null,
+    flight: flightNamedBy(world, command),
+  };
+}
+
+function standingOf(world: World, node: NodeId): Standing | null {
+  const replicas = Object.values(world.replicas[node] ?? {});
+  const leader = replicas.find((replica) => leaderOf(world, replica.region) === replica);
+  if (leader !== undefined) return { type: 'leader', term: leader.term };
+  if (world.pd.group.leader === node) return { type: 'pd-leader' };
+  if (world.nodes[node]?.status === 'paused') return { type: 'paused' };
+  return replicas.some(({ campaign }) => campaign !== null) ? { type: 'candidate' } : null;
+}
+
+function flightNamedBy(world: World, command: Command): GivenCommand['flight'] {
+  if (command.type === 'outside' || !('message' in command) || command.message === null)
+    return null;
+  const flight = flightSentBy(world, command.message);
+  return flight === undefined
+    ? null
+    : { from: flight.from, to: flight.to, message: flight.message };
+}

@@ -1,0 +1,116 @@
+// Elections, timers, and what a replica is asked.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import { printable } from '../../../base/printable.ts';
+import { rich, t } from '../../../language/translate.ts';
+import type { RaftCommand } from '../../../sim/commands/raft.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
+import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
+import { mending } from '../wording/event-line.ts';
+import { listed, nodeName, nodeNames } from '../../state/format.ts';
+import { asks, type WordsTable } from './table.ts';
+
+export const raft: WordsTable<RaftCommand['type']> = {
+  campaign: {
+    line: ({ node }, { actor }) =>
+      mending(
+        'start',
+        [node],
+        rich('<strong>{actor} made {store} start an election</strong>', {
+          actor,
+          store: nodeName(node),
+        }),
+      ),
+    mark: ({ node }) => asks(t('campaign {store}', { store: nodeName(node) })),
+  },
+  admin: {
+    line: ({ node, request }, { actor }) => {
+      const sentence = byType(REQUESTS, request, actor, nodeName(node));
+      return mending('start', [node], [{ text: sentence, tone: 'strong' }]);
+    },
+    mark: ({ request }) => asks(byType(MARKS, request)),
+  },
+  'set-timer': {
+    line: ({ timers }, { actor }) => {
+      const nodes = timers.map(([node]) => node);
+      const parts = rich(
+        '<strong>{actor} set the election {count, plural, one {timer} other {timers}} of {stores}</strong>',
+        { actor, count: nodes.length, stores: nodeNames(nodes) },
+      );
+      return mending('start', nodes, parts);
+    },
+    mark: ({ timers: [first, ...others] }) =>
+      asks(
+        first === undefined || others.length > 0
+          ? t('set timers')
+          : t('set {store}’s timer', { store: nodeName(first[0]) }),
+      ),
+  },
+};
+
+const storeName = (store: number): string => nodeName(storeNode(store));
+
+const REQUESTS: ByType<AdminRequest, string, [actor: string, store: string]> = {
+  'compact-log': ({ index }, actor, store) =>
+    index === null
+      ? t('{actor} asked {store} to compact its log', { actor, store })
+      : t('{actor} asked {store} to compact its log up to entry {index}', { actor, store, index }),
+  'transfer-leader': ({ to }, actor, store) =>
+    t('{actor} asked {store} to transfer its leadership to {heir}', {
+      actor,
+      store,
+      heir: storeName(to),
+    }),
+  'consistency-check': (_, actor, store) =>
+    t('{actor} asked {store} to check that all replicas are the same', { actor, store }),
+  'request-snapshot': (_, actor, store) =>
+    t('{actor} asked {store} to request a snapshot from its leader', { actor, store }),
+  split: ({ keys: bounds, policy }, actor, store) => {
+    if (policy !== 'usekey')
+      return t('{actor} asked {store} to split its Region in the middle', { actor, store });
+    const keys = listed(bounds.map((bound) => `"${printable(keyOfBound(bound)?.key ?? '')}"`));
+    return t('{actor} asked {store} to split its Region at {keys}', { actor, store, keys });
+  },
+  'change-peer': ({ changes }, actor, store) => {
+    if (changes.length === 0)
+      return t('{actor} asked {store} to leave the joint configuration', { actor, store });
+    const operations = listed(changes.map((each) => CHANGES[each.do](storeName(each.store))));
+    return t('{actor} asked {store} to {operations}', { actor, store, operations });
+  },
+};
+
+const MARKS: ByType<AdminRequest, string> = {
+  'compact-log': () => t('compact'),
+  'transfer-leader': ({ to }) => t('lead to {store}', { store: storeName(to) }),
+  'consistency-check': () => t('check'),
+  'request-snapshot': () => t('snapshot'),
+  split: () => t('split'),
+  'change-peer': ({ changes }) =>
+    changes.length === 0
+      ? t('leave joint')
+      : changes.map((each) => CHANGE_MARKS[each.do](storeName(each.store))).join(' '),
+};
+
+type ChangeTable = Readonly<Record<WantedChange['do'], (store: string) => string>>;
+
+const addVoter = (store: string): string => t('add {store} as a voter', { store });
+
+/** Each is an operation in its dictionary form, because one request can list several. */
+const CHANGES: ChangeTable = {
+  join: addVoter,
+  'add-peer': addVoter,
+  'add-learner': (store) => t('add {store} as a learner', { store }),
+  promote: (store) => t('promote {store} to a voter', { store }),
+  demote: (store) => t('demote {store} to a learner', { store }),
+  'remove-peer': (store) => t('remove the replica on {store}', { store }),
+};
+
+const CHANGE_MARKS: ChangeTable = {
+  join: (store) => `+${store}`,
+  'add-peer': (store) => `+${store}`,
+  'add-learner': (store) => t('+ learner {store}', { store }),
+  promote: (store) => t('promote {store}', { store }),
+  demote: (store) => t('demote {store}', { store }),
+  'remove-peer': (store) => `−${store}`,
+};

@@ -1,0 +1,63 @@
+// The engine writes its refusals and reasons into the journal as English, and the hash pins that text for good. This is the
+// only code that reads a sentence: it finds the kind and the values, from which a message says it in the reader's language.
+
+import { escapeControls } from '../../../base/printable.ts';
+import type { Entry, Values } from './entry.ts';
+import { PD_COMMANDS } from './pd-commands.ts';
+import { PD_REASONS } from './pd-reasons.ts';
+import { STORE_REASONS } from './store-reasons.ts';
+
+export const JOURNAL_SENTENCES = { ...PD_COMMANDS, ...PD_REASONS, ...STORE_REASONS };
+
+export type JournalKind = keyof typeof JOURNAL_SENTENCES;
+
+export interface JournalFact {
+  readonly kind: JournalKind;
+  readonly values: readonly string[];
+}
+
+/** A hole holds a name, a number or a list of them. If it took any text, it could swallow a part of another sentence. */
+const NAMES = /(\S+(?:(?:,| and) \S+)*)/.source;
+
+/** These kinds have a hole for a key, an expression or other free text. */
+const FREE_TEXT: ReadonlySet<JournalKind> = new Set([
+  'too-few-stores',
+  'already-split',
+  'key-elsewhere',
+  'not-neighbors',
+  'choose-neighbor',
+  'operator-stuck',
+  'written-rule',
+]);
+
+function patternOf(kind: JournalKind): RegExp {
+  const pieces = JOURNAL_SENTENCES[kind][0].split('{}');
+  const escaped = pieces.map((piece) => piece.replace(/[.()]/g, '\\$&'));
+  return new RegExp(`^${escaped.join(FREE_TEXT.has(kind) ? '(.*?)' : NAMES)}$`, 's');
+}
+
+const lengthOf = (kind: JournalKind): number => JOURNAL_SENTENCES[kind][0].length;
+
+let patterns: readonly (readonly [JournalKind, RegExp])[] | undefined;
+
+/** The kind and values of one of the engine's sentences, or null if the table does not know it. */
+export function readJournalSentence(sentence: string): JournalFact | null {
+  // The longest text goes first, because a shorter one may fit too: “S{} is already {}.” is the start of several.
+  patterns ??= (Object.keys(JOURNAL_SENTENCES) as JournalKind[])
+    .toSorted((a, b) => lengthOf(b) - lengthOf(a))
+    .map((kind) => [kind, patternOf(kind)]);
+  for (const [kind, pattern] of patterns) {
+    const found = pattern.exec(sentence);
+    if (found !== null) return { kind, values: found.slice(1) };
+  }
+  return null;
+}
+
+/** One of the engine's sentences in the reader's language. An unknown one stays as it is. */
+export function journalWords(sentence: string): string {
+  const fact = readJournalSentence(sentence);
+  if (fact === null) return sentence;
+  const [, words]: Entry = JOURNAL_SENTENCES[fact.kind];
+  const values: readonly string[] = fact.values.map(escapeControls);
+  return words(values as Values, journalWords);
+}

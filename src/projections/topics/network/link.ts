@@ -1,0 +1,53 @@
+// One direction of a link between two stores: its state, and how busy it is.
+
+import type { LinkProperties } from '../../../sim/network.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { LinkState } from '../../state/cluster.ts';
+import { newLink } from '../../state/world.ts';
+import { isAlive } from '../cluster/questions.ts';
+import { linkKey, type World } from '../../state/world.ts';
+
+export interface LinkSquare {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly state: 'self' | 'down' | 'cut' | 'open';
+  /** Slower than the cluster's settings say. */
+  readonly slow: boolean;
+  /** It loses, doubles or reorders. */
+  readonly lossy: boolean;
+  /** Messages in the last whole virtual second. */
+  readonly rate: number;
+  /** The end that is down, if there is one. */
+  readonly gone: NodeId | null;
+  readonly properties: LinkProperties;
+}
+
+/** From each of the stores to each. */
+export const linkSquares = (world: World, stores: readonly NodeId[], now: Micros): LinkSquare[][] =>
+  stores.map((from) => stores.map((to) => linkSquare(world, from, to, now)));
+
+function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSquare {
+  const usual = newLink(world, from, to);
+  const link = world.links[linkKey(from, to)] ?? usual;
+  const gone = [from, to].find((node) => !isAlive(world, node));
+  const state = from === to ? 'self' : link.cut ? 'cut' : gone === undefined ? 'open' : 'down';
+  const slow = link.latency > usual.latency || link.jitter > usual.jitter;
+  const lossy = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
+  const rate = rateOf(link, now);
+  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
+  const properties = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
+  return { from, to, state, slow, lossy, rate, gone: gone ?? null, properties };
+}
+
+function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): number {
+  const second = Math.floor(now / 1_000_000);
+  if (rateSecond === second) return rateBefore;
+  return rateSecond === second - 1 ? rateNow : 0;
+}
+
+export const behaveAlike = (a: LinkProperties, b: LinkProperties): boolean =>
+  a.latency === b.latency &&
+  a.jitter === b.jitter &&
+  a.lossPerMillion === b.lossPerMillion &&
+  a.duplicatePerMillion === b.duplicatePerMillion &&
+  a.reorderPerMillion === b.reorderPerMillion;

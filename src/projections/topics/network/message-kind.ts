@@ -1,0 +1,158 @@
+// What a message is, for drawing and for counting: its kind, its sign and its entries.
+
+import { assertNever } from '../../../base/assert.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
+import type { KvResponse } from '../../../tikv/raftstore/message.ts';
+import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
+import type { MessageKind } from '../../state/messages.ts';
+import { isRoutineCall } from '../../../tikv/pd/message.ts';
+
+/** The part of a flight that follows from its message alone. */
+export interface MessageTraits {
+  kind: MessageKind;
+  region: number | null;
+  term: number | null;
+  beads: number;
+  sign: '+' | '−' | null;
+}
+
+type PeerMessage = Extract<Message, { type: 'raft' }>;
+/** What peers tell each other outside Raft. */
+export type PeerExtra = NonNullable<PeerMessage['extra']>;
+
+/** It has every field, because a copy that gains one is many times slower to make. */
+const PLAIN: MessageTraits = { kind: 'client', region: null, term: null, beads: 0, sign: null };
+
+export function traitsOf(message: Message): MessageTraits {
+  switch (message.type) {
+    case 'raft': {
+      const { term } = message.message;
+      const { kind, beads = 0, sign = null } = peerTraits(message);
+      return { kind, region: message.regionId, term: term === 0 ? null : term, beads, sign };
+    }
+    case 'snapshot-chunk':
+      return { ...PLAIN, kind: 'snapshot', region: message.regionId };
+    case 'snapshot-answer': {
+      const { ok, regionId: region } = message;
+      return { ...PLAIN, kind: 'snapshot-answer', region, sign: signOf(ok) };
+    }
+    case 'kv-request':
+    case 'txn-request':
+      // A request for the whole store has the Region 0.
+      return { ...PLAIN, kind: 'client', region: message.context.regionId || null };
+    case 'deadlock-request':
+      return { ...PLAIN, kind: 'client' };
+    case 'deadlock-response':
+      return { ...PLAIN, kind: 'client-answer', sign: '−' };
+    case 'txn-response':
+    case 'kv-response': {
+      const sign = signOf(refusalOf(message) === null);
+      return { ...PLAIN, kind: 'client-answer', region: message.regionId || null, sign };
+    }
+    case 'check-leader':
+      return { ...PLAIN, kind: 'check-leader' };
+    case 'check-leader-response':
+      return { ...PLAIN, kind: 'check-leader-answer' };
+    case 'pd-request':
+      return { ...PLAIN, kind: 'pd' };
+    case 'pd-raft':
+      return memberTraits(message.message);
+    case 'pd-response': {
+      const { type } = message.answer;
+      const sign = signOf(type !== 'not-leader' && type !== 'refused');
+      return { ...PLAIN, kind: 'pd-answer', sign };
+    }
+    case 'pd-order':
+      return { ...PLAIN, kind: 'pd', region: message.regionId };
+  }
+  return assertNever(message);
+}
+
+/** Raft among PD's members belongs to no Region. Its heartbeats also renew the leader's lease. */
+function memberTraits(message: RaftCoreMessage): MessageTraits {
+  const term = message.term === 0 ? null : message.term;
+  if (message.msgType === 'MsgHeartbeat') return { ...PLAIN, kind: 'heartbeat', term };
+  if (message.msgType === 'MsgHeartbeatResponse')
+    return { ...PLAIN, kind: 'heartbeat-answer', term };
+  if (message.msgType === 'MsgPropose') return { ...PLAIN, kind: 'pd' };
+  const { sign = null } = raftTraits(message);
+  return { ...PLAIN, kind: sign === null ? 'pd' : 'pd-answer', term, sign };
+}
+
+const EXTRA_KINDS: Readonly<Record<PeerExtra, MessageKind>> = {
+  'want-rollback-merge': 'append-answer',
+  'hibernate-request': 'heartbeat',
+  'hibernate-response': 'heartbeat',
+  'wake-up': 'heartbeat',
+  'check-stale-peer': 'append-answer',
+  'check-stale-peer-response': 'append-answer',
+  'snapshot-precheck': 'append',
+  'snapshot-precheck-passed': 'append-answer',
+  'snapshot-precheck-refused': 'append-answer',
+};
+
+const signOf = (yes: boolean): '+' | '−' => (yes ? '+' : '−');
+
+type RaftTraits = Pick<MessageTraits, 'kind'> & Partial<Pick<MessageTraits, 'beads' | 'sign'>>;
+
+function peerTraits({ isTombstone, extra, message }: PeerMessage): RaftTraits {
+  if (isTombstone === true) return { kind: 'append-answer', sign: '−' };
+  return extra === undefined ? raftTraits(message) : { kind: EXTRA_KINDS[extra] };
+}
+
+/** A heartbeat with a context confirms a read index, because a store that answers it still has this leader. */
+export const isReadCheck = ({ context = '' }: RaftCoreMessage): boolean => context !== '';
+
+function raftTraits(message: RaftCoreMessage): RaftTraits {
+  const sign = signOf(message.reject !== true);
+  switch (message.msgType) {
+    case 'MsgAppend':
+    case 'MsgPropose':
+      return { kind: 'append', beads: message.entries.length };
+    case 'MsgAppendResponse':
+      return { kind: 'append-answer', sign };
+    case 'MsgHeartbeat':
+      return { kind: isReadCheck(message) ? 'read-index' : 'heartbeat' };
+    case 'MsgHeartbeatResponse':
+      return { kind: isReadCheck(message) ? 'read-index-answer' : 'heartbeat-answer', sign: '+' };
+    case 'MsgRequestPreVote':
+      return { kind: 'pre-vote' };
+    case 'MsgRequestPreVoteResponse':
+      return { kind: 'pre-vote-answer', sign };
+    case 'MsgRequestVote':
+      return { kind: 'vote' };
+    case 'MsgRequestVoteResponse':
+      return { kind: 'vote-answer', sign };
+    case 'MsgTimeoutNow':
+      return { kind: 'timeout-now' };
+    case 'MsgReadIndex':
+      return { kind: 'read-index' };
+    case 'MsgReadIndexResp':
+      return { kind: 'read-index-answer' };
+    case 'MsgTransferLeader':
+      return { kind: 'transfer' };
+    default:
+      return { kind: 'heartbeat' };
+  }
+}
+
+/** TiKV's name for the error in an answer, or null if the request was carried out. */
+export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null {
+  if (!result.ok) return result.error.type;
+  const { response } = result;
+  return response.type === 'refused' ? (response.errors[0]?.kind ?? 'refused') : null;
+}
+
+/** Nodes send these in every round while resolved-ts is on, and no operation waits for them. */
+export const isForResolvedTs = (message: Message): boolean =>
+  message.type === 'pd-request' || message.type === 'pd-response'
+    ? isRoutineCall(message.id)
+    : message.type === 'check-leader' || message.type === 'check-leader-response';
+
+/** Heartbeats are only counted. They are hidden at high speed, and never get a line of their own. */
+export const isHeartbeat = (kind: MessageKind): boolean =>
+  kind === 'heartbeat' || kind === 'heartbeat-answer';
+
+/** The calls that go to PD on a timer. */
+export const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;

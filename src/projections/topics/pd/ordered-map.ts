@@ -1,0 +1,130 @@
+// The cluster's data as one ordered map: every key that its stores have applied, under the Region that holds it. Raw keys
+// come before transactional ones, as their prefixes do on disk.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { perLanguage, t } from '../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { boundOf, keyOfBound, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { valueIn } from '../clients/unseen.ts';
+import type { Operation } from '../../state/clients.ts';
+import { shown } from '../../state/format.ts';
+import { KEYS_KEPT, newestValue } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { versionsNow } from '../transactions/key-home.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { mapRegions, regionAt, withKind } from '../cluster/region-map.ts';
+
+export interface MapKey {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+}
+
+export interface MapEntry extends MapKey {
+  /** Of a transactional key, the newest committed value. */
+  readonly value: Bytes;
+  readonly locked: boolean;
+}
+
+export interface MapRegion {
+  readonly id: RegionId;
+  /** The encoded start key, by which Regions are sorted. */
+  readonly start: Bytes;
+  /** The bounds as people read them; null at the ends of the map. */
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly stores: readonly NodeId[];
+  readonly leader: NodeId | null;
+  readonly entries: readonly MapEntry[];
+}
+
+export interface OrderedMap {
+  readonly regions: readonly MapRegion[];
+  /** How many keys its Regions hold together. */
+  readonly keys: number;
+  /** The key spaces that its keys and bounds are in. */
+  readonly spaces: readonly KeySpace[];
+  /** Why keys may be missing here although the cluster has them; null: none are. */
+  readonly gap: string | null;
+}
+
+/** Several views ask between two records, and most records only move a message. */
+const answers = perLanguage(
+  () => new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>(),
+);
+
+export function orderedMap(world: World): OrderedMap {
+  const known = answers().get(world);
+  if (known?.changes === world.changes) return known.map;
+  const map = readMap(world);
+  answers().set(world, { changes: world.changes, map });
+  return map;
+}
+
+function readMap(world: World): OrderedMap {
+  const regions = mapRegions(world);
+  const entries = new Map(regions.map(({ id }) => [id, rawEntries(world, id)]));
+  for (const entry of txnEntries(world)) {
+    const home = regionAt(regions, boundOf('txn', entry.key));
+    if (home !== null) entries.get(home)?.push(entry);
+  }
+  const used = new Set([
+    ...regions.map(({ region }) => keyOfBound(region.startKey)?.space),
+    ...[...entries.values()].flatMap((each) => [each[0]?.space, each.at(-1)?.space]),
+  ]);
+  const spaces = (['raw', 'txn'] as const).filter((space) => used.has(space));
+  const boundWords = (bound: Bytes, text: string | null): string | null => {
+    const at = keyOfBound(bound);
+    if (at === null) return text;
+    return spaces.length > 1 ? withKind(bound, shown(at.key)) : shown(at.key);
+  };
+  return {
+    regions: regions.map(({ id, region, from, to, stores }) => ({
+      id,
+      start: region.startKey,
+      from: boundWords(region.startKey, from),
+      to: boundWords(region.endKey, to),
+      stores: stores.toSorted(),
+      leader: leaderOf(world, id)?.store ?? null,
+      entries: entries.get(id) ?? [],
+    })),
+    keys: [...entries.values()].reduce((sum, { length }) => sum + length, 0),
+    spaces,
+    gap: Object.values(world.regions).every(({ whole }) => whole)
+      ? versionsGap(world)
+      : t('Keys written before this history began are not shown.'),
+  };
+}
+
+const rawEntries = ({ regions, samples }: World, id: RegionId): MapEntry[] =>
+  (regions[id]?.data ?? [])
+    .filter(([key]) => !samples.converted.includes(key))
+    .map(([key, value]) => ({ space: 'raw', key, value, locked: false }));
+
+/** A sample that is being converted has its raw value until its first version is committed. */
+function txnEntries(world: World): MapEntry[] {
+  const entries = new Map<Bytes, MapEntry>();
+  const add = (key: Bytes, value: Bytes | null, locked: boolean): void => {
+    if (value !== null) entries.set(key, { space: 'txn', key, value, locked });
+  };
+  for (const key of world.samples.converted) add(key, valueIn(world, 'raw', key), false);
+  for (const row of versionsNow(world)) add(row.key, newestValue(row), row.lock !== null);
+  return [...entries.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+/** Says so once a store has more transactional keys than the page keeps track of. */
+export const versionsGap = (world: World): string | null =>
+  Object.values(world.transactions.versions).some((keys) => keys.length >= KEYS_KEPT)
+    ? t('Of each store’s transactional keys, only the {count} that changed last are shown.', {
+        count: KEYS_KEPT,
+      })
+    : null;
+
+/** `[eve, joe)`. */
+export const rangeWords = ({ from, to }: Pick<MapRegion, 'from' | 'to'>): string =>
+  `[${from ?? '−∞'}, ${to ?? '+∞'})`;
+
+/** The operations of all clients that have ended, in the order in which they began. */
+export const endedOperations = (world: World): Operation[] =>
+  Object.values(world.clients)
+    .flatMap(({ ended }) => ended)
+    .toSorted((a, b) => a.op - b.op);

@@ -1,0 +1,127 @@
+// What a PD of several members is doing, in sentences.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { StepDownReason } from '../../../tikv/pd/event.ts';
+import {
+  isPdGroup,
+  memberRole,
+  type MemberRole,
+  pdLeader,
+  pdMembers,
+} from '../cluster/pd-group.ts';
+import { canTalk } from '../cluster/reach.ts';
+import type { NodeStatus } from '../../state/cluster.ts';
+import { nameIn } from '../../state/format.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+const noPdLeader = (): string => t('PD has no leader. No timestamps or new orders.');
+
+const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
+  'lease-expired': () => t('no majority renewed its lease in time'),
+  'lost-raft': () => t('it is no longer the group’s Raft leader'),
+  resigned: () => t('it was asked to resign'),
+  'slow-disk': () => t('its disk is too slow'),
+  'key-deleted': () => t('its leader key was deleted'),
+};
+
+/** Why a member stopped leading PD, as a complete clause. */
+export const stepDownReason = (why: StepDownReason): string => STEP_DOWN_REASONS[why]();
+
+/** Whether some running member can talk to a majority. */
+export function canElect(world: StableWorld): boolean {
+  const members = pdMembers(world);
+  const running = members.filter((member) => world.nodes[member]?.status === 'up');
+  const around = (member: NodeId) => running.filter((other) => canTalk(world, member, other));
+  return running.some((member) => around(member).length * 2 > members.length);
+}
+
+/** What a group without a leader is waiting for. */
+export function vacancyWords(world: StableWorld): string {
+  const { heir, last } = world.pd.group;
+  const members = pdMembers(world).length;
+  if (!canElect(world))
+    return t('It needs {majority} of its {members} members, running and connected, to elect one.', {
+      majority: (members + 1) / 2,
+      members,
+    });
+  if (heir === null || world.nodes[heir]?.status !== 'up')
+    return t('Its members are electing one.');
+  const winner = nameIn(world, heir);
+  return last === null || last === heir
+    ? t(
+        '{winner} won the election, and waits until the lease of the old leader has surely ended.',
+        { winner },
+      )
+    : t('{winner} won the election, and waits until the lease of {oldLeader} has surely ended.', {
+        winner,
+        oldLeader: nameIn(world, last),
+      });
+}
+
+export const needsPdWords = (world: StableWorld): string =>
+  isPdGroup(world)
+    ? t('This needs PD, which has no leader.')
+    : t('This needs PD, which is not running.');
+
+type MemberState = MemberRole | Exclude<NodeStatus, 'up'>;
+
+/** A running member's role, or else why it has none. */
+export function memberState(world: StableWorld, member: NodeId): MemberState {
+  const status = world.nodes[member]?.status ?? 'down';
+  return status === 'up' ? memberRole(world, member) : status;
+}
+
+const MEMBER_LABELS: Readonly<Record<MemberState, () => string>> = {
+  leader: () => t('leader'),
+  follower: () => t('follower'),
+  candidate: () => t('candidate'),
+  elected: () => t('elected'),
+  paused: () => t('paused'),
+  down: () => t('down'),
+  destroyed: () => t('destroyed'),
+};
+
+export const memberWords = (world: StableWorld, member: NodeId): string =>
+  MEMBER_LABELS[memberState(world, member)]();
+
+/** What the group can survive, or what it waits for. */
+export function groupWords(world: StableWorld): readonly [what: string, then: string] {
+  const leader = pdLeader(world);
+  if (leader === null) return [noPdLeader(), vacancyWords(world)];
+  const name = nameIn(world, leader);
+  const members = pdMembers(world);
+  const working = members.filter(
+    (member) => world.nodes[member]?.status === 'up' && canTalk(world, leader, member),
+  ).length;
+  const then =
+    working * 2 < members.length
+      ? t('It cannot reach a majority, so its lease is running out.')
+      : (working - 1) * 2 > members.length
+        ? t('If {leader} fails, the others elect a new leader.', { leader: name })
+        : t('If one more member fails, PD stops.');
+  return [t('{leader} leads PD.', { leader: name }), then];
+}
+
+const MEMBER_SENTENCES: Readonly<Record<MemberState, (member: string) => string>> = {
+  leader: (member) =>
+    t('{member} holds the leader’s key, so it alone answers stores and clients.', { member }),
+  follower: (member) =>
+    t(
+      '{member} is a follower: it stores what the leader writes, and sends callers to the leader.',
+      { member },
+    ),
+  candidate: (member) =>
+    t('{member} has not heard from a leader, and is asking the other members for their votes.', {
+      member,
+    }),
+  elected: (member) =>
+    t('{member} leads the members’ Raft group, but does not serve as PD’s leader.', { member }),
+  paused: (member) => t('{member} is paused.', { member }),
+  down: (member) => t('{member} is down.', { member }),
+  destroyed: (member) => t('{member} is destroyed.', { member }),
+};
+
+/** What a member does, as a sentence. */
+export const memberSentence = (world: StableWorld, member: NodeId): string =>
+  MEMBER_SENTENCES[memberState(world, member)](nameIn(world, member));

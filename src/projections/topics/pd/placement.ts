@@ -1,0 +1,69 @@
+// How a cluster has placed its raw keys, which Regions its newest scan asked, and where the writes after that scan went.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
+import type { World } from '../../state/world.ts';
+import { endedOperations } from './ordered-map.ts';
+import { mapRegions } from '../cluster/region-map.ts';
+
+export interface PlacedRegion {
+  readonly id: RegionId;
+  /** Its first raw key; null where it starts at the edge of the key space, or outside it. */
+  readonly from: Bytes | null;
+  /** What it holds, without the keys in `written`. */
+  readonly keys: readonly Bytes[];
+  /** It has served a part of the scan. */
+  readonly asked: boolean;
+  /** The keys of the puts that it took after the scan. */
+  readonly written: readonly Bytes[];
+}
+
+export interface ScanRange {
+  readonly from: Bytes;
+  /** Empty: no end. */
+  readonly to: Bytes;
+  readonly limit: number;
+}
+
+export interface Placement {
+  readonly regions: readonly PlacedRegion[];
+  /** Null: no scan has ended yet. */
+  readonly scan: ScanRange | null;
+  /** What the scan returned. */
+  readonly found: readonly Bytes[];
+  /** The keys of all puts after the scan, in the order in which they were sent. */
+  readonly written: readonly Bytes[];
+}
+
+/** `parts`: so many of the newest scans count as one, for a client that scans each Region separately. */
+export function placementOf(world: World, parts = 1): Placement {
+  const done = endedOperations(world).filter(({ outcome }) => outcome?.status === 'ok');
+  const scans = done.filter(({ request }) => request.type === 'scan').slice(-parts);
+  const newest = scans.at(-1);
+  const puts = done.flatMap(({ op, request, region }) =>
+    request.type === 'put' && op > (newest?.op ?? Infinity) ? [{ key: request.key, region }] : [],
+  );
+  const written = puts.map(({ key }) => key);
+  const later = new Set(written);
+  const scan = newest?.request.type === 'scan' ? newest.request : null;
+  return {
+    regions: mapRegions(world).map(({ id, region }) => {
+      const start = keyOfBound(region.startKey);
+      return {
+        id,
+        from: start?.space === 'raw' ? start.key : null,
+        keys: (world.regions[id]?.data ?? []).map(([key]) => key).filter((key) => !later.has(key)),
+        asked: scans.some(({ scanned }) => scanned?.includes(id)),
+        written: puts.filter((put) => put.region === id).map(({ key }) => key),
+      };
+    }),
+    scan: scan && { from: scan.from, to: scan.to, limit: scan.limit },
+    found: scans.flatMap(({ outcome }) =>
+      outcome?.status === 'ok' && outcome.result.type === 'scan'
+        ? outcome.result.pairs.map(([key]) => key)
+        : [],
+    ),
+    written,
+  };
+}

@@ -1,0 +1,12 @@
+// Prints PD's placement rules, for console lines and for sentences.
+
+import type { RuleGroup } from '../../../tikv/pd/placement-rules.ts';
+
+/** Placement rules as a line sets them: `leader=1 zone=z1 follower=2`. */
+export const ruleGroupWords = ({ rules }: Pick<RuleGroup, 'rules'>): string =>
+  rules
+    .flatMap(({ role, count, constraints }) => [
+      `${role}=${count}`,
+      ...constraints.map(({ key, op, value }) => `${key}${op === 'in' ? '=' : '!='}${value}`),
+    ])
+    .join(' ');

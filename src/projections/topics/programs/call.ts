@@ -1,0 +1,96 @@
+// A call of an outside program, with the requests behind it, and what came of it.
+
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Exchange } from '../../state/program.ts';
+import { fateOf, keysAsked, txnAnswerIn, type Fate } from './wire.ts';
+
+/** A request in a call. `exchange` is replaced when the answer comes. */
+export interface CallRequest {
+  exchange: Exchange;
+  /** Another request of the call repeats this one. */
+  isRetried: boolean;
+  isRetry: boolean;
+  /** `call` does the call's own work. The others prepare it, or clean up. */
+  readonly part: 'call' | 'start-ts' | 'commit-ts' | 'lookup' | 'other-lock' | 'cleanup';
+}
+
+export interface Call {
+  readonly type: 'call';
+  readonly id: number;
+  /** As programs name it: `get`, `commit`. */
+  readonly name: string;
+  /** Null outside a transaction. */
+  readonly startTs: number | null;
+  at: Micros;
+  /** In the order in which they were sent. */
+  readonly requests: CallRequest[];
+  /** Requests that were too many to keep. */
+  dropped: number;
+}
+
+/** Something that happened to the cluster between two calls. */
+export interface CallNote {
+  readonly type: 'note';
+  readonly id: number;
+  readonly at: Micros;
+  readonly node: NodeId;
+  readonly what: 'leads' | 'killed' | 'restarted' | 'paused' | 'resumed';
+  /** For `leads`. `isNews` if the program last asked another store. */
+  readonly region?: { readonly id: RegionId; readonly isNews: boolean };
+}
+
+export type CallItem = Call | CallNote;
+
+/** Such a call has a request for each store, where others have one for each Region. */
+export const asksEveryStore = ({ name }: Call): boolean => name === 'unsafe-destroy-range';
+
+/** The requests whose answers the program waits for, without those that were sent again. */
+export const decidingOf = ({ requests }: Call): CallRequest[] =>
+  requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);
+
+/** An async commit is decided once every key has a lock that names a least commit timestamp. */
+export function isCommitted(call: Call): boolean {
+  const locked = new Set<string>();
+  let needed = Infinity;
+  for (const { exchange } of call.requests) {
+    const { message } = exchange;
+    const answer = txnAnswerIn(exchange);
+    if (answer?.type === 'commit') return true;
+    if (answer?.type !== 'prewrite' || message.type !== 'txn-request') continue;
+    if (answer.onePcCommitTs !== 0) return true;
+    if (answer.minCommitTs === 0 || message.request.type !== 'prewrite') continue;
+    const { primary, secondaries, useAsyncCommit } = message.request;
+    const keys = keysAsked(message);
+    for (const key of keys) locked.add(key);
+    if (useAsyncCommit && keys.includes(primary)) needed = secondaries.length + 1;
+  }
+  return locked.size >= needed;
+}
+
+/** `retry` means that its last request failed, and the client has not sent another one. */
+export function fateOfCall(call: Call): Fate {
+  if (call.name === 'commit' && isCommitted(call)) return 'ok';
+  const fates = decidingOf(call).map(({ exchange }) => fateOf(exchange));
+  const isRolledBack =
+    call.name === 'commit' && call.requests.some(({ part }) => part === 'cleanup');
+  if (isRolledBack || fates.includes('error')) return 'error';
+  if (fates.includes('open')) return 'open';
+  if (fates.includes('retry')) return 'retry';
+  return call.name === 'commit' ? 'open' : 'ok';
+}
+
+export const hasRetries = ({ requests }: Call): boolean => requests.some(({ isRetry }) => isRetry);
+
+export const hasTrouble = ({ requests }: Call): boolean =>
+  requests.some(
+    ({ exchange, isRetry, isRetried }) =>
+      isRetry || isRetried || /retry|error/.test(fateOf(exchange)),
+  );
+
+/** Up to its last answer, or up to `now` while one is awaited. Cleaning up does not count. */
+export function tookOf(call: Call, now: Micros): Micros {
+  let end = call.at;
+  for (const { exchange, part, isRetried } of call.requests)
+    if (part !== 'cleanup' && !isRetried) end = Math.max(end, exchange.endedAt ?? now);
+  return end - call.at;
+}

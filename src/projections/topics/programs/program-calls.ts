@@ -1,0 +1,353 @@
+// Groups the requests of outside programs into the calls that their authors wrote. Loom sees only the wire: a start
+// timestamp ties requests to a transaction, and a request that repeats a failed one is its retry.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { OutsideMessage } from '../../../tikv/client/outside.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Exchange } from '../../state/program.ts';
+import {
+  asksEveryStore,
+  hasTrouble,
+  isCommitted,
+  tookOf,
+  type Call,
+  type CallItem,
+  type CallNote,
+  type CallRequest,
+} from './call.ts';
+import {
+  endedBy,
+  exchangeOf,
+  fateOf,
+  keyErrorsIn,
+  keysAsked,
+  leaderNamed,
+  regionAsked,
+  startTsAsked,
+  writesAsked,
+  type Ending,
+} from './wire.ts';
+
+/** The newest calls are kept, and older ones that had trouble. */
+export const CALLS_KEPT = 2000;
+const TROUBLED_KEPT = 500;
+const REQUESTS_KEPT = 100;
+const OTHERS_KEPT = 200;
+/** A call counts as slow from this on, or from 20 link latencies if that is more. */
+const SLOW: Micros = 50_000;
+/** After this long without an answer, the same request again is a retry. (client-java's timeout) */
+const GIVEN_UP: Micros = 200_000;
+/** No client waits longer than this before it retries. (client-go: the cap of its longest backoff) */
+const RETRY_WITHIN: Micros = 10_000_000;
+
+const NAMES: Readonly<Partial<Record<string, string>>> = {
+  'raw-cas': 'compare-and-swap',
+  'acquire-pessimistic-lock': 'lock',
+  prewrite: 'commit',
+  'pessimistic-rollback': 'rollback',
+};
+const ON_OTHER_LOCKS = /^(?:check-|resolve-lock|cleanup)/;
+const NO_CALLS = /^(?:txn-heart-beat|scan-lock|gc|mvcc-)/;
+
+const NODE_NOTES: Readonly<Partial<Record<string, CallNote['what']>>> = {
+  'node/killed': 'killed',
+  'node/booted': 'restarted',
+  'node/paused': 'paused',
+  'node/resumed': 'resumed',
+};
+
+/** The events that a `CallLog` reads. */
+export const CALL_EVENTS = [
+  'client/outside-sent',
+  'client/outside-answered',
+  'client/outside-unanswered',
+  'raft/became-leader',
+  'node/killed',
+  'node/booted',
+  'node/paused',
+  'node/resumed',
+] as const;
+
+/** A Map that forgets its oldest entries. */
+class Recent<Key, Value> extends Map<Key, Value> {
+  override set(key: Key, value: Value): this {
+    this.delete(key);
+    if (this.size >= CALLS_KEPT) this.delete(this.keys().next().value as Key);
+    return super.set(key, value);
+  }
+}
+
+type StoreMessage = Exclude<OutsideMessage, { type: 'pd-request' }>;
+
+export class CallLog {
+  /** By the time of their first request. */
+  items: CallItem[] = [];
+  /** The newest requests that belong to no call, or to none yet. */
+  readonly others: CallRequest[] = [];
+  calls = 0;
+  /** Grows with every change. */
+  version = 0;
+  #ids = 0;
+  #slow = SLOW;
+  #relay: NodeId | null = null;
+  readonly #open = new Map<number, { readonly request: CallRequest; call: Call | null }>();
+  /** Answered Tso requests, by each timestamp that they gave. */
+  readonly #stamps = new Recent<number, CallRequest>();
+  readonly #begun = new Recent<number, true>();
+  /** The last call of each shape, which a request of the same shape may go on with. */
+  readonly #last = new Recent<string, Call>();
+  /** The call that last ran into a lock, by the lock's timestamp. */
+  readonly #blocked = new Recent<number, Call>();
+  readonly #leaders = new Map<RegionId, NodeId>();
+  readonly #killed = new Set<NodeId>();
+  /** Lookups whose answer led nowhere. A dead store's port is closed, so Loom sees nothing else of such an attempt. */
+  readonly #deadEnds = new WeakSet<CallRequest>();
+  readonly #asked = new Map<RegionId, NodeId>();
+
+  /** From this duration on, a call is slow. */
+  get slow(): Micros {
+    return this.#slow;
+  }
+
+  /** The slow limit follows the links, which are much slower in a lesson than in a playground. */
+  setLatency(latency: Micros): void {
+    this.#slow = Math.max(SLOW, 20 * latency);
+  }
+
+  take({ event, at, id }: JournalRecord): void {
+    switch (event.type) {
+      case 'client/outside-sent':
+        this.#relay = id.node;
+        return this.#sent(exchangeOf(event, at));
+      case 'client/outside-answered':
+      case 'client/outside-unanswered':
+        return this.#ended(event, at);
+      case 'raft/became-leader':
+        return this.#elected(event.region, id.node, at);
+      case 'node/killed':
+      case 'node/booted':
+      case 'node/paused':
+      case 'node/resumed': {
+        if (event.type === 'node/killed' && event.node === this.#relay) this.#abandon(at);
+        if (event.type === 'node/killed') this.#killed.add(event.node);
+        if (event.type === 'node/booted') this.#killed.delete(event.node);
+        const what = NODE_NOTES[event.type];
+        const isNew = event.type === 'node/booted' && event.incarnation <= 1;
+        if (what !== undefined && !isNew) this.#note({ at, node: event.node, what });
+        return;
+      }
+      default:
+    }
+  }
+
+  #sent(exchange: Exchange): void {
+    const { message } = exchange;
+    this.version += 1;
+    const placed = message.type === 'pd-request' ? null : this.#place(exchange, message);
+    const request = placed?.request ?? newRequest(exchange, 'lookup');
+    this.#open.set(exchange.op, { request, call: placed?.call ?? null });
+    if (placed !== null) return;
+    if (this.others.push(request) > OTHERS_KEPT) this.others.shift();
+  }
+
+  /** Null if the request belongs to no call. */
+  #place(exchange: Exchange, message: StoreMessage): { call: Call; request: CallRequest } | null {
+    const { type } = message.request;
+    const startTs = startTsAsked(message);
+    this.#asked.set(message.context.regionId, exchange.to);
+    if (NO_CALLS.test(type)) return null;
+    const name = NAMES[type] ?? type.replace('raw-', '');
+    const commit = this.#last.get([startTs, 'commit'].join(' '));
+    let call: Call | undefined;
+    let part: CallRequest['part'] = 'call';
+    if (ON_OTHER_LOCKS.test(type)) {
+      call = this.#blocked.get(startTs ?? 0);
+      part = 'other-lock';
+    } else if (name === 'rollback' && commit !== undefined) {
+      call = commit;
+      part = 'cleanup';
+    } else call = this.#callFor(name, startTs, exchange);
+    if (call === undefined) return null;
+    const earlier = asksEveryStore(call)
+      ? call.requests.filter((other) => other.exchange.to === exchange.to)
+      : call.requests;
+    const repeated = earlier.findLast((other) => isRepeatedBy(other, exchange));
+    if (repeated !== undefined) repeated.isRetried = true;
+    if (type === 'commit') {
+      this.#claimStamp(call, message.request.commitTs, 'commit-ts');
+      // The transaction is decided, and the program has its answer.
+      if (isCommitted(call)) part = 'cleanup';
+    }
+    this.#claimLookups(call, exchange);
+    const request = { ...newRequest(exchange, part), isRetry: repeated !== undefined };
+    this.#add(call, request);
+    return { call, request };
+  }
+
+  /** Claims the lookup that led to this request, and the dead ends for the same keys before it. */
+  #claimLookups(call: Call, next: Exchange): void {
+    let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
+    if (later !== undefined) this.#claim(call, later);
+    const keys = keysAsked(next.message);
+    for (const other of this.others.filter((each) => this.#deadEnds.has(each)).toReversed()) {
+      const [key] = keysAsked(other.exchange.message);
+      const isOwn =
+        key === undefined ? regionAsked(other.exchange) === regionAsked(next) : keys.includes(key);
+      if (!isOwn) continue;
+      if ((later?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
+      other.isRetried = true;
+      if (later !== undefined) later.isRetry = true;
+      this.#claim(call, other);
+      later = other;
+    }
+  }
+
+  #callFor(name: string, startTs: number | null, exchange: Exchange): Call {
+    const isWhole = name === 'commit' || name === 'rollback' || name.startsWith('batch-');
+    const [key = ''] = keysAsked(exchange.message);
+    const value = writesAsked(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
+    const shape =
+      isWhole && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
+    const last = this.#last.get(shape);
+    if (last !== undefined && goesOn(last, exchange)) return last;
+    if (startTs !== null) this.#begin(startTs);
+    const call = this.#newCall(name, startTs, exchange.sentAt);
+    this.#last.set(shape, call);
+    return call;
+  }
+
+  #begin(startTs: number): void {
+    const stamp = this.#stamps.get(startTs);
+    if (stamp === undefined || this.#begun.has(startTs)) return;
+    this.#begun.set(startTs, true);
+    this.#claimStamp(this.#newCall('begin', startTs, stamp.exchange.sentAt), startTs, 'start-ts');
+  }
+
+  /** Clients ask for many timestamps at once, so one Tso can serve several calls. */
+  #claimStamp(call: Call, ts: number, part: CallRequest['part']): void {
+    const stamp = this.#stamps.get(ts);
+    if (stamp === undefined || call.requests.some(({ exchange }) => exchange === stamp.exchange))
+      return;
+    this.#claim(call, stamp, { ...stamp, part });
+  }
+
+  #claim(call: Call, other: CallRequest, as = other): void {
+    const place = this.others.lastIndexOf(other);
+    if (place >= 0) this.others.splice(place, 1);
+    this.#add(call, as);
+  }
+
+  #add(call: Call, request: CallRequest): void {
+    const { requests } = call;
+    const { op, sentAt } = request.exchange;
+    requests.splice(requests.findLastIndex(({ exchange }) => exchange.op < op) + 1, 0, request);
+    if (requests.length > REQUESTS_KEPT) {
+      // The first attempt and the last say the most.
+      requests.splice(REQUESTS_KEPT / 2, 1);
+      call.dropped += 1;
+    }
+    const place = sentAt < call.at ? this.items.lastIndexOf(call) : -1;
+    call.at = Math.min(call.at, sentAt);
+    if (place < 0) return;
+    this.items.splice(place, 1);
+    this.#list(call);
+  }
+
+  #newCall(name: string, startTs: number | null, at: Micros): Call {
+    const call: Call = {
+      type: 'call',
+      id: ++this.#ids,
+      name,
+      startTs,
+      at,
+      requests: [],
+      dropped: 0,
+    };
+    this.calls += 1;
+    this.#list(call);
+    return call;
+  }
+
+  #list(item: CallItem): void {
+    const { items } = this;
+    items.splice(items.findLastIndex(({ at }) => at <= item.at) + 1, 0, item);
+    if (items.length < CALLS_KEPT + 2 * TROUBLED_KEPT) return;
+    const isWorthKeeping = (old: CallItem): boolean =>
+      old.type === 'note' || hasTrouble(old) || tookOf(old, item.at) >= this.#slow;
+    const old = items.slice(0, -CALLS_KEPT).filter(isWorthKeeping);
+    this.items = [...old.slice(-TROUBLED_KEPT), ...items.slice(-CALLS_KEPT)];
+  }
+
+  #ended(event: Ending, at: Micros): void {
+    const { request, call = null } = this.#open.get(event.op) ?? {};
+    if (request === undefined) return;
+    this.#open.delete(event.op);
+    this.version += 1;
+    request.exchange = endedBy(request.exchange, event, at);
+    const { answer } = request.exchange;
+    if (answer?.type === 'pd-response' && answer.answer.type === 'tso') {
+      const { timestamp, count } = answer.answer;
+      for (let i = 0; i < Math.min(count, OTHERS_KEPT); i++)
+        this.#stamps.set(timestamp - i, request);
+    }
+    const leader = leaderNamed(request.exchange);
+    if (leader === null || (leader !== undefined && this.#killed.has(leader)))
+      this.#deadEnds.add(request);
+    for (const error of keyErrorsIn(request.exchange))
+      if (call !== null && error.kind === 'KeyIsLocked')
+        this.#blocked.set(Number(error.lockVersion), call);
+  }
+
+  #abandon(at: Micros): void {
+    for (const { request } of this.#open.values())
+      request.exchange = { ...request.exchange, endedAt: at, silence: 'abandoned' };
+    this.#open.clear();
+  }
+
+  #elected(id: RegionId, node: NodeId, at: Micros): void {
+    const asked = this.#asked.get(id);
+    const before = this.#leaders.get(id) ?? asked;
+    this.#leaders.set(id, node);
+    if (asked !== undefined && before !== node)
+      this.#note({ at, node, what: 'leads', region: { id, isNews: asked !== node } });
+  }
+
+  #note(note: Omit<CallNote, 'type' | 'id'>): void {
+    if (this.#relay === null) return;
+    this.version += 1;
+    this.#list({ type: 'note', id: ++this.#ids, ...note });
+  }
+}
+
+const newRequest = (exchange: Exchange, part: CallRequest['part']): CallRequest => ({
+  exchange,
+  part,
+  isRetried: false,
+  isRetry: false,
+});
+
+/** Whether a request of the same shape still belongs to this call. */
+function goesOn(call: Call, next: Exchange): boolean {
+  if (call.name === 'commit' || call.name === 'rollback') return true;
+  if (asksEveryStore(call) && call.requests.every(({ exchange }) => exchange.to !== next.to))
+    return next.sentAt - call.at <= RETRY_WITHIN;
+  // A transaction's batch is sent to all its Regions at once.
+  const isBatch = call.startTs !== null && call.name.startsWith('batch-');
+  return call.requests.some(
+    (request) => isRepeatedBy(request, next) || (isBatch && request.exchange.endedAt === null),
+  );
+}
+
+function isRepeatedBy({ exchange, isRetried }: CallRequest, next: Exchange): boolean {
+  if (isRetried || exchange.rpc !== next.rpc) return false;
+  const quiet = next.sentAt - (exchange.endedAt ?? exchange.sentAt);
+  const fate = fateOf(exchange);
+  const isDue = fate === 'retry' ? quiet <= RETRY_WITHIN : fate === 'open' && quiet >= GIVEN_UP;
+  const [key] = keysAsked(next.message);
+  return isDue && (key === undefined || keysAsked(exchange.message).includes(key));
+}
+
+const isLookupFor = (lookup: Exchange, next: Exchange): boolean =>
+  lookup.message.type === 'pd-request' &&
+  regionAsked(lookup) === regionAsked(next) &&
+  next.sentAt - (lookup.endedAt ?? 0) <= GIVEN_UP;

@@ -1,0 +1,168 @@
+// Words for the calls of outside programs: the rows of their list, and the console's table.
+
+import { printable } from '../../../base/printable.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import {
+  asksEveryStore,
+  decidingOf,
+  fateOfCall,
+  hasRetries,
+  hasTrouble,
+  tookOf,
+  type Call,
+  type CallItem,
+  type CallNote,
+  type CallRequest,
+} from './call.ts';
+import { CallLog } from './program-calls.ts';
+import { hasManyRegions } from '../cluster/questions.ts';
+import { fateOf, keysAsked } from './wire.ts';
+import { capital, clock, duration, nodeName } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { asSentence } from '../wording/line.ts';
+import { tsWord } from '../transactions/txn-words.ts';
+import { answerWords, subjectOf, writesOf } from './wire-words.ts';
+
+/** `ann`, or `ann = 70, bob = 130`. */
+export function callSubject({ requests }: Call): string {
+  const own = requests.flatMap(({ part, exchange }) => (part === 'call' ? exchange.message : []));
+  return writesOf(own) || subjectOf(own);
+}
+
+export function callAnswer(world: World, call: Call): string {
+  const fate = fateOfCall(call);
+  if (fate === 'open') return call.name === 'commit' ? t('not committed yet') : t('waiting…');
+  if (fate === 'ok' && call.name === 'begin') return t('started');
+  if (fate === 'ok' && call.name === 'commit') return t('committed');
+  const deciding = decidingOf(call).map(({ exchange }) => exchange);
+  if (fate === 'ok' && deciding.length > 1)
+    return asksEveryStore(call)
+      ? t('answered by {count} stores', { count: deciding.length })
+      : t('answered by {count} Regions', { count: deciding.length });
+  const last = deciding.findLast((each) => fateOf(each) !== 'ok');
+  const told = last ?? (fate === 'ok' ? deciding.at(-1) : undefined);
+  return told === undefined ? t('rolled back') : answerWords(world, told);
+}
+
+export const requestSubject = ({ exchange, isRetry }: CallRequest): string =>
+  isRetry ? t('retry') : subjectOf([exchange.message]);
+
+export function requestAnswer(world: World, call: Call | null, request: CallRequest): string {
+  const { part, exchange } = request;
+  if (part === 'start-ts')
+    return t('start timestamp {ts}', { ts: tsWord(world, call?.startTs ?? 0) });
+  const answer = exchange.answer?.type === 'pd-response' ? exchange.answer.answer : null;
+  if (part === 'commit-ts' && answer?.type === 'tso' && answer.count === 1)
+    return t('commit timestamp {ts}', { ts: tsWord(world, answer.timestamp) });
+  return answerWords(world, exchange);
+}
+
+/** What happened to a node, without a period: `S1 was killed`. */
+export function noteStatement(world: World, note: CallNote): string {
+  const node = nodeName(note.node);
+  switch (note.what) {
+    case 'killed':
+      return t('{node} was killed', { node });
+    case 'paused':
+      return t('{node} was paused', { node });
+    case 'restarted':
+      return t('{node} restarted', { node });
+    case 'resumed':
+      return t('{node} resumed', { node });
+    case 'leads':
+      return note.region !== undefined && hasManyRegions(world)
+        ? t('{node} became the leader of Region {region}', { node, region: note.region.id })
+        : t('{node} became the leader', { node });
+  }
+}
+
+export const noteWords = (world: World, note: CallNote): string =>
+  paragraph([
+    asSentence(noteStatement(world, note)),
+    note.region?.isNews === true ? t('The client doesn’t know yet.') : null,
+  ]);
+
+export interface CallFilter {
+  /** A part of a key. Empty for all keys. */
+  readonly key: string;
+  readonly slow: boolean;
+  readonly errors: boolean;
+}
+
+/** Notes stay between slow and failed calls, because they often explain them. */
+export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): readonly CallItem[] {
+  const { key, slow, errors } = filter;
+  if (key === '' && !slow && !errors) return log.items;
+  const names = ({ exchange }: CallRequest): boolean =>
+    keysAsked(exchange.message).some((each) => printable(each).includes(key));
+  return log.items.filter((item) =>
+    item.type === 'note'
+      ? slow || errors
+      : (!slow || tookOf(item, now) >= log.slow) &&
+        (!errors || hasTrouble(item)) &&
+        (key === '' || item.requests.some(names)),
+  );
+}
+
+/** The console shows this many of the newest calls. */
+const LISTED = 20;
+
+/** The calls among these records, with the requests behind each. */
+export function callsText(
+  world: World,
+  records: readonly JournalRecord[],
+  filter: CallFilter,
+): string {
+  const log = new CallLog();
+  log.setLatency(microsOf(world.settings['network.latency']));
+  for (const record of records) log.take(record);
+  if (log.calls === 0)
+    return world.program === undefined
+      ? t('No program has made a call. Run `loom playground`, and point a TiKV client at it.')
+      : t('No call is among the newest events.');
+  const matching = callsMatching(log, filter, world.at);
+  const calls = matching.filter((item) => item.type === 'call');
+  if (calls.length === 0)
+    return t('None of the newest {count, plural, one {# call} other {# calls}} matches.', {
+      count: log.calls,
+    });
+  const first = calls.at(-LISTED);
+  const items = matching.slice(first === undefined ? 0 : matching.indexOf(first));
+  const head =
+    calls.length > LISTED
+      ? [t('The newest {shown} of {count, number} calls:', { shown: LISTED, count: calls.length })]
+      : [];
+  return [...head, ...items.flatMap((item) => itemLines(world, item))].join('\n');
+}
+
+function itemLines(world: World, item: CallItem): string[] {
+  const at = `${clock(item.at)} s`;
+  if (item.type === 'note') return [`${at}  ${capital(noteWords(world, item))}`];
+  const indent = ' '.repeat(at.length + 4);
+  return [
+    `${at}  ${callLine(world, item)}`,
+    ...item.requests.map((request) => `${indent}${requestLine(world, item, request)}`),
+  ];
+}
+
+function callLine(world: World, item: Call): string {
+  const call = `${item.name} ${callSubject(item)}`.trim();
+  const answer = callAnswer(world, item);
+  const time = duration(tookOf(item, world.at));
+  return hasRetries(item)
+    ? t('{call}: {answer} ({time}, with retries)', { call, answer, time })
+    : t('{call}: {answer} ({time})', { call, answer, time });
+}
+
+function requestLine(world: World, call: Call, request: CallRequest): string {
+  const { rpc, to, sentAt, endedAt } = request.exchange;
+  return t('{request} to {node}: {answer} ({time})', {
+    request: `${rpc} ${requestSubject(request)}`.trim(),
+    node: nodeName(to),
+    answer: requestAnswer(world, call, request),
+    time: duration((endedAt ?? world.at) - sentAt),
+  });
+}

@@ -1,0 +1,21 @@
+// An outside program's request in the terms of a trace: its kind, and the steps that it opens to.
+
+import { outsideCall } from '../../../tikv/client/outside.ts';
+import type { Asked } from '../journal/search.ts';
+import type { Exchange } from '../../state/program.ts';
+import { callSpan } from '../trace/call-span.ts';
+import { callId, callsOf } from '../trace/calls.ts';
+import { callKind } from '../trace/span-words.ts';
+import type { SpanKind, TraceSpan } from '../trace/trace.ts';
+
+export const requestKind = ({ op, message }: Exchange): SpanKind =>
+  callKind({ ...message, id: outsideCall(op) });
+
+/** There are no steps once the request's records are gone. */
+export function requestSteps(asked: Asked, exchange: Exchange): readonly TraceSpan[] {
+  const { op, sentAt, endedAt } = exchange;
+  const to = endedAt ?? asked.world.at;
+  const calls = callsOf(asked, asked.world.program?.client ?? '', { from: sentAt, to });
+  const call = calls.find(({ sent }) => callId(sent) === outsideCall(op));
+  return call === undefined ? [] : callSpan(asked, call, { to, isOpen: endedAt === null }).children;
+}

@@ -1,0 +1,124 @@
+// Reads an outside request and its answer: which keys and transaction it is about, and whether the client will retry it.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { OutsideEvent, OutsideMessage } from '../../../tikv/client/outside.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
+import type { RegionError } from '../../../tikv/raftstore/message.ts';
+import type { PlainTxnError } from '../../../tikv/txn/error.ts';
+import type { TxnAnswer } from '../../../tikv/txn/message.ts';
+import { keysOf } from '../../../tikv/txn/request.ts';
+import type { Exchange } from '../../state/program.ts';
+
+type Sent = Extract<OutsideEvent, { type: 'client/outside-sent' }>;
+export type Ending = Exclude<OutsideEvent, Sent>;
+
+export const exchangeOf = ({ op, to, rpc, message }: Sent, at: Micros): Exchange => ({
+  op,
+  to,
+  rpc,
+  message,
+  sentAt: at,
+  endedAt: null,
+  answer: null,
+  silence: null,
+});
+
+export const endedBy = (exchange: Exchange, event: Ending, at: Micros): Exchange =>
+  event.type === 'client/outside-answered'
+    ? { ...exchange, endedAt: at, answer: event.answer }
+    : { ...exchange, endedAt: at, silence: event.why };
+
+/** The keys that a request names. For a range, that is its first key. */
+export function keysAsked(message: OutsideMessage): readonly Bytes[] {
+  if (message.type === 'pd-request') {
+    const key = 'key' in message.call ? keyOfBound(message.call.key)?.key : undefined;
+    return key === undefined ? [] : [key];
+  }
+  const { request } = message;
+  if ('key' in request) return [request.key];
+  if ('startKey' in request) return [request.startKey];
+  if ('pairs' in request) return request.pairs.map(([key]) => key);
+  if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
+  return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
+}
+
+/** What a request writes. A null value is a delete. */
+export function writesAsked(message: OutsideMessage): readonly (readonly [Bytes, Bytes | null])[] {
+  if (message.type === 'pd-request') return [];
+  const { request } = message;
+  if ('value' in request) return [[request.key, request.value]];
+  if ('pairs' in request) return request.pairs;
+  if (request.type !== 'prewrite') return [];
+  return request.mutations
+    .filter(({ op }) => op !== 'Lock' && op !== 'CheckNotExists')
+    .map(({ op, key, value }) => [key, op === 'Del' ? null : value]);
+}
+
+/** The start timestamp of the transaction that a request reads for or acts on. */
+export function startTsAsked(message: OutsideMessage): number | null {
+  if (message.type !== 'txn-request') return null;
+  const { request } = message;
+  if ('version' in request) return request.version === 'max' ? null : request.version;
+  if (request.type === 'check-txn-status') return request.lockTs;
+  if (request.type === 'resolve-lock') return request.txns[0]?.startTs ?? null;
+  return 'startTs' in request ? request.startTs : null;
+}
+
+/** The Region that a request goes to, or that PD has named in its answer. */
+export function regionAsked({ message, answer }: Exchange): RegionId | null {
+  if (message.type !== 'pd-request') return message.context.regionId;
+  if (answer?.type !== 'pd-response') return null;
+  if ('regions' in answer.answer) return answer.answer.regions[0]?.region.id ?? null;
+  return 'region' in answer.answer ? (answer.answer.region?.id ?? null) : null;
+}
+
+/** The leader that PD has named in its answer to a lookup: null if it knew none, undefined for any other exchange. */
+export function leaderNamed({ answer }: Exchange): NodeId | null | undefined {
+  if (answer?.type !== 'pd-response' || !('region' in answer.answer && 'leader' in answer.answer))
+    return undefined;
+  const { leader } = answer.answer;
+  return leader === null ? null : storeNode(leader.storeId);
+}
+
+export const regionErrorIn = ({ answer }: Exchange): RegionError | null =>
+  answer !== null && answer.type !== 'pd-response' && !answer.result.ok
+    ? answer.result.error
+    : null;
+
+export const txnAnswerIn = ({ answer }: Exchange): TxnAnswer | null =>
+  answer?.type === 'txn-response' && answer.result.ok ? answer.result.response : null;
+
+export function keyErrorsIn(exchange: Exchange): readonly PlainTxnError[] {
+  const answer = txnAnswerIn(exchange);
+  if (answer?.type === 'refused') return answer.errors;
+  return answer !== null && 'pairs' in answer
+    ? answer.pairs.flatMap(({ error }) => error ?? [])
+    : [];
+}
+
+/** Key errors that a client library deals with itself. */
+const RETRIED: ReadonlySet<PlainTxnError['kind']> = new Set([
+  'KeyIsLocked',
+  'CommitTsExpired',
+  'MaxTimestampNotSynced',
+  'TxnNotFound',
+]);
+
+/** `retry`: it did not get through, and a client may send it again. `error`: the program gets this answer. */
+export type Fate = 'open' | 'ok' | 'retry' | 'error';
+
+export function fateOf(exchange: Exchange): Fate {
+  const { endedAt, answer } = exchange;
+  if (endedAt === null) return 'open';
+  if (answer === null) return 'retry';
+  if (answer.type === 'pd-response') return answer.answer.type === 'refused' ? 'retry' : 'ok';
+  if (!answer.result.ok)
+    return answer.result.error.type === 'RaftEntryTooLarge' ? 'error' : 'retry';
+  const errors = keyErrorsIn(exchange);
+  if (errors.length === 0) return 'ok';
+  const isRetried = (error: PlainTxnError): boolean =>
+    RETRIED.has(error.kind) ||
+    (error.kind === 'WriteConflict' && error.reason === 'PessimisticRetry');
+  return errors.every(isRetried) ? 'retry' : 'error';
+}

@@ -1,0 +1,42 @@
+// Where two views once said different things of one fact.
+
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { deadStoreFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
+import { foldRecord } from '../../fold/fold.ts';
+import type { Replica } from '../../state/raft.ts';
+import { entryStateWords } from './entry-words.ts';
+import { newWorld } from '../../state/world.ts';
+import { entryState } from './entry.ts';
+import { votesOf } from './vote.ts';
+
+test('a destroyed store has no entry any more, whatever it had applied', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait until {leader()}', 'put a 1', 'wait 500ms', 'destroy s2']);
+  const replica = lab.world.replicas['s2']?.[1] as Replica;
+  expect(replica.applied).toBeGreaterThan(6);
+  expect(entryState(lab.world, replica, 6)).toBe('missing');
+  expect(entryStateWords(lab.world, replica, 6)).toBe('lost from memory');
+});
+
+test('an entry is applied, also where it is too old for its content to be kept here', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait until {leader()}', 'wait 500ms']);
+  const replica = lab.world.replicas['s1']?.[1] as Replica;
+  const old = { ...replica, log: { ...replica.log, firstKept: 7, entries: [] } };
+  expect(entryStateWords(lab.world, old, 6)).toBe('applied');
+});
+
+test('a vote for one Region is not on its way to the candidate of another', async () => {
+  const world = newWorld();
+  const isComing = (region: number) => {
+    const candidate = { ...(world.replicas['s1']?.[1013] as Replica), region };
+    return votesOf(world, candidate)?.some(({ state }) => state === 'coming') === true;
+  };
+  for (const record of (await deadStoreFixture()).records) {
+    foldRecord(world, record);
+    if (world.replicas['s1']?.[1013] !== undefined && isComing(1013)) break;
+  }
+  expect(isComing(1013)).toBe(true);
+  expect(isComing(1009)).toBe(false);
+});

@@ -1,0 +1,13 @@
+// How far a log entry has come, in a word or two.
+
+import { t } from '../../../language/translate.ts';
+import type { EntryState } from './entry.ts';
+
+export const STATE_WORDS: Readonly<Record<EntryState, () => string>> = {
+  missing: () => t('missing'),
+  memory: () => t('in memory'),
+  disk: () => t('on disk'),
+  committed: () => t('committed'),
+  applied: () => t('applied'),
+  compacted: () => t('compacted'),
+};

@@ -1,0 +1,35 @@
+// How far a log entry has come on a replica, and what it says.
+
+import { entryAt } from '../../state/log-window.ts';
+import { isAlive, replicasOf } from '../cluster/questions.ts';
+import type { LogEntry, Replica } from '../../state/raft.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+
+/** `missing`: it never had the entry, or lost it. `compacted`: it needs the entry no more. */
+export type EntryState = 'missing' | 'memory' | 'disk' | 'committed' | 'applied' | 'compacted';
+
+/** The last entry of a replica. A store that is down has what its disk holds. */
+export const lastIndexOf = (world: StableWorld, { store, log, disk }: Replica): number =>
+  isAlive(world, store) ? log.lastIndex : Math.min(log.lastIndex, disk.lastIndex);
+
+export function entryState(world: World, replica: Replica, index: number): EntryState {
+  if (!replica.initialized || index < 1) return 'missing';
+  if (index < replica.log.firstIndex) return 'compacted';
+  if (index > lastIndexOf(world, replica)) return 'missing';
+  if (index <= replica.applied) return 'applied';
+  if (index <= replica.commit) return 'committed';
+  return index <= replica.persistedIndex ? 'disk' : 'memory';
+}
+
+const newness = ({ log }: Replica): number => (log.entries.at(-1)?.term ?? 0) * 1e9 + log.lastIndex;
+
+/** The entry at an index, as the newest log has it that holds one; null where none does. */
+export function newestEntry(world: World, region: RegionId, index: number): LogEntry | null {
+  const newestFirst = replicasOf(world, region).toSorted((a, b) => newness(b) - newness(a));
+  for (const { log } of newestFirst) {
+    const entry = entryAt(log, index);
+    if (entry !== null) return entry;
+  }
+  return null;
+}

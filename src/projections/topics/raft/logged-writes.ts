@@ -1,0 +1,41 @@
+// What entries of a replica's log do to raw keys.
+
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
+import { boundsOf } from '../../../tikv/raftstore/key-space.ts';
+import type { LogEntry, Replica } from '../../state/raft.ts';
+import { writesIn } from '../../state/recovery.ts';
+import { rawRowsIn } from '../../state/stored.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { lastIndexOf } from './entry.ts';
+
+export interface Written {
+  /** It is null after a delete. */
+  readonly value: Bytes | null;
+  /** The last entry that changed the key. */
+  readonly entry: LogEntry;
+}
+
+/** A store that is down has only the entries on its disk. */
+export function entriesAfter(world: StableWorld, replica: Replica, index: number): LogEntry[] {
+  const { entries, firstKept } = replica.log;
+  const placeAfter = (each: number): number => Math.max(0, each + 1 - firstKept);
+  return entries.slice(placeAfter(index), placeAfter(lastIndexOf(world, replica)));
+}
+
+/** The value that these entries leave for each key that they change. */
+export function loggedWrites(
+  world: StableWorld,
+  { store }: Replica,
+  entries: readonly LogEntry[],
+): Map<Bytes, Written> {
+  const written = new Map<Bytes, Written>();
+  for (const entry of entries) {
+    const { content } = entry;
+    for (const [key, value] of writesIn(content)) written.set(key, { value, entry });
+    if (content.type !== 'delete-range' || content.space !== 'raw') continue;
+    const rows = rawRowsIn(world.stored[store]?.raw ?? [], boundsOf('raw', content));
+    for (const key of [...written.keys(), ...rows.map((row) => row.key)])
+      if (isInRange(key, content)) written.set(key, { value: null, entry });
+  }
+  return written;
+}

@@ -1,0 +1,26 @@
+// The vote that decided an election against the store that asked first.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import { storeOfPeer } from '../cluster/region.ts';
+
+export interface RefusedVote {
+  readonly candidate: NodeId;
+  readonly voter: NodeId;
+}
+
+/** The first one since this instant that was refused because the candidate's log is older; null: none was. */
+export function refusedVote(
+  world: World,
+  records: readonly JournalRecord[],
+  since: Micros,
+): RefusedVote | null {
+  for (const { at, id, event } of records) {
+    if (at < since || event.type !== 'raft/voted' || event.granted) continue;
+    if (!event.verdicts.some(({ rule, holds }) => rule === 'raft/vote-log' && !holds)) continue;
+    const candidate = storeOfPeer(world.regions[event.region]?.region, event.candidate);
+    if (candidate !== null) return { candidate, voter: id.node };
+  }
+  return null;
+}

@@ -1,0 +1,46 @@
+// A replica's status, derived here once so that every view agrees on it.
+
+import type { Replica, Role } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { storeStatus } from '../cluster/store-status.ts';
+
+/** How a replica is drawn. An `empty` one was created by a message and still waits for its first snapshot. */
+export type ReplicaStatus = Role | 'learner' | 'empty' | 'down';
+
+/** Takes `alive` instead of a world, because the cluster's picture asks this for thousands of replicas in every frame. */
+export function replicaStatus(replica: Replica, alive: boolean): ReplicaStatus {
+  if (!alive) return 'down';
+  if (!replica.initialized) return 'empty';
+  if (replica.role !== 'follower') return replica.role;
+  return replica.members.learners.includes(replica.peer) ? 'learner' : 'follower';
+}
+
+export const asksForVotes = (status: string): boolean =>
+  status === 'candidate' || status === 'pre-candidate';
+
+/** What a card calls a replica. It tells more cases apart than a drawing can. */
+export type Standing = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
+
+/** The role of a running replica. For a follower, a snapshot or a membership change that is under way says more. */
+export function roleOf(replica: Replica): Standing {
+  const status = replicaStatus(replica, true);
+  if (status !== 'follower' && status !== 'learner') return status;
+  const { members, peer, arriving, installing } = replica;
+  if (arriving !== null || installing !== null) return 'snapshot';
+  if (status === 'learner') return status;
+  if (members.demoting.includes(peer)) return 'leaving';
+  return members.outgoing.length > 0 && !members.outgoing.includes(peer) ? 'new-voter' : status;
+}
+
+/** A store that is down or paused shows that instead of its replica's role. */
+export function standingOf(world: World, replica: Replica): Standing {
+  const { kind } = storeStatus(world, replica.store);
+  if (kind === 'down' || kind === 'destroyed') return 'down';
+  return kind === 'paused' ? kind : roleOf(replica);
+}
+
+/** How many entries a replica's log is behind the leader's. */
+export const lagOf = (replica: Replica, leader: Replica | null): number =>
+  leader !== null && replica.initialized
+    ? Math.max(0, leader.log.lastIndex - replica.log.lastIndex)
+    : 0;

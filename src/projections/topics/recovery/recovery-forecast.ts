@@ -1,0 +1,232 @@
+// What an unsafe recovery would cost. PD's own planner chooses the survivors, and the journal says what they lack. A
+// real operator cannot know this, because the only copies were on the lost disks.
+
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId, StoreId } from '../../../tikv/ids.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
+import type { Operation } from '../../state/clients.ts';
+import { lacksWithin, writesIn, type AppliedEntry } from '../../state/recovery.ts';
+import type { World } from '../../state/world.ts';
+import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
+import { rescuesOf, type Rescue } from './recovery-survivors.ts';
+import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
+
+/** A key and its value. Null stands for a delete. */
+type Write = readonly [key: Bytes, value: Bytes | null];
+
+export interface LostWrite {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+  /** Null for a delete. */
+  readonly value: Bytes | null;
+  readonly client: NodeId;
+  readonly confirmedAt: Micros;
+  /** The client's operation, for a raw write. */
+  readonly op: number | null;
+  /** The transaction's name, for a transactional one. */
+  readonly txn: string | null;
+}
+
+export interface RegionForecast {
+  /** As the survivor knows it. Keys of which no replica is left have the id 0. */
+  readonly region: Region;
+  /** The store that will lead it. Null: PD will create an empty Region. */
+  readonly survivor: NodeId | null;
+  /** The Region that it will be merged into, because the survivor's log holds the CommitMerge. */
+  readonly mergesInto: RegionId | null;
+  /** Only an outdated replica has these keys, so they will get a new Region with its data. */
+  readonly isSalvaged: boolean;
+  /** This store may yet delete these keys, so the rest is not certain. */
+  readonly atRiskOn: NodeId | null;
+  /** A survivor may yet get some of what it lacks. */
+  readonly isCatchingUp: boolean;
+  /** The confirmed writes that will be lost, oldest first. */
+  readonly lost: readonly LostWrite[];
+  /** Raw writes that took effect and will be lost, but that no client has had confirmed so far. */
+  readonly unconfirmed: readonly Write[];
+  /** The raw keys that will change, with the value that each goes back to. */
+  readonly reverts: readonly Write[];
+  /** Raw writes in the survivor's log that were never confirmed, and will take effect. */
+  readonly appearing: readonly Write[];
+  /** More may be lost than `lost` names: writes that are too old to be remembered, or that a program sent. */
+  readonly hasMore: boolean;
+}
+
+/** A transaction of which some keys will certainly keep their values, and others certainly will not. */
+export interface TornTxn {
+  readonly name: string;
+  readonly kept: readonly Bytes[];
+  readonly lost: readonly Bytes[];
+}
+
+export interface RecoveryForecast {
+  readonly failed: readonly StoreId[];
+  /** Only those that have lost their majority, in key order. */
+  readonly regions: readonly RegionForecast[];
+  readonly torn: readonly TornTxn[];
+  /** Every transaction that will or may lose a write or a lock, whether it has ended or not. */
+  readonly transactions: readonly TxnForecast[];
+  /** Confirmed writes in Regions that keep their majority. They go because another Region loses their commit. */
+  readonly lostElsewhere: readonly LostWrite[];
+}
+
+export const isCertain = ({ regions }: RecoveryForecast): boolean =>
+  !regions.some((region) => region.atRiskOn !== null || region.isCatchingUp);
+
+/** All the confirmed writes that will be lost. */
+export const lostWritesOf = ({ regions, lostElsewhere }: RecoveryForecast): LostWrite[] => [
+  ...regions.flatMap(({ lost }) => lost),
+  ...lostElsewhere,
+];
+
+/** The transactions that will or may lose a write or a lock on the Region's keys. */
+export const transactionsHarmedIn = (
+  { transactions }: RecoveryForecast,
+  region: Region,
+): TxnForecast[] =>
+  transactions.filter(({ lost, undecided, lostLocks, standing }) =>
+    [...lost, ...lostLocks, ...(standing === 'confirmed' ? undecided : [])].some((key) =>
+      regionHolds(region, boundOf('txn', key)),
+    ),
+  );
+
+const holds = ({ region }: Rescue, space: KeySpace, key: Bytes): boolean =>
+  regionHolds(region, boundOf(space, key));
+
+export function forecastRecovery(world: World, named: readonly StoreId[]): RecoveryForecast {
+  const buried = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
+  const gone = [...named, ...buried.map(({ id }) => id)];
+  const rescues = rescuesOf(world, gone);
+  const transactions = forecastTransactions(world, rescues);
+  const ofTxns = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
+  return {
+    failed: named,
+    regions: rescues.map((rescue) => forecastRegion(world, rescue, ofTxns, gone)),
+    torn: transactions
+      .filter(({ kept, lost }) => kept.length > 0 && lost.length > 0)
+      .map(({ name, kept, lost }) => ({ name, kept, lost })),
+    transactions,
+    lostElsewhere: ofTxns.filter(({ key }) => !rescues.some((each) => holds(each, 'txn', key))),
+  };
+}
+
+function forecastRegion(
+  world: World,
+  rescue: Rescue,
+  ofTxns: readonly LostWrite[],
+  gone: readonly StoreId[],
+): RegionForecast {
+  const { region, store, log, pending, mergesInto, isSalvaged } = rescue;
+  const operations = Object.values(world.clients).flatMap(({ ended, open }) => [...ended, ...open]);
+  const isInside = ([key]: Write): boolean => holds(rescue, 'raw', key);
+  const entries = world.recovery.applied.filter((entry) => lacksWithin(region, log, entry));
+  const writes = entries.flatMap((entry) =>
+    rawWritesOf(entry)
+      .filter(isInside)
+      .map(([key, value]) => ({ key, value, by: writerOf(operations, entry, key, value) })),
+  );
+  const raw = writes.flatMap(({ key, value, by }): LostWrite[] => {
+    if (by?.outcome?.status !== 'ok') return [];
+    const { client, endedAt, op } = by;
+    return [{ space: 'raw', key, value, client, confirmedAt: endedAt ?? 0, op, txn: null }];
+  });
+  const isUnnamed = ({ content }: AppliedEntry): boolean => {
+    if (content.type === 'delete-range') return content.space === 'txn';
+    return (
+      content.type === 'txn' &&
+      (content.does === 'commit' || content.does === 'prewrite' || content.does === 'push') &&
+      content.keys.some((key) => holds(rescue, 'txn', key)) &&
+      !world.transactions.list.some(({ startTs }) => startTs === content.startTs)
+    );
+  };
+  const reverts = new Map(entries.toReversed().flatMap(({ before }) => before.filter(isInside)));
+  return {
+    region,
+    survivor: store,
+    mergesInto,
+    isSalvaged,
+    atRiskOn: storeAtRisk(world, rescue, gone),
+    isCatchingUp: entries.length > 0 && isCatchingUp(world, region, gone),
+    lost: [...raw, ...ofTxns.filter(({ key }) => holds(rescue, 'txn', key))].toSorted(
+      (a, b) => a.confirmedAt - b.confirmedAt,
+    ),
+    unconfirmed: writes
+      .filter(({ by }) => by !== undefined && by.outcome?.status !== 'ok')
+      .map(({ key, value }) => [key, value]),
+    reverts: [...reverts].toReversed(),
+    appearing: appearingIn(world, pending, reverts).filter(isInside),
+    hasMore:
+      writes.some(({ by }) => by === undefined) ||
+      entries.some(isUnnamed) ||
+      Object.values(world.recovery.dropped).some((place) => lacksWithin(region, log, place)),
+  };
+}
+
+const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>
+  content.type === 'delete-range' ? before.map(([key]) => [key, null]) : writesIn(content);
+
+/** The operation that was under way when the entry was applied, and asked for this write. */
+function writerOf(
+  operations: readonly Operation[],
+  { at }: AppliedEntry,
+  key: Bytes,
+  value: Bytes | null,
+): Operation | undefined {
+  const asks = ({ request }: Operation): boolean => {
+    switch (request.type) {
+      case 'put':
+      case 'cas':
+        return request.key === key && request.value === value;
+      case 'batch-put':
+        return request.pairs.some((pair) => pair[0] === key && pair[1] === value);
+      case 'delete':
+        return value === null && request.key === key;
+      case 'batch-delete':
+        return value === null && request.keys.includes(key);
+      default:
+        return value === null && request.type === 'delete-range' && isInRange(key, request);
+    }
+  };
+  const fitting = operations.filter((each) => each.startedAt <= at && asks(each));
+  const confirmed = fitting.filter(
+    ({ outcome, endedAt }) => outcome?.status === 'ok' && (endedAt ?? 0) >= at,
+  );
+  return confirmed[0] ?? fitting.findLast(({ outcome }) => outcome?.status !== 'ok');
+}
+
+/** The raw writes of entries that nobody has applied. A deleted range takes the keys that the survivor has by then. */
+function appearingIn(
+  world: World,
+  pending: readonly EntryContent[],
+  reverts: ReadonlyMap<Bytes, Bytes | null>,
+): Write[] {
+  const writes: Write[] = [];
+  for (const content of pending) {
+    writes.push(...writesIn(content));
+    if (content.type !== 'delete-range' || content.space !== 'raw') continue;
+    const data = Object.values(world.regions).flatMap((region) => region.data);
+    for (const [key, value] of new Map<Bytes, Bytes | null>([...data, ...reverts, ...writes]))
+      if (value !== null && isInRange(key, content)) writes.push([key, null]);
+  }
+  return writes;
+}
+
+function confirmedWritesLost(world: World, { standing, startTs, lost }: TxnForecast): LostWrite[] {
+  const txn = world.transactions.list.find((each) => each.startTs === startTs);
+  if (txn === undefined || standing !== 'confirmed') return [];
+  const { name, client, endedAt } = txn;
+  const confirmedAt = endedAt ?? 0;
+  return txn.buffer
+    .filter(([key]) => lost.includes(key))
+    .map(([key, value]) => ({
+      space: 'txn',
+      key,
+      value,
+      client,
+      confirmedAt,
+      op: null,
+      txn: name,
+    }));
+}

@@ -1,0 +1,112 @@
+// What can still change a forecast before the survivors hear of the recovery. No message from PD can prevent such a change
+// for certain, because it may be the last one to arrive.
+
+import { microsOf } from '../../../tikv/config.ts';
+import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
+import {
+  keepsLastCopy,
+  leasesRemovals,
+  removalLease,
+} from '../../../tikv/raftstore/recovery-rules.ts';
+import { canElect } from '../../../tikv/raftstore/recovery.ts';
+import { peerById, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
+import type { Replica } from '../../state/raft.ts';
+import { isRecovering } from '../../state/recovery.ts';
+import type { World } from '../../state/world.ts';
+import { startsFromDisk, type Rescue } from './recovery-survivors.ts';
+
+/** The store that could still delete the last copy of these keys, or null. */
+export function storeAtRisk(
+  world: World,
+  rescue: Rescue,
+  failed: readonly StoreId[],
+): NodeId | null {
+  const { store, holder = store } = rescue;
+  // A living leader may send a snapshot in place of the split, even during the recovery.
+  return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
+}
+
+function isAtRisk(world: World, { store, region }: Rescue, failed: readonly StoreId[]): boolean {
+  const replica = store === null ? undefined : world.replicas[store]?.[region.id];
+  if (replica === undefined || isAcknowledged(world, failed)) return false;
+  const newest = world.regions[region.id]?.region;
+  const isRemoved = newest === undefined || peerById(newest, replica.peer) === undefined;
+  const late = lateKinds(world, replica, failed);
+  const isInstalling = replica.installing !== null;
+  // A member keeps its replica, but a snapshot from after a split takes away the keys of the other half.
+  if (!isRemoved)
+    return (
+      newest.epoch.version !== region.epoch.version && (isInstalling || late.includes('snapshot'))
+    );
+  const isBusy = isInstalling || replica.commit > replica.applied;
+  return (
+    isBusy || late.length > 0 || !hasLeaseEnded(world, replica, replica.described ?? region, failed)
+  );
+}
+
+/** Whether a survivor may yet have more of these keys: from the network, a snapshot, or what it applied ahead of its log. */
+export function isCatchingUp(world: World, keys: Region, failed: readonly StoreId[]): boolean {
+  const gone = new Set(failed.map(storeNode));
+  const takes = (store: NodeId, id: RegionId | null): boolean => {
+    const region = id === null ? undefined : world.regions[id]?.region;
+    return !gone.has(store) && region !== undefined && regionsOverlap(region, keys);
+  };
+  const isArriving = world.flights
+    .filter(({ kind, from }) => gone.has(from) && (kind === 'append' || kind === 'snapshot'))
+    .some(
+      ({ to, region, heldAt, doomed }) => heldAt === null && doomed === null && takes(to, region),
+    );
+  const isLoading = Object.values(world.replicas)
+    .flatMap((held) => Object.values(held))
+    .filter(({ store, region }) => takes(store, region))
+    .some(
+      (replica) =>
+        replica.installing !== null ||
+        (startsFromDisk(world, replica) && replica.applied > replica.disk.lastIndex),
+    );
+  return (isArriving || isLoading) && !isAcknowledged(world, failed);
+}
+
+/** Every survivor has reported to PD, and from then on ignores the failed stores and all news of removals. */
+function isAcknowledged({ recovery }: World, failed: readonly StoreId[]): boolean {
+  const { run } = recovery;
+  if (run === null || !isRecovering(recovery) || run.stages[1]?.error !== null) return false;
+  return failed.every((id) => run.failed.includes(id));
+}
+
+/** The kinds of the messages that the failed stores sent to this replica, and that have yet to arrive. */
+function lateKinds(world: World, { store, region }: Replica, failed: readonly StoreId[]): string[] {
+  const senders = new Set(failed.map(storeNode));
+  return [...world.flights, ...(world.nodes[store]?.waiting ?? [])]
+    .filter((flight) => flight.to === store && flight.region === region && senders.has(flight.from))
+    .filter(({ message }) => message.type !== 'raft' || message.isTombstone !== true)
+    .map(({ kind }) => kind);
+}
+
+/** Whether PD has stopped vouching for these keys, and what it told the store before has run out. */
+function hasLeaseEnded(
+  world: World,
+  { store }: Replica,
+  keys: Region,
+  failed: readonly StoreId[],
+): boolean {
+  const { pd, nodes, settings, broken, at } = world;
+  const leader = nodes[pd.group.last ?? PD_NODE];
+  if (leader === undefined || !leasesRemovals(broken) || !keepsLastCopy(broken)) return false;
+  const disconnect = microsOf(settings['pd.max-store-disconnect']);
+  // A PD that has just started shows every store as Disconnected, without having waited.
+  const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLease(settings);
+  const isGivenUp = (id: StoreId): boolean => {
+    const state = pd.stores[id]?.state;
+    const isLongDead = at - (nodes[storeNode(id)]?.since ?? 0) >= disconnect;
+    return state !== 'Up' && (isLongDead || (hasWaited && state !== 'Offline'));
+  };
+  const silent = failed.filter(isGivenUp);
+  const routes = Object.values(pd.regions).filter(({ region }) => regionsOverlap(region, keys));
+  const isSteady = [leader, nodes[store]].every(
+    (node) => node?.clock.ppm === 0 && node.clock.offset === 0,
+  );
+  return (
+    isSteady && (routes.length === 0 || routes.some(({ region }) => !canElect(region, silent)))
+  );
+}

@@ -1,0 +1,173 @@
+// Which log each key would go on from after an unsafe recovery. PD's own planner chooses the survivors. A forced leader
+// commits its whole log, so the entries that it has not applied yet count too.
+
+import { storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
+import { remnantsOf } from '../../../tikv/pd/recovery-remnants.ts';
+import {
+  bestSurvivor,
+  lostRegions,
+  newestRegions,
+  type Survivor,
+} from '../../../tikv/pd/recovery-reports.ts';
+import { unknownRegion } from '../../../tikv/raftstore/bootstrap.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { afterPrepare } from '../../../tikv/raftstore/merge.ts';
+import { canElect } from '../../../tikv/raftstore/recovery.ts';
+import { partsOutside, type Region } from '../../../tikv/raftstore/region.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { Replica } from '../../state/raft.ts';
+import { isRecovering, lacksWithin, type SurvivingLog } from '../../state/recovery.ts';
+import type { World } from '../../state/world.ts';
+
+export interface Rescue {
+  readonly region: Region;
+  /** Null if no replica is left. */
+  readonly store: NodeId | null;
+  readonly log: SurvivingLog;
+  /** The entries of that log that nobody has applied, and that will take effect. */
+  readonly pending: readonly EntryContent[];
+  /** The Region whose surviving log holds the CommitMerge of this one. */
+  readonly mergesInto: RegionId | null;
+  /** Only an outdated replica of `region` has these keys, so they get a new Region with its data. */
+  readonly isSalvaged: boolean;
+  /** Only this store has these keys, and it has yet to get the split from `store`'s side. */
+  readonly holder?: NodeId;
+}
+
+/** A store that is down, or has not started its replicas yet, comes back with what its disk has. */
+export function startsFromDisk({ nodes }: World, { store, since }: Replica): boolean {
+  const { status, bootedAt = 0 } = nodes[store] ?? {};
+  return status === 'down' || since <= bootedAt;
+}
+
+function survivorsOn(world: World, store: StoreId): Survivor[] {
+  return Object.values(world.replicas[storeNode(store)] ?? {}).flatMap((replica): Survivor[] => {
+    const { described: region, term, log, disk } = replica;
+    if (region === null || region.peers.length === 0) return [];
+    const isDown = startsFromDisk(world, replica);
+    const lastIndex = isDown ? disk.lastIndex : log.lastIndex;
+    const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
+    const applied = isDown ? Math.min(replica.applied, lastIndex) : replica.applied;
+    const place = { term, lastTerm, lastIndex, applied };
+    return [{ ...place, store, region, isForced: false, hasCommitMerge: false }];
+  });
+}
+
+/** A write that follows one of these in the log was proposed in the epoch before it, and is refused. */
+const ENDS_EPOCH = ['batch-split', 'prepare-merge', 'commit-merge', 'rollback-merge'];
+
+interface Tail {
+  readonly terms: readonly number[];
+  readonly pending: readonly EntryContent[];
+  /** The Regions that it merges into the survivor's. */
+  readonly sources: readonly RegionId[];
+}
+
+/** What the entries that the survivor has not applied will do. */
+function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): Tail {
+  const { entries = [] } = world.replicas[storeNode(store)]?.[region.id]?.log ?? {};
+  const unapplied = entries.filter(({ index }) => index > applied && index <= lastIndex);
+  const appliedEntries = world.recovery.applied.filter((entry) => entry.region.id === region.id);
+  const forgotten = world.recovery.dropped[region.id]?.index ?? 0;
+  const pending: EntryContent[] = [];
+  const sources: RegionId[] = [];
+  let isRefused = false;
+  for (const { index, term, content } of unapplied) {
+    const known = appliedEntries.find((entry) => entry.index === index && entry.term === term);
+    const isNew = known === undefined && index > forgotten;
+    if (isNew && isRefused) continue;
+    const effect = known?.content ?? content;
+    if (isNew) pending.push(effect);
+    if (effect.type !== 'admin') continue;
+    if (effect.command === 'commit-merge') sources.push(Number(effect.detail?.slice(1)));
+    if (isNew && ENDS_EPOCH.includes(effect.command)) isRefused = true;
+  }
+  return { terms: unapplied.map(({ term }) => term), pending, sources };
+}
+
+/** What the surviving stores would report to PD. */
+function reportsOf(world: World, failed: readonly StoreId[]) {
+  const stores = Object.values(world.nodes)
+    .filter(({ kind, status }) => kind === 'store' && status !== 'destroyed')
+    .map(({ number }) => number)
+    .filter((store) => !failed.includes(store));
+  const survivors = stores.flatMap((store) => survivorsOn(world, store));
+  // A voter without any replica of its Region has been removed from it, or can be given no data for lack of a leader.
+  const tombstones = newestRegions(survivors).flatMap(({ id }) =>
+    stores
+      .filter((store) => world.replicas[storeNode(store)]?.[id] === undefined)
+      .map((store) => ({ id, store })),
+  );
+  return { survivors, tombstones, stores, failed, broken: world.broken };
+}
+
+/** The key ranges that a recovery has to bring back, in key order. */
+export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
+  const reports = reportsOf(world, failed);
+  const newest = newestRegions(reports.survivors);
+  const lost = lostRegions(reports);
+  const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
+  const chosen = newest.flatMap((region) => {
+    // PD's choice stands, even if another survivor's log has grown since its report.
+    const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
+    const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
+    const best = bestSurvivor(region, candidates, world.broken);
+    return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
+  });
+  /** `logged` has the id of the log that the keys go by, and the last version in which they got writes that survive. */
+  const from = (
+    { best, tail }: (typeof chosen)[number],
+    region: Region,
+    logged: Region,
+  ): Rescue => ({
+    region,
+    store: storeNode(best.store),
+    log: { region: logged, applied: best.applied, tail: tail.terms },
+    pending: tail.pending,
+    mergesInto: null,
+    isSalvaged: false,
+  });
+  const whole = chosen.map((own): Rescue => {
+    const { region } = own;
+    const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
+    if (target === undefined) return from(own, region, region);
+    // CommitMerge carries the source's log up to PrepareMerge. From there on, its keys go by the target's log.
+    const { id } = target.region;
+    return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
+  });
+  const needed = whole.filter(
+    (rescue) => lost.some(({ id }) => id === rescue.region.id) || isOutrun(world, rescue, failed),
+  );
+  const { remnants, holes } = remnantsOf(reports);
+  const salvaged = remnants.flatMap(({ holder, ranges, mayCatchUp }) =>
+    ranges.map((range): Rescue => {
+      const region = { ...holder.region, ...range };
+      const leading = chosen.find((each) => each.region.id === region.id);
+      if (mayCatchUp && leading !== undefined)
+        return { ...from(leading, region, holder.region), holder: storeNode(holder.store) };
+      const own = { region, best: holder, tail: tailOf(world, holder) };
+      return { ...from(own, region, holder.region), isSalvaged: true };
+    }),
+  );
+  const empty = holes.map((hole): Rescue => {
+    const region = { ...unknownRegion(0), ...hole };
+    return { region, store: null, log: null, pending: [], mergesInto: null, isSalvaged: false };
+  });
+  // What is left belongs to a chosen survivor that has yet to apply the split that takes these keys away.
+  const placed = [...whole, ...salvaged, ...empty].map(({ region }) => region);
+  const unsplit = chosen.flatMap((own) =>
+    partsOutside(own.best.region, placed).map((part) => from(own, part, own.best.region)),
+  );
+  return [...needed, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
+    a.region.startKey < b.region.startKey ? -1 : 1,
+  );
+}
+
+/** The survivors may still count on a majority that a change of members in their logs takes away. */
+function isOutrun(world: World, { region, log }: Rescue, failed: readonly StoreId[]): boolean {
+  const current = world.regions[region.id]?.region;
+  return (
+    (current !== undefined && !canElect(current, failed)) ||
+    world.recovery.applied.some((entry) => lacksWithin(region, log, entry))
+  );
+}

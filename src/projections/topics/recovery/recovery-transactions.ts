@@ -1,0 +1,296 @@
+// What an unsafe recovery would do to transactions. It takes each key back to the lock or the record that survives.
+// Whoever meets such a lock later asks the primary, but a client that already knows the outcome does not ask, and one
+// that was told that its lock is written does not write it again. That is how a transaction is torn.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import type { Transaction, TxnCall, TxnPhase } from '../../state/mvcc.ts';
+import { lacks, type AppliedEntry } from '../../state/recovery.ts';
+import type { World } from '../../state/world.ts';
+import type { Rescue } from './recovery-survivors.ts';
+
+/** A transaction that a recovery harms. Each key that it writes is in `kept`, `lost` or `undecided`. */
+export interface TxnForecast {
+  readonly name: string;
+  readonly client: NodeId;
+  readonly startTs: number;
+  /** `open`: its commit has not begun. `unconfirmed`: its client is dead, or got an answer other than "committed". */
+  readonly standing: 'open' | 'committing' | 'confirmed' | 'unconfirmed';
+  /** Keys that will have its value, whatever happens next. */
+  readonly kept: readonly Bytes[];
+  /** Keys that will not have its value, whatever happens next. */
+  readonly lost: readonly Bytes[];
+  /** Keys that get its value only if it commits, or if a client that knows of its commit reaches them first. */
+  readonly undecided: readonly Bytes[];
+  /** Keys whose lock is lost, pessimistic or prewritten. */
+  readonly lostLocks: readonly Bytes[];
+}
+
+/** What a key holds of one transaction, from the least to the most final. */
+const MARKS = ['none', 'pessimistic', 'prewritten', 'rolled-back', 'committed'] as const;
+type Mark = (typeof MARKS)[number];
+
+type TxnContent = Extract<EntryContent, { type: 'txn' }>;
+
+const MARK_OF: Readonly<Record<TxnContent['does'], Mark>> = {
+  lock: 'pessimistic',
+  prewrite: 'prewritten',
+  push: 'prewritten',
+  rollback: 'rolled-back',
+  commit: 'committed',
+  unlock: 'none',
+  collect: 'none',
+};
+
+const rank = (mark: Mark): number => MARKS.indexOf(mark);
+
+interface KeyState {
+  readonly key: Bytes;
+  /** What some replica has applied. */
+  readonly before: Mark;
+  /** What the survivors will have applied. */
+  readonly after: Mark;
+  /** The survivors never got its lock. One that an entry in their log releases is not lost. */
+  readonly lacksLock: boolean;
+  /** Garbage collection has removed its commit record, so the key no longer tells the outcome. */
+  readonly isCollected: boolean;
+}
+
+export function forecastTransactions(world: World, rescues: readonly Rescue[]): TxnForecast[] {
+  if (rescues.length === 0) return [];
+  const entries = world.recovery.applied.filter(({ content }) => content.type === 'txn');
+  return world.transactions.list.flatMap((txn) => {
+    const keys = new Set([
+      ...txn.buffer.map(([key]) => key),
+      ...txn.asked.flatMap((asked) => asked.keys),
+    ]);
+    const states = [...keys]
+      .toSorted()
+      .map((key) => stateOf(world, { txn, key, entries, rescues }));
+    const isTouched = states.some(({ before, after }) => before !== after);
+    return (isTouched ? harmTo(world, txn, states) : null) ?? [];
+  });
+}
+
+interface Place {
+  readonly txn: Transaction;
+  readonly key: Bytes;
+  readonly entries: readonly AppliedEntry[];
+  readonly rescues: readonly Rescue[];
+}
+
+function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState {
+  const bound = boundOf('txn', key);
+  const rescue = rescues.find(({ region }) => regionHolds(region, bound));
+  const onKey = entries.filter(({ content }) => 'keys' in content && content.keys.includes(key));
+  const surviving = onKey.filter((entry) => rescue === undefined || !lacks(rescue.log, entry));
+  const known = txn.keys.find((each) => each.key === key);
+  const markAfter = (contents: readonly EntryContent[], first: Mark): Mark =>
+    withRollbackMarks(contents, txn, key).reduce((mark, content): Mark => {
+      if (content.type !== 'txn' || !content.keys.includes(key)) return mark;
+      if (content.does === 'unlock') return mark === 'pessimistic' ? 'none' : mark;
+      const next = MARK_OF[content.does];
+      return content.startTs === txn.startTs && rank(next) > rank(mark) ? next : mark;
+    }, first);
+  const first = forgottenMark(world, txn, key);
+  const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
+  const before = markAfter(contents(onKey), first);
+  const firstKept = rescue?.log === null ? 'none' : first;
+  const kept = markAfter(contents(surviving), firstKept);
+  const after = markAfter([...contents(surviving), ...(rescue?.pending ?? [])], firstKept);
+  // A client that never hears of a lost rollback goes on counting on its lock.
+  const isRollbackUnheard =
+    txn.endedAt === null &&
+    before === 'rolled-back' &&
+    answerTo(world, txn, 'prewrite', key) !== 'none';
+  const lock = isRollbackUnheard ? 'prewritten' : before;
+  const wasLocked = lock === 'pessimistic' || lock === 'prewritten';
+  return {
+    key,
+    before,
+    after,
+    lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(lock),
+    isCollected: surviving.some(({ at }) => at === known?.collectedAt),
+  };
+}
+
+/**
+ * A rollback whose start_ts is another transaction's commit_ts writes that commit record again, with a mark. Its entry
+ * looks like a second commit, and is turned into the rollback that it is.
+ */
+function withRollbackMarks(
+  contents: readonly EntryContent[],
+  { startTs }: Transaction,
+  key: Bytes,
+): EntryContent[] {
+  const isOverlapping = (content: EntryContent): content is TxnContent =>
+    content.type === 'txn' && content.commitTs === startTs && content.keys.includes(key);
+  const commit = contents.findIndex(isOverlapping);
+  return contents.map((content, i) =>
+    i > commit && isOverlapping(content) ? { ...content, does: 'rollback', startTs } : content,
+  );
+}
+
+/** What the transaction did to the key before the oldest entry that is remembered. */
+function forgottenMark({ recovery }: World, txn: Transaction, key: Bytes): Mark {
+  const since = recovery.applied[0]?.at ?? Infinity;
+  const known = txn.keys.find((each) => each.key === key);
+  if (known === undefined) return 'none';
+  const { lockedAt, endedAt, end } = known;
+  if (endedAt !== null && endedAt < since) return end === 'unlocked' ? 'none' : (end ?? 'none');
+  if (lockedAt === null || lockedAt >= since) return 'none';
+  const prewrittenAt = txn.calls.length === 0 ? Infinity : (txn.asked.at(-1)?.at ?? Infinity);
+  return txn.pessimistic && prewrittenAt >= since ? 'pessimistic' : 'prewritten';
+}
+
+/** What a client concludes that meets one of the surviving locks after they have expired. */
+function verdictOn(
+  txn: Transaction,
+  states: readonly KeyState[],
+): 'commit' | 'rollback' | 'either' {
+  const primary = states.find(({ key }) => key === txn.primary);
+  if (primary === undefined || primary.isCollected) return 'rollback';
+  if (primary.after !== 'prewritten') return primary.after === 'committed' ? 'commit' : 'rollback';
+  const prewritten = txn.asked.at(-1)?.keys ?? [];
+  const all = states.filter(({ key }) => prewritten.includes(key));
+  const isOrdinary = ({ key, before }: KeyState): boolean =>
+    rank(before) < rank('prewritten')
+      ? txn.path === '2pc'
+      : txn.keys.find((each) => each.key === key)?.minCommitTs === undefined;
+  if (all.some((state) => state.after === 'prewritten' && isOrdinary(state))) return 'rollback';
+  const isRecorded = ({ after, isCollected }: KeyState) => after === 'committed' && !isCollected;
+  if (all.every((state) => state.after === 'prewritten' || isRecorded(state))) return 'commit';
+  return all.some(isRecorded) ? 'either' : 'rollback';
+}
+
+/** Whether the client has heard that its newest request of this kind for the key succeeded, or may yet hear it. */
+function answerTo(
+  world: World,
+  { client, calls }: Transaction,
+  does: TxnCall['does'],
+  key: Bytes,
+): 'heard' | 'coming' | 'none' {
+  const sent = calls.find((each) => each.does === does && each.keys.includes(key));
+  if (sent === undefined) return 'none';
+  if (sent.hasSucceeded) return 'heard';
+  const isComing = [...world.flights, ...(world.nodes[client]?.waiting ?? [])].some(
+    ({ to, lostAt, message }) =>
+      to === client &&
+      lostAt === null &&
+      message.type === 'txn-response' &&
+      message.id === sent.call &&
+      message.result.ok &&
+      message.result.response.type === does,
+  );
+  return isComing ? 'coming' : 'none';
+}
+
+/** Whether a request that would write or commit one of its locks is still on its way to a store that runs. */
+const isUnderWay = ({ flights, nodes }: World, { startTs }: Transaction): boolean =>
+  [...flights, ...Object.values(nodes).flatMap(({ waiting }) => waiting)].some(
+    ({ doomed, message }) =>
+      doomed === null &&
+      message.type === 'txn-request' &&
+      (message.request.type === 'prewrite' || message.request.type === 'commit') &&
+      message.request.startTs === startTs,
+  );
+
+const STANDINGS: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
+  open: 'open',
+  prewriting: 'committing',
+  committing: 'committing',
+  committed: 'confirmed',
+  'rolled-back': 'unconfirmed',
+  failed: 'unconfirmed',
+  undetermined: 'unconfirmed',
+  abandoned: 'unconfirmed',
+};
+
+type Fate = 'kept' | 'lost' | 'undecided';
+
+/** Null if the transaction ends as it could have without the recovery, and loses no lock that it counts on. */
+function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): TxnForecast | null {
+  const { name, client, startTs, phase } = txn;
+  const standing = STANDINGS[phase];
+  const fateOf = fatesIn(world, txn, states);
+  const written = states.filter(({ key }) => txn.buffer.some(([each]) => each === key));
+  const having = (fate: Fate) =>
+    written.filter((state) => fateOf(state) === fate).map(({ key }) => key);
+  const kept = having('kept');
+  const lost = having('lost');
+  const undecided = having('undecided');
+  if (written.length > 0 && kept.length === written.length) return null;
+  const withoutLock = states.filter(({ lacksLock }) => lacksLock);
+  // A commit sends a prewrite again until it hears that it succeeded.
+  const isCountedOn = ({ key, before }: KeyState): boolean =>
+    standing !== 'committing' ||
+    before === 'pessimistic' ||
+    answerTo(world, txn, 'prewrite', key) !== 'none';
+  const lostLocks = withoutLock.filter(isCountedOn).map(({ key }) => key);
+  const isRolledBack = states.some(
+    ({ before, after }) => (txn.endedAt === null ? after : before) === 'rolled-back',
+  );
+  const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
+  const wasCommitted = txn.committedAt !== null && !isOver;
+  const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);
+  // A reader remembers a rollback that is lost, and applies it to the locks that the client writes afterward.
+  const losesRollback =
+    txn.endedAt === null && states.some(({ before }) => before === 'rolled-back');
+  const isHarmed = mayTear || wasCommitted || ((lostLocks.length > 0 || losesRollback) && !isOver);
+  if (!isHarmed || (written.length === 0 && txn.endedAt !== null)) return null;
+  return { name, client, startTs, standing, kept, lost, undecided, lostLocks };
+}
+
+/** Says for each key whether the transaction's write to it will be there in the end. */
+function fatesIn(
+  world: World,
+  txn: Transaction,
+  states: readonly KeyState[],
+): (state: KeyState) => Fate {
+  const verdict = verdictOn(txn, states);
+  const node = world.nodes[txn.client];
+  const isAlive =
+    (node?.status === 'up' || node?.status === 'paused') && node.bootedAt <= txn.begunAt;
+  const isOpen = txn.endedAt === null;
+  const isMoving = isOpen || isUnderWay(world, txn);
+  const hasHeard = (does: TxnCall['does'], key: Bytes) =>
+    answerTo(world, txn, does, key) === 'heard';
+  const primary = states.find(({ key }) => key === txn.primary);
+  const isPrimaryGone =
+    primary !== undefined &&
+    (primary.after === 'rolled-back' ||
+      (primary.after === 'none' && hasHeard('prewrite', primary.key)));
+  // Without its primary's lock, a two-phase commit is refused, unless the answer to an earlier attempt still arrives.
+  const isDoomed =
+    txn.path === '2pc' && isPrimaryGone && answerTo(world, txn, 'commit', primary.key) === 'none';
+  // A rollback record refuses every prewrite that the client still has to send.
+  const isBarred = states.some(
+    ({ key, after }) =>
+      after === 'rolled-back' &&
+      txn.buffer.some(([written]) => written === key) &&
+      answerTo(world, txn, 'prewrite', key) === 'none',
+  );
+  const mayGoOn = isMoving && !isDoomed && !isBarred;
+  const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
+  const mayStillCommit = (key: Bytes): boolean =>
+    txn.phase === 'committed' && isAlive && !hasHeard('commit', key);
+  // A new commit record decides the other locks too, if it is the primary's or belongs to an async commit.
+  const mayBeDecided = states.some(
+    ({ key, after }) =>
+      after === 'prewritten' && (key === txn.primary || txn.path !== '2pc') && mayStillCommit(key),
+  );
+  const mayBeCommitted = (key: Bytes): boolean =>
+    mayGoOn || isKnownCommitted || mayBeDecided || mayStillCommit(key);
+  const mayBeRolledBack =
+    txn.phase === 'failed' || states.some(({ before }) => before === 'rolled-back');
+  return ({ key, after }) => {
+    if (after === 'committed') return 'kept';
+    if (after === 'rolled-back') return 'lost';
+    if (after !== 'prewritten') return mayGoOn && !hasHeard('prewrite', key) ? 'undecided' : 'lost';
+    if (verdict === 'commit') return mayBeRolledBack ? 'undecided' : 'kept';
+    return verdict === 'rollback' && !mayBeCommitted(key) ? 'lost' : 'undecided';
+  };
+}

@@ -1,0 +1,67 @@
+// What a violated invariant means, for people who have never heard its name. The keys are the judges' names.
+//
+// Each clause must be true of every violation. Raft's judges see entries, and an entry need not be a client's write.
+
+import { t } from '../../../language/translate.ts';
+import { capital } from '../../state/format.ts';
+
+const BROKEN: Readonly<Record<string, () => string>> = {
+  'election-safety': () => t('one term has two leaders'),
+  'leader-append-only': () => t('a leader changed its own log'),
+  'log-matching': () => t('two logs differ where they must be equal'),
+  'leader-completeness': () => t('a leader lacks a committed entry'),
+  'state-machine-safety': () => t('two stores applied different entries'),
+  'commit-stable': () => t('a committed entry was replaced'),
+  'current-term-commit': () => t('an old entry was committed too early'),
+  'quorum-durability': () => t('an entry was committed without a majority of the disks'),
+  'term-monotonic': () => t('a store forgot its term or voted twice'),
+  'applied-bound': () => t('a store applied an entry that is not committed'),
+  'persist-before-reply': () => t('a store promised what its disk does not have'),
+  'single-conf-change': () => t('two membership changes overlap'),
+  'conf-consistency': () => t('stores disagree about who may vote'),
+  'lease-exclusivity': () => t('an old leader still answers reads'),
+  'read-index': () => t('a read missed a committed entry'),
+  'durable-ack': () => t('the client heard “saved” too early'),
+  'merge-handover': () => t('a merge left keys with two owners, or lost a write'),
+  'no-overlap': () => t('one key is in two Regions'),
+  'leaders-disjoint': () => t('two Regions serve the same key'),
+  'epoch-range': () => t('stores disagree about a Region’s range'),
+  'epoch-monotonic': () => t('a Region went back to an older version'),
+  'one-pd-leader': () => t('two members of PD acted as its leader'),
+  'pd-monotonic': () => t('PD gave out a timestamp or an id that was too low'),
+  'route-monotonic': () => t('PD accepted outdated information'),
+  'split-conservation': () => t('a split lost or doubled keys'),
+  'key-in-region': () => t('a write went to the wrong Region'),
+  'no-zombie': () => t('a removed replica came back'),
+  'peer-identity': () => t('two replicas have one identity'),
+  'replica-agreement': () => t('replicas have different data'),
+  'peer-roles': () => t('stores disagree about the replicas’ roles'),
+  'one-lock': () => t('one key has two locks'),
+  'no-lost-lock': () => t('a lock vanished without a decision'),
+  'one-outcome': () => t('a transaction was committed and rolled back'),
+  'primary-first': () => t('another key was committed before the primary'),
+  'all-or-nothing': () => t('half of a transaction is missing'),
+  'one-commit-ts': () => t('one transaction has two commit timestamps'),
+  'version-stays': () => t('an old version was overwritten'),
+  'no-lost-update': () => t('an update was lost'),
+  'snapshot-read': () => t('a read returned the wrong version'),
+  'commit-after-reads': () => t('a commit changed what was already read'),
+  'pessimistic-lock': () => t('another transaction wrote a locked key'),
+  'async-commit': () => t('an async commit skipped a lock'),
+  'no-orphan-lock': () => t('a finished transaction left a lock for good'),
+  'only-garbage': () => t('data that is still needed was deleted'),
+  'sees-acknowledged': () => t('a transaction missed a finished commit'),
+  'true-failure': () => t('a committed transaction was reported as failed'),
+  'safe-ts': () => t('a replica lacked a commit below its safe-ts'),
+  'true-commit': () => t('a client reported a commit that no version matches'),
+  'same-total': () => t('the total of the accounts is wrong'),
+};
+
+/** A clause, such as `one term has two leaders`. It is null for a judge that has no words. */
+export const brokenClause = (judge: string): string | null => BROKEN[judge]?.() ?? null;
+
+/** The same as a heading. A judge that has no words is shown by its name. */
+export function brokenWords(judge: string): string {
+  const clause = brokenClause(judge);
+  return clause === null ? judge : capital(clause);
+}

@@ -1,0 +1,42 @@
+// The rules that clients follow, in words.
+
+import { t } from '../../../language/translate.ts';
+import type { RuleWords } from './rule-entry.ts';
+
+export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
+  'client/certain-outcome': {
+    rule: () =>
+      t(
+        'A client reports a failure or a commit timestamp only when none of its unanswered requests can contradict it.',
+      ),
+  },
+  'client/options-in-transactions': {
+    rule: () =>
+      t(
+        'Inside a transaction, a client obeys or refuses each option of a request, such as the replica to read from.',
+      ),
+  },
+  'client/keep-reporting': {
+    rule: () =>
+      t('A reader reports its timestamp to PD for as long as it reads, however many reports fail.'),
+  },
+  'client/withdraw-own-report': {
+    rule: () => t('A transaction that ends withdraws only its own report from PD.'),
+  },
+  'client/commit-record-decides': {
+    rule: () =>
+      t(
+        'An async commit with a commit record on one key counts as committed, even if an unsafe recovery lost its lock on another.',
+      ),
+  },
+  'client/outwait-lock-wait': {
+    rule: () =>
+      t(
+        'A lock request does not time out while the store may still let it wait, however short client.rpc-timeout is.',
+      ),
+  },
+  'client/release-unanswered-locks': {
+    rule: () =>
+      t('When a transaction ends, it also releases the keys whose lock requests went unanswered.'),
+  },
+};

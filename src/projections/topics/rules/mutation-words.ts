@@ -1,0 +1,80 @@
+// What nodes do while a rule is broken on purpose, and the name of the rule.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { PD_MUTATIONS } from '../../../tikv/pd/rules.ts';
+import { STORE_MUTATIONS } from '../../../tikv/raftstore/rules.ts';
+import { TXN_MUTATIONS } from '../../../tikv/txn/rules.ts';
+import { HARMLESS_ALONE } from './rule-reasons.ts';
+import { ruleWords } from './rule-words.ts';
+
+const MUTATIONS: Readonly<Record<string, () => string>> = {
+  'mut:M01': () => t('Stores vote for any log, however old it is.'),
+  'mut:M02': () => t('Stores compare only the lengths of logs, not their last terms.'),
+  'mut:M03': () => t('A leader commits entries of older terms by counting their copies.'),
+  'mut:M04': () => t('Stores do not write their votes to disk.'),
+  'mut:M05': () => t('Stores do not write their terms to disk.'),
+  'mut:M06': () => t('Stores acknowledge entries before they are on disk.'),
+  'mut:M07': () => t('Followers append entries without checking the entry before them.'),
+  'mut:M08': () =>
+    t('Followers delete everything after each append, even where nothing conflicts.'),
+  'mut:M09': () => t('Followers accept appends from older terms.'),
+  'mut:M10': () => t('A leader commits entries that only it has.'),
+  'mut:M11': () => t('Several voters change at once, without a joint configuration.'),
+  'mut:M12': () => t('A vote that arrives twice counts twice.'),
+  'mut:M13': () => t('A leader answers reads without knowing whether it is still the leader.'),
+  'mut:M14': () => t('A new leader answers reads before it has committed an entry of its term.'),
+  'mut:M15': () => t('Stores execute commands of an older epoch.'),
+  'mut:M16': () => t('Stores install any snapshot, even one that overlaps another Region.'),
+  'mut:M18': () => t('PD accepts every heartbeat as the newest, even one from a former leader.'),
+  'mut:M19': () => t('A prewrite does not check for newer commits of its key.'),
+  'mut:M20': () => t('Reads ignore locks.'),
+  'mut:M21': () => t('Secondaries may be committed before the primary.'),
+  'mut:M22': () => t('A transaction takes its commit timestamp before everything is prewritten.'),
+  'mut:M23': () => t('A lock is resolved without asking the primary.'),
+  'mut:M24': () => t('Garbage collection does not wait for old locks.'),
+  'mut:M25': () => t('A transaction commits a lock that is not its own.'),
+  'mut:M26': () => t('A rollback leaves no record against a late prewrite.'),
+  'mut:M27': () => t('A commit timestamp may be below a read that was already answered.'),
+  'mut:M28': () => t('The safe point moves past readers that are still running.'),
+  'mut:M29': () =>
+    t('Stores vote right after a start, while the old leader may still hold its lease.'),
+  'mut:D1': () => t('A new leader starts with a wrong next_idx. This looks dangerous, and is not.'),
+  'mut:D2': () => t('Stores start elections without a pre-vote.'),
+  'mut:D3': () => t('All election timeouts have the same length.'),
+  'mut:D4': () => t('Followers answer each heartbeat one heartbeat late.'),
+  'mut:D5': () => t('With an even number of voters, a leader commits what half of them have.'),
+};
+
+/** The mutation that describes a rule when it is broken by its own name. */
+const MUTATION_OF: Readonly<Record<string, string>> = {
+  'raftstore/lease-valid': 'mut:M13',
+  'raftstore/epoch-current': 'mut:M15',
+  'raftstore/snapshot-acceptable': 'mut:M16',
+  'raftstore/vote-after-start': 'mut:M29',
+  'pd/heartbeat-fresh': 'mut:M18',
+  ...Object.fromEntries(Object.entries(TXN_MUTATIONS).map(([id, rule]) => [rule, id])),
+};
+
+/** `M03`, `raft/vote-log`: as people say it. */
+export const brokenName = (id: string): string => id.replace(/^mut:/, '');
+
+/** What nodes do while `id` is broken; without words of its own, the rule that is broken. */
+export function brokenWords(id: string): string {
+  const named = STORE_MUTATIONS[id] ?? PD_MUTATIONS[id] ?? id;
+  const known = MUTATIONS[id] ?? MUTATIONS[MUTATION_OF[named] ?? named];
+  if (known !== undefined) return known();
+  const rule = ruleWords(id);
+  if (rule === id) return '';
+  const harmless = HARMLESS_ALONE[id];
+  return paragraph([
+    t('No node follows this rule: {rule}', { rule }),
+    ...(harmless === undefined ? [] : [t('That alone does no harm.'), harmless()]),
+  ]);
+}
+
+/** What people can break, in its order, with its words. */
+export const mutations = (): (readonly [id: string, words: string])[] =>
+  Object.entries(MUTATIONS)
+    .filter(([id]) => ruleIdOf(id) !== null)
+    .map(([id, words]) => [id, words()]);

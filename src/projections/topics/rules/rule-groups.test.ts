@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { RULE_NAMES } from '../../../sim/broken-rules.ts';
+import { ruleGroups } from './rule-groups.ts';
+
+test('every rule that has a name is in a group, and has words other than that name', () => {
+  const rules = ruleGroups().flatMap((group) => group.rules);
+  const named = RULE_NAMES.filter((id) => !id.startsWith('mut:'));
+  expect(rules.map(({ id }) => id).toSorted()).toEqual(named.toSorted());
+  expect(rules.filter(({ id, words }) => words.includes(id))).toEqual([]);
+});

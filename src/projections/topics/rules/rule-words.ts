@@ -1,0 +1,59 @@
+// The rules by name: what each says, and what a verdict found. The numbers are the verdict's facts.
+
+import type { Plain } from '../../../base/plain.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
+import { CLIENT_RULES } from './client-rules.ts';
+import { RAFT_RULES } from './raft-rules.ts';
+import { REASONS } from './rule-reasons.ts';
+import type { RuleWords } from './rule-entry.ts';
+import { STALE_READ_RULES } from './stale-read-rules.ts';
+import { STORE_RULES } from './store-rules.ts';
+import { TXN_RULES } from './txn-rules.ts';
+import { inQuotes, yesOrNo } from './written-words.ts';
+
+/** A verdict from any chapter of the engine. */
+export interface AnyVerdict {
+  readonly rule: string;
+  readonly holds: boolean;
+  readonly facts: Readonly<Record<string, Plain>>;
+}
+
+const RULES: Readonly<Record<string, RuleWords>> = {
+  ...RAFT_RULES,
+  ...STORE_RULES,
+  ...TXN_RULES,
+  ...STALE_READ_RULES,
+  ...CLIENT_RULES,
+};
+
+const factText = (value: Plain | undefined): string =>
+  typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
+    ? String(value)
+    : '?';
+
+/** What a verdict found, without a full stop: `it has already voted in this term`. */
+export function verdictWords(verdict: AnyVerdict): string {
+  const { written } = verdict.facts;
+  if (typeof written === 'string')
+    return t('your rule said {answer}, because {reason}', {
+      answer: yesOrNo(verdict.holds),
+      reason: inQuotes(journalWords(written)),
+    });
+  const words = RULES[verdict.rule];
+  return words?.found === undefined
+    ? verdict.rule
+    : words.found((name) => factText(verdict.facts[name]), verdict.holds);
+}
+
+/** The rule as a sentence; its id where it has no words yet. */
+export function ruleWords(rule: string): string {
+  return RULES[rule]?.rule() ?? rule;
+}
+
+/** The rule with what would go wrong without it. */
+export function reasonedRule(rule: string): string {
+  return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
+}
+
+export const KNOWN_RULES: readonly string[] = Object.keys(RULES);

@@ -1,0 +1,129 @@
+// The rules of versions, locks and transactions in words.
+
+import { t } from '../../../language/translate.ts';
+import type { RuleWords } from './rule-entry.ts';
+
+export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
+  'mvcc/lock-blocks-read': {
+    rule: () =>
+      t('A read must not pass the lock of a transaction that could still commit before it.'),
+    found: (f, holds) =>
+      holds
+        ? t('lock {lockTs} is older than the read at {readTs}', {
+            lockTs: f('lockTs'),
+            readTs: f('readTs'),
+          })
+        : t('lock {lockTs} does not block the read at {readTs}', {
+            lockTs: f('lockTs'),
+            readTs: f('readTs'),
+          }),
+  },
+  'txn/write-conflict': {
+    rule: () => t('A transaction must not overwrite a version that was committed after it began.'),
+    found: (f, holds) =>
+      holds
+        ? t('a version was committed at {conflictCommitTs}, after it began at {ts}', {
+            conflictCommitTs: f('conflictCommitTs'),
+            ts: f('ts'),
+          })
+        : t('the newest version, {conflictCommitTs}, is older than {ts}', {
+            conflictCommitTs: f('conflictCommitTs'),
+            ts: f('ts'),
+          }),
+  },
+  'txn/self-rolled-back': {
+    rule: () => t('A transaction that was rolled back on a key cannot write there again.'),
+    found: (_, holds) => (holds ? t('it was rolled back here') : t('it was not rolled back here')),
+  },
+  'txn/lock-expired': {
+    rule: () => t('Other transactions may remove a lock once its time to live is over.'),
+    found: (_, holds) => (holds ? t('the lock has expired') : t('the lock has not expired')),
+  },
+  'txn/own-lock-stands': {
+    rule: () => t('A transaction commits a key only while it holds the lock on it.'),
+    found: (_, holds) => (holds ? t('it holds the lock') : t('its lock is gone')),
+  },
+  'txn/rollback-protected': {
+    rule: () =>
+      t('The rollback of a primary leaves a record, so that a late commit cannot miss it.'),
+    found: (_, holds) => (holds ? t('the record is protected') : t('the record is not protected')),
+  },
+  'txn/commit-ts-expired': {
+    rule: () =>
+      t(
+        'A commit below the lock’s min_commit_ts is rejected, because a reader was promised not to see it.',
+      ),
+    found: (f) =>
+      t('its commit_ts is {commitTs}, and the lock requires {minCommitTs} or later', {
+        commitTs: f('commitTs'),
+        minCommitTs: f('minCommitTs'),
+      }),
+  },
+  'txn/push-min-commit-ts': {
+    rule: () =>
+      t(
+        'A reader may push a lock’s min_commit_ts beyond its own timestamp, and then read past the lock.',
+      ),
+    found: (_, holds) => (holds ? t('it was pushed') : t('it was not pushed')),
+  },
+  'txn/rollback-leaves-mark': {
+    rule: () =>
+      t(
+        'The rollback of a key without a lock leaves a record, so that a late prewrite is refused there.',
+      ),
+    found: (_, holds) => (holds ? t('it leaves a record') : t('it leaves no record')),
+  },
+  'txn/min-commit-ts-above-reads': {
+    rule: () =>
+      t(
+        'A store computes a commit_ts above every timestamp that it has read at, so that no answer becomes wrong.',
+      ),
+    found: (f, holds) =>
+      holds
+        ? t('reads have gone up to {maxTs}', { maxTs: f('maxTs') })
+        : t('it ignores the reads up to {maxTs}', { maxTs: f('maxTs') }),
+  },
+  'txn/max-ts-synced': {
+    rule: () => t('A new leader gets a timestamp from PD before it computes any commit_ts.'),
+    found: (_, holds) => (holds ? t('PD has answered') : t('PD has not answered yet')),
+  },
+  'txn/primary-first': {
+    rule: () =>
+      t(
+        'A client commits the primary first, because its record decides the fate of all the other keys.',
+      ),
+    found: (_, holds) =>
+      holds ? t('the primary comes first') : t('the primary is not committed yet'),
+  },
+  'txn/commit-ts-after-prewrite': {
+    rule: () =>
+      t(
+        'A client takes its commit_ts only after every key is locked, so that no read can have missed it.',
+      ),
+    found: (f) =>
+      t('{prewritten} of {keys} keys are locked', { prewritten: f('prewritten'), keys: f('keys') }),
+  },
+  'txn/primary-decides': {
+    rule: () =>
+      t(
+        'A client asks a lock’s primary before it resolves the lock, because only the primary knows what became of the transaction.',
+      ),
+    found: (_, holds) =>
+      holds ? t('the primary has answered') : t('nobody has asked the primary'),
+  },
+  'txn/resolved-before-gc': {
+    rule: () =>
+      t(
+        'Versions are collected only after every lock up to the safe point is resolved, because a lock may still need its primary’s record.',
+      ),
+    found: (f) => t('locks that are left: {locksLeft}', { locksLeft: f('locksLeft') }),
+  },
+  'txn/safe-point-behind-readers': {
+    rule: () => t('The safe point stays behind every transaction that is still reading.'),
+    found: (f) =>
+      t('the safe point is {safePoint}, and the oldest reader began at {oldestReader}', {
+        safePoint: f('safePoint'),
+        oldestReader: f('oldestReader'),
+      }),
+  },
+};

@@ -1,0 +1,20 @@
+// Sentences about rules that a learner wrote.
+
+import { filledIn } from '../../../base/flat-rule.ts';
+import { t } from '../../../language/translate.ts';
+import type { RuleAnswer } from '../../../tikv/written-rules.ts';
+import type { World } from '../../state/world.ts';
+
+/** The cause of a node's crash, as a noun phrase. */
+export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
+  hasStrayed ? t('your rule') : t('a bug in Loom');
+
+/** Without a period: “index >= myIndex” is “9 >= 8” here. */
+export const answerWords = ({ text, facts }: RuleAnswer): string =>
+  t('“{rule}” is “{filledIn}” here', { rule: text, filledIn: filledIn(text, facts) });
+
+/** The journal puts a rule's text between backticks, which a sentence on the page should not show. */
+export const inQuotes = (text: string): string =>
+  text.replaceAll(/`([^`]*)`/g, (_, quoted: string) => t('“{quoted}”', { quoted }));
+
+export const yesOrNo = (said: boolean): string => (said ? t('yes') : t('no'));

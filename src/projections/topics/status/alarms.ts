@@ -1,0 +1,132 @@
+// Finds the Regions that need attention, the most urgent first, so that a picture of hundreds of Regions cannot hide them.
+
+import { assertNever } from '../../../base/assert.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { expiryOf } from '../transactions/transaction.ts';
+import type { Replica } from '../../state/raft.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld, World } from '../../state/world.ts';
+import { isAlive } from '../cluster/questions.ts';
+import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
+import { lastLeadership, regionStatus, type StatusOfKind } from './region-status.ts';
+import { versionsNow } from '../transactions/key-home.ts';
+
+/** An alarm is a Region's status, if that is not well, or else a problem that a Region can have under a working leader. */
+export type Alarm = { readonly region: RegionId } & (
+  | StatusOfKind<'no-majority' | 'forced' | 'impaired' | 'electing' | 'rivals'>
+  | { readonly kind: 'leaderless'; readonly lastLeader: NodeId }
+  | { readonly kind: 'old-lock'; readonly key: Bytes; readonly expiredFor: Micros }
+  | {
+      readonly kind: 'lag';
+      readonly store: NodeId;
+      readonly leader: NodeId;
+      readonly behind: number;
+    }
+);
+
+export type AlarmKind = Alarm['kind'];
+
+const BY_URGENCY: readonly AlarmKind[] = [
+  'no-majority',
+  'forced',
+  'leaderless',
+  'impaired',
+  'electing',
+  'rivals',
+  'old-lock',
+  'lag',
+];
+
+/** A replica that is this many entries behind its leader needs attention. */
+export const LAG_THAT_ALARMS = 10;
+
+/** The newest answer is kept, because several views ask for the same moment. */
+let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
+
+/** At most one for each Region, the most urgent first. */
+export function alarmsOf(world: World, now: Micros): readonly Alarm[] {
+  if (newest?.world === world && newest.records === world.records && newest.now === now)
+    return newest.alarms;
+  const alarms = findAlarms(world, now);
+  newest = { world, records: world.records, now, alarms };
+  return alarms;
+}
+
+function findAlarms(world: World, now: Micros): Alarm[] {
+  const locks = oldLocks(world, now);
+  const found = raftAlarms(world).flatMap(({ region, alarm }) => {
+    const lock = alarm === null || alarm.kind === 'lag' ? locks.get(region) : undefined;
+    return lock ?? alarm ?? [];
+  });
+  const rank = (alarm: Alarm) => BY_URGENCY.indexOf(alarm.kind);
+  return found.toSorted((a, b) => rank(a) - rank(b) || sizeOf(b) - sizeOf(a));
+}
+
+/** Among alarms of one kind, the larger number comes first. */
+function sizeOf(alarm: Alarm): number {
+  if (alarm.kind === 'no-majority') return alarm.alive.length;
+  if (alarm.kind === 'electing') return alarm.candidates[0].campaign.term;
+  if (alarm.kind === 'rivals') return alarm.leader.term;
+  if (alarm.kind === 'old-lock') return alarm.expiredFor;
+  return alarm.kind === 'lag' ? alarm.behind : 0;
+}
+
+/** Unlike a lock, these alarms do not age, so they are kept until the world changes. */
+const raftAlarms = untilChange((world) =>
+  mapRegions(world).map((region) => ({ region: region.id, alarm: raftAlarm(world, region) })),
+);
+
+function raftAlarm(world: StableWorld, mapped: MappedRegion): Alarm | null {
+  const region = mapped.id;
+  const status = regionStatus(world, region);
+  switch (status.kind) {
+    case 'starting':
+    case 'absent':
+      return null;
+    case 'forced':
+    case 'no-majority':
+    case 'electing':
+    case 'impaired':
+    case 'rivals':
+      return { ...status, region };
+    case 'leaderless': {
+      // A Region that waits for its first election has not lost a leader.
+      const last = lastLeadership(world, region);
+      return last === null ? null : { kind: 'leaderless', region, lastLeader: last.store };
+    }
+    case 'led':
+      return lagAlarm(world, mapped, status.leader);
+  }
+  return assertNever(status);
+}
+
+function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Replica): Alarm | null {
+  let worst = leader;
+  for (const store of stores) {
+    const replica = world.replicas[store]?.[id];
+    if (
+      replica?.initialized &&
+      replica.log.lastIndex < worst.log.lastIndex &&
+      isAlive(world, store)
+    )
+      worst = replica;
+  }
+  const behind = leader.log.lastIndex - worst.log.lastIndex;
+  if (behind < LAG_THAT_ALARMS) return null;
+  return { kind: 'lag', region: id, store: worst.store, leader: leader.store, behind };
+}
+
+type OldLock = Extract<Alarm, { kind: 'old-lock' }>;
+
+/** For each Region, the lock that expired first. A replica that is down or behind may still have one that is long gone. */
+function oldLocks(world: World, now: Micros): Map<RegionId, OldLock> {
+  const found = new Map<RegionId, OldLock>();
+  for (const { key, region, lock } of versionsNow(world)) {
+    if (lock === null) continue;
+    const expiredFor = now - expiryOf(world, lock);
+    if (expiredFor > (found.get(region)?.expiredFor ?? 0))
+      found.set(region, { kind: 'old-lock', region, key, expiredFor });
+  }
+  return found;
+}

@@ -1,0 +1,73 @@
+// Why a Region lacks replicas or a working leader.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Availability } from './availability.ts';
+import type { Impairment, StatusOfKind } from './region-status.ts';
+import { storeStatus, type StoreStatus } from '../cluster/store-status.ts';
+import { listed, nodeName, nodeNames } from '../../state/format.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { asSentence } from '../wording/line.ts';
+
+/** The voters that these Regions have to do without, in the order of stores. */
+export function missingVoters(world: StableWorld, regions: readonly Availability[]): NodeId[] {
+  const missing = new Set(
+    regions.flatMap(({ voters, working }) => voters.filter((store) => !working.includes(store))),
+  );
+  return Object.keys(world.nodes).filter((node) => missing.has(node));
+}
+
+type Clause = (stores: string, count: number) => string;
+
+const areDown: Clause = (stores, count) =>
+  t('{stores} {count, plural, one {is} other {are}} down', { stores, count });
+
+const areCutOff: Clause = (stores, count) =>
+  t('{stores} {count, plural, one {is} other {are}} cut off', { stores, count });
+
+/** A store that works can be missing from a Region only because its links to the other voters are cut. */
+const TROUBLES: Readonly<Record<StoreStatus['kind'], Clause>> = {
+  destroyed: areDown,
+  down: areDown,
+  paused: (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} paused', { stores, count }),
+  'disk-trouble': (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} unable to write to disk', { stores, count }),
+  'cut-off': areCutOff,
+  retiring: areCutOff,
+  retired: areCutOff,
+  running: areCutOff,
+};
+
+/** Why these voters are missing, as a clause: `S4 and S5 are down and S2 is cut off`. */
+export function troubleWords(world: StableWorld, stores: readonly NodeId[]): string {
+  const groups = new Map<Clause, NodeId[]>();
+  for (const store of stores) {
+    const clause = TROUBLES[storeStatus(world, store).kind];
+    groups.set(clause, [...(groups.get(clause) ?? []), store]);
+  }
+  return listed([...groups].map(([clause, group]) => clause(nodeNames(group), group.length)));
+}
+
+export const troubleSentence = (world: StableWorld, stores: readonly NodeId[]): string =>
+  asSentence(troubleWords(world, stores));
+
+const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
+  paused: (store) => t('{store} is the leader, but paused.', { store }),
+  'cut-off': (store) => t('{store} is the leader, but cut off.', { store }),
+  'disk-stuck': (store) => t('{store} is the leader, but its disk is stuck.', { store }),
+  'disk-full': (store) => t('{store} is the leader, but its disk is full.', { store }),
+  'disk-almost-full': (store) =>
+    t('{store} is the leader, but its disk is almost full.', { store }),
+};
+
+export const impairedSentence = ({ leader, impairment }: StatusOfKind<'impaired'>): string =>
+  IMPAIRED[impairment](nodeName(leader.store));
+
+/** It follows a sentence that names the forced leader or its Region. */
+export const forcedSentence = (): string => t('It serves no requests until the recovery ends.');
+
+export const absentSentence = (region: RegionId, { mergedInto }: StatusOfKind<'absent'>): string =>
+  mergedInto === null
+    ? t('There is no Region {region}.', { region })
+    : t('Region {region} was merged into Region {target}.', { region, target: mergedInto });

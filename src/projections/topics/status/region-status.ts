@@ -1,0 +1,142 @@
+// The one diagnosis of a Region: who leads it, and whether it can commit. Each reader words it for its own audience, but
+// none works it out again.
+
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Campaign, Replica } from '../../state/raft.ts';
+import { untilChange } from '../../state/until-change.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { shortfallsOf, type Availability } from './availability.ts';
+import { canDecide, candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/questions.ts';
+import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
+
+/** What keeps a leader from doing its work. `cut-off` means that it reaches no majority, in one direction or both. */
+export type Impairment = 'paused' | 'cut-off' | 'disk-stuck' | 'disk-full' | 'disk-almost-full';
+
+export interface Candidate extends Replica {
+  readonly campaign: Campaign;
+}
+
+/** If several of these apply, the first in this list is the status. */
+export type RegionStatus =
+  /** The cluster has no Region yet. */
+  | { readonly kind: 'starting' }
+  /** The cluster has Regions, but not this one. It was merged away, was lost in a recovery, or is yet to be made. */
+  | { readonly kind: 'absent'; readonly mergedInto: RegionId | null }
+  /** An unsafe recovery has forced a leader, which needs no majority and serves no requests. */
+  | { readonly kind: 'forced'; readonly leader: Replica }
+  /** No store reaches a majority of working voters. A leader may not have noticed that yet. */
+  | {
+      readonly kind: 'no-majority';
+      readonly availability: Availability;
+      /** The voters that have power, including paused ones. */
+      readonly alive: readonly NodeId[];
+      /** They would be too few even if nothing else were wrong. */
+      readonly tooFewAlive: boolean;
+      readonly leader: Replica | null;
+    }
+  /** The candidates are in the order of their terms, newest first. `leader` is an old one that has not stepped down. */
+  | {
+      readonly kind: 'electing';
+      readonly candidates: readonly [Candidate, ...Candidate[]];
+      readonly leader: Replica | null;
+    }
+  /** A majority could elect a leader, but no voter has asked yet. */
+  | { readonly kind: 'leaderless' }
+  | { readonly kind: 'impaired'; readonly leader: Replica; readonly impairment: Impairment }
+  /** Other replicas think that they lead too. They are in older terms, unless a safety rule is off. */
+  | {
+      readonly kind: 'rivals';
+      readonly leader: Replica;
+      readonly rivals: readonly [Replica, ...Replica[]];
+      readonly isSameTerm: boolean;
+    }
+  | { readonly kind: 'led'; readonly leader: Replica };
+
+export type StatusOfKind<Kind extends RegionStatus['kind']> = Extract<RegionStatus, { kind: Kind }>;
+
+/** Several views ask about hundreds of Regions in every frame. */
+const knownStatuses = untilChange(() => new Map<RegionId, RegionStatus>());
+
+export function regionStatus(world: StableWorld, region: RegionId): RegionStatus {
+  const known = knownStatuses(world);
+  const status = known.get(region) ?? diagnose(world, region);
+  known.set(region, status);
+  return status;
+}
+
+function diagnose(world: StableWorld, region: RegionId): RegionStatus {
+  if (world.regions[region] === undefined) return missing(world, region);
+  const [leader = null, rival, ...moreRivals] = leadersOf(world, region);
+  if (leader !== null && leader.forcedTerm === leader.term) return { kind: 'forced', leader };
+  const availability = shortfallsOf(world).stopped.find((each) => each.region.id === region);
+  if (availability !== undefined) {
+    const alive = availability.voters.filter((store) => isAlive(world, store));
+    const tooFewAlive = !canDecide(world, region, (store) => alive.includes(store));
+    return { kind: 'no-majority', availability, alive, tooFewAlive, leader };
+  }
+  const impairment = leader === null ? null : impairmentOf(world, leader);
+  const isHeard = leader !== null && impairment !== 'paused' && impairment !== 'cut-off';
+  const [candidate, ...moreCandidates] = runningCandidates(world, region).filter(
+    (each) => !isHeard || threatens(world, each, leader),
+  );
+  if (candidate !== undefined)
+    return { kind: 'electing', candidates: [candidate, ...moreCandidates], leader };
+  if (leader === null) return { kind: 'leaderless' };
+  // Two leaders of one term are worse news than anything that ails one of them.
+  const isSameTerm = rival?.term === leader.term;
+  if (impairment !== null && !isSameTerm) return { kind: 'impaired', leader, impairment };
+  if (rival === undefined) return { kind: 'led', leader };
+  return { kind: 'rivals', leader, rivals: [rival, ...moreRivals], isSameTerm };
+}
+
+function missing(world: StableWorld, region: RegionId): RegionStatus {
+  if (mapRegions(world).length === 0) return { kind: 'starting' };
+  const merge = world.timeline.merges.findLast(
+    ({ source, mergedAt }) => source.id === region && mergedAt !== null,
+  );
+  return { kind: 'absent', mergedInto: merge?.target.id ?? null };
+}
+
+const isNetworkAndStoresWhole = untilChange(
+  (world) =>
+    Object.values(world.links).every(({ cut }) => !cut) &&
+    Object.values(world.nodes).every(
+      ({ kind, status, diskFault }) =>
+        kind !== 'store' || (status === 'up' && diskFault.type === 'none'),
+    ),
+);
+
+export function impairmentOf(world: StableWorld, { store, region }: Replica): Impairment | null {
+  if (isNetworkAndStoresWhole(world)) return null;
+  const { status, diskFault } = world.nodes[store] ?? {};
+  if (status === 'paused') return 'paused';
+  if (!reachesMajority(world, region, store)) return 'cut-off';
+  const fault = diskFault?.type;
+  return fault === 'stuck' || fault === 'full' || fault === 'almost-full' ? `disk-${fault}` : null;
+}
+
+/** A paused candidate asks nobody, and one that was removed from the Region gets no votes. */
+function runningCandidates(world: StableWorld, region: RegionId): Candidate[] {
+  const peers = world.regions[region]?.region.peers ?? [];
+  return candidatesOf(world, region).filter(
+    (replica): replica is Candidate =>
+      world.nodes[replica.store]?.status === 'up' && peers.some(({ id }) => id === replica.peer),
+  );
+}
+
+/** A pre-vote cannot disturb a leader that the others hear, and neither can a candidate that they do not hear. */
+const threatens = (world: StableWorld, candidate: Candidate, leader: Replica): boolean =>
+  candidate.campaign.kind === 'vote' &&
+  candidate.campaign.term > leader.term &&
+  reachesMajority(world, candidate.region, candidate.store);
+
+/** The store that led last, and when it stopped. Null if the Region never had a leader. */
+export function lastLeadership(
+  world: StableWorld,
+  region: RegionId,
+): { readonly store: NodeId; readonly endedAt: Micros } | null {
+  const spans = termSpans(world, region);
+  const store = spans.findLast(({ leader }) => leader !== null)?.leader ?? null;
+  if (store === null) return null;
+  return { store, endedAt: Math.max(...spans.map(({ leaderTo }) => leaderTo ?? 0)) };
+}

@@ -1,0 +1,71 @@
+// What PD will do about Regions that lack replicas.
+
+import { t } from '../../../language/translate.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Availability } from './availability.ts';
+import { pdLeader } from '../cluster/pd-group.ts';
+import { reaches } from '../cluster/region-map.ts';
+import { nodeName } from '../../state/format.ts';
+import { operatorOn } from '../../state/pd.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { missingVoters } from './outage-words.ts';
+
+const SECOND = 1_000_000;
+/** Commands that cannot delay a store's heartbeats, or restart PD's count. */
+const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
+
+/** PD works, but every store that it can use already has a replica of each of these Regions. */
+export function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
+  const pd = pdLeader(world);
+  if (pd === null || regions.length === 0) return false;
+  const free = Object.values(world.pd.stores).filter(
+    ({ node, state }) => state === 'Up' && reaches(world, pd, node),
+  );
+  return !regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node)));
+}
+
+/** What PD will do for Regions that still have a majority. Null if its next step is not certain. */
+export function repairWords(
+  world: StableWorld,
+  regions: readonly Availability[],
+  now: Micros,
+): string | null {
+  const pd = pdLeader(world);
+  if (pd === null) return null;
+  const count = regions.length;
+  const isRepaired = ({ region }: Availability) =>
+    operatorOn(world.pd, region.id)?.plan.reason.type === 'store-down';
+  if (regions.some(isRepaired))
+    return t('PD is replacing the missing {count, plural, one {replica} other {replicas}}.', {
+      count,
+    });
+  const missing = missingVoters(world, regions);
+  const known = Object.values(world.pd.stores);
+  if (lacksSpareStore(world, regions)) return t('PD has no other store for a new replica.');
+  // PD counts from the last heartbeat. Only for a store that was heard until it failed is that time known.
+  const [store, ...others] = missing;
+  const node = store === undefined ? undefined : world.nodes[store];
+  const state = known.find((each) => each.node === store)?.state;
+  if (node === undefined || others.length > 0 || node.status === 'up') return null;
+  if (state !== 'Up' && state !== 'Disconnected') return null;
+  const patience = microsOf(world.settings['pd.max-store-down-time']);
+  // A new leader of PD counts from when it took over.
+  const isSameLeader = world.pd.group.since <= node.since;
+  const isUndisturbed =
+    isSameLeader &&
+    world.timeline.faults.every(
+      ({ at, command }) =>
+        at === node.since || at < node.since - patience || HARMLESS.includes(command.type),
+    );
+  const left = Math.round((node.since + patience - now) / SECOND);
+  return isUndisturbed && left > 0 && reaches(world, pd, regions[0]?.working[0] ?? '')
+    ? t(
+        'In about {seconds}\u00a0s, PD starts replacing the missing {count, plural, one {replica} other {replicas}}.',
+        { seconds: left, count },
+      )
+    : t(
+        'If {store} stays silent, PD will replace the missing {count, plural, one {replica} other {replicas}}.',
+        { store: nodeName(node.id), count },
+      );
+}

@@ -1,0 +1,80 @@
+// The messages and disk writes that led to a node's input, found by following the records' causes back.
+
+import { t } from '../../../language/translate.ts';
+import { sameId } from '../../../sim/record-id.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import { during, type Asked } from '../journal/search.ts';
+import { nameIn } from '../../state/format.ts';
+import { fateOf, type Sent } from './calls.ts';
+import { inputOf, triggerOf, type Input } from './inputs.ts';
+import { spanOf, waitSpan, type Moment } from './spans.ts';
+import type { SpanFacts, SpanKind, TraceSpan } from './trace.ts';
+
+export function travelSpan(
+  { world }: Asked,
+  sent: Sent,
+  to: Micros,
+  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
+): TraceSpan {
+  const { from: sender, to: receiver } = sent.event;
+  return spanOf(sent, to, {
+    where: t('{from} to {to}', { from: nameIn(world, sender), to: nameIn(world, receiver) }),
+    cost: 'network',
+    nodes: [sender, receiver],
+    ...fields,
+    facts: { ...fields.facts, record: sent.n },
+  });
+}
+
+export const pausedSpan = ({ world }: Asked, node: NodeId, since: Moment, to: Micros): TraceSpan =>
+  waitSpan(since, to, { wait: 'paused', nodes: [node], name: nameIn(world, node) });
+
+/** One kind of work that a node does for a call. */
+export interface Work {
+  readonly kind: SpanKind;
+  readonly facts: SpanFacts;
+  /** Null for a message that is no part of this work. It only ended a wait. */
+  readonly labelOf: (message: Message, receiver: string) => string | null;
+}
+
+/** The hops that end in this input, oldest first, as far back as they belong to the work and began at `since` or later. */
+export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): TraceSpan[] {
+  const { kind, facts, labelOf } = work;
+  const hops: TraceSpan[] = [];
+  for (let input = end; input[0].at > since;) {
+    const [{ at, id, event }] = input;
+    const trigger = triggerOf(asked, input, since);
+    if (trigger === null) break;
+    const node = nameIn(asked.world, id.node);
+    if (event.type === 'disk/durable') {
+      const label = t('{node} saves it', { node });
+      const where = t('disk');
+      hops.unshift(
+        spanOf(trigger, at, { kind: 'disk', label, where, cost: 'disk', nodes: [id.node], facts }),
+      );
+    } else {
+      if (trigger.event.type !== 'network/sent' || trigger.event.to !== id.node) break;
+      const sent = { ...trigger, event: trigger.event };
+      const label = labelOf(sent.event.message, node);
+      const arrival = fateOf(asked, sent, at);
+      if (label === null || arrival?.event.type !== 'network/delivered') break;
+      // The release of a held message only ended a wait.
+      if (sent.event.message.type === 'raft' && wasHeld(asked, sent, at)) break;
+      const hasWaited = arrival.at < at;
+      // A timer that a silent input set also names the message as its cause.
+      if (hasWaited && !hasResumed(asked, id.node, at)) break;
+      if (hasWaited) hops.unshift(pausedSpan(asked, id.node, arrival, at));
+      hops.unshift(travelSpan(asked, sent, arrival.at, { kind, label, facts }));
+    }
+    input = inputOf(asked, trigger);
+  }
+  return hops;
+}
+
+const wasHeld = (asked: Asked, { at, id }: Sent, to: Micros): boolean =>
+  during(asked, 'network/held', { from: at, to }, ({ event }) => sameId(event.sent, id)).length > 0;
+
+const hasResumed = (asked: Asked, node: NodeId, at: Micros): boolean =>
+  during(asked, 'node/resumed', { from: at, to: at }, ({ event }) => event.node === node).length >
+  0;

@@ -1,0 +1,22 @@
+// What the trace view shows when nobody has named an operation, as in a lesson or a demo.
+
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import type { Operation } from '../../state/clients.ts';
+import { isSetupOp } from '../../state/samples.ts';
+import type { World } from '../../state/world.ts';
+
+type Subject = { type: 'operation'; op: number } | { type: 'transaction'; name: string };
+
+/** The highlighted transaction, or else the newest operation of the highlighted client or of any. A load's do not count. */
+export function newestSubject(world: World, highlight: readonly string[]): Subject | null {
+  const txn = world.transactions.list.findLast(({ name }) => highlight.includes(`txn:${name}`));
+  if (txn !== undefined) return { type: 'transaction', name: txn.name };
+  const all = Object.values(world.clients);
+  const marked = all.filter(({ node }) => highlight.includes(`client:${node}`));
+  const isGiven = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
+  const ops = (marked.length > 0 ? marked : all)
+    .flatMap(({ open, ended }) => [...open, ...ended])
+    .filter(isGiven)
+    .map(({ op }) => op);
+  return ops.length === 0 ? null : { type: 'operation', op: Math.max(...ops) };
+}

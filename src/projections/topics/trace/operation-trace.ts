@@ -1,0 +1,201 @@
+// The trace of one operation: a span for each call and sleep on its deciding path, and its other calls beside them.
+
+import { t } from '../../../language/translate.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { commandMark } from '../commands/all.ts';
+import { givenAlone } from '../commands/given.ts';
+import { atNow, during, having, last, type Asked, type Span } from '../journal/search.ts';
+import { nodeName, series } from '../../state/format.ts';
+import { callSpan, pauseAt } from './call-span.ts';
+import { fateOf, refusalIn, type Call } from './calls.ts';
+import { pausedSpan } from './hops.ts';
+import { recordsIn } from './inputs.ts';
+import { courseOf, failureIn, pathOf, type Course, type Leg, type Path } from './path.ts';
+import { callKind, callLabel, requestType } from './span-words.ts';
+import { aside, spanOf, waitSpan, type Moment } from './spans.ts';
+import type { SpanKind, Trace, TraceMark, TraceSpan } from './trace.ts';
+import { withWaits, type Row } from './waits.ts';
+
+/** A trace shows at most this many calls that are not on its deciding path. */
+const OTHERS_MAX = 24;
+
+/** Null if the operation's start is not on record. */
+export function traceOperation(question: Asked, op: number): Trace | null {
+  const asked = atNow(question);
+  const course = courseOf(asked, op);
+  return course && traceOf(asked, course);
+}
+
+export function traceOf(asked: Asked, course: Course): Trace {
+  const { op, client, started, ended, death, to } = course;
+  const path = pathOf(asked, course);
+  const queued = queueSpans(course, path);
+  const begun = queued.at(-1)?.to ?? started.at;
+  const lost = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
+    wait: 'unknown',
+    nodes: [client],
+    name: nodeName(client),
+  });
+  const others = new Set(path.others.slice(0, OTHERS_MAX));
+  const rows = path.legs.flatMap((leg) => rowsOf(asked, course, leg, others));
+  const isOpen = ended === null && death === null;
+  const deciding = [...queued, lost, ...withWaits(asked, rows)].filter(
+    (span) => span.to > span.from,
+  );
+  const span = { from: started.at, to };
+  return {
+    title: t('{client}: {operation}', {
+      client: nodeName(client),
+      operation: requestWords(started.event.request),
+    }),
+    op,
+    client,
+    ...span,
+    end: ended !== null ? 'ended' : isOpen ? 'open' : 'abandoned',
+    spans: [
+      ...deciding.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
+      ...[...others].map((call) => otherSpan(asked, course, call)),
+    ].toSorted((a, b) => a.from - b.from),
+    marks: marksIn(asked, span),
+  };
+}
+
+export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
+  during(asked, 'command/given', span, ({ event }) => commandMark(event.command).kind === 'fault')
+    // A fault at the instant of the answer came after it.
+    .filter(({ at }) => at < span.to || span.to === asked.world.at)
+    .map(({ at, n, event }) => ({ at, n, given: givenAlone(event.command, asked.world) }));
+
+function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
+  const waiting = { wait: 'queue', nodes: [client], name: nodeName(client) } as const;
+  return queue.map(({ op, end }, i) => {
+    const since = queue[i - 1]?.end ?? started;
+    const span = waitSpan(since, end?.at ?? to, { ...waiting, facts: { op } });
+    return { ...span, where: t('operation {op}', { op }) };
+  });
+}
+
+/** A leg's own span, and the time after it in which its client was paused or slept. */
+function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[] {
+  const { op, client } = course;
+  const [first] = leg.start;
+  const to = leg.end?.[0].at ?? course.to;
+  const isOpen = leg.end === null && course.death === null;
+  const pause = pauseAt(asked, client, to);
+  const error = leg.type === 'call' ? failureIn(leg.end, op)?.type : undefined;
+  const due = dueOf(asked, leg, to);
+  // A paused client takes in what is due only when it resumes.
+  const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
+  const heard = leg.type === 'call' && error === undefined ? due : null;
+  const end = heard?.at ?? resting;
+  const name = nodeName(client);
+  const rest = (since: Moment, until: Micros): TraceSpan =>
+    waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
+  const tails = [
+    heard && rest(heard, resting),
+    pause && pausedSpan(asked, client, { at: resting, n: pause.n }, to),
+  ].flatMap((span) => (span && span.from < span.to ? { span } : []));
+  if (leg.type === 'rest') return [{ span: rest(first, end) }, ...tails];
+  if (leg.type === 'backoff') {
+    const { kind, error: from } = leg.backoff.event;
+    const facts = {
+      error: from.type === 'refused' ? from.error : from.type,
+      record: leg.backoff.n,
+    };
+    const label = t('Back off');
+    const span = spanOf(leg.backoff, end, {
+      kind: 'wait',
+      label,
+      where: name,
+      cost: 'backoff',
+      isOpen,
+      nodes: [client],
+      facts,
+    });
+    const isLock = ['txnLock', 'txnLockFast', 'txnNotFound'].includes(kind);
+    const backoff = kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error';
+    return [{ span, backoff, isAsking: isLock }, ...tails];
+  }
+  const own = callSpan(asked, leg.call, { to: end, isOpen: isOpen && end === to, error });
+  const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
+  const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
+  const span = withSiblings(asked, course, { ...leg, span: named(asked, op, own, leg) }, others);
+  const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
+  const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
+  return [{ span, met: lock, isAsking, coming }, ...tails];
+}
+
+const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
+
+/** When a call's answer arrived or a backoff was over, if that was by `to`. */
+function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
+  if (leg.type === 'backoff') {
+    const { at, n, event } = leg.backoff;
+    return { at: Math.min(to, at + microsOf(event.waitMs)), n };
+  }
+  const fate =
+    leg.type === 'call' && leg.call.reply !== null ? fateOf(asked, leg.call.reply, to) : null;
+  return fate?.event.type === 'network/delivered' ? fate : null;
+}
+
+/** What the client did with a timestamp tells which one it was. */
+function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSpan {
+  if (span.kind !== 'timestamp') return span;
+  if (recordsIn(end, 'client/txn-begun').length > 0)
+    return { ...span, label: t('Get a start timestamp') };
+  // A stale read has its timestamp by now, and needs another for nothing but this check, or to judge a lock.
+  const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
+    last(asked, type, span.from, having({ op })) !== null;
+  if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
+    return { ...span, label: t('Check with PD before falling back') };
+  const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
+  return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
+}
+
+/** Calls of one kind that went out together share a row, which opens to the one that decided. They leave `others`. */
+function withSiblings(
+  asked: Asked,
+  course: Course,
+  { call, span }: { readonly call: Call; readonly span: TraceSpan },
+  others: Set<Call>,
+): TraceSpan {
+  const { message } = call.sent.event;
+  const siblings = [...others].filter(
+    ({ sent }) =>
+      sent.at === call.sent.at && requestType(sent.event.message) === requestType(message),
+  );
+  if (siblings.length === 0 || span.kind === 'failed') return span;
+  for (const sibling of siblings) others.delete(sibling);
+  const stores = [call, ...siblings]
+    .toSorted((a, b) => a.sent.n - b.sent.n)
+    .map(({ sent }) => sent.event.to);
+  return {
+    ...span,
+    label: callLabel(
+      message,
+      siblings.map(({ sent }) => sent.event.message),
+    ),
+    where: series([...new Set(stores)].map(nodeName)),
+    children: [...span.children, ...siblings.map((each) => otherSpan(asked, course, each))],
+  };
+}
+
+function otherSpan(asked: Asked, { ended, death }: Course, call: Call): TraceSpan {
+  const { world } = asked;
+  const { sent, reply } = call;
+  const limit = Math.min(
+    death?.at ?? world.at,
+    sent.at + microsOf(world.settings['client.rpc-timeout']),
+  );
+  const fate = fateOf(asked, reply ?? sent, limit);
+  const isOver = fate !== null && (reply !== null || fate.event.type === 'network/lost');
+  const isOpen = !isOver && limit === world.at;
+  const span = aside(callSpan(asked, call, { to: isOver ? fate.at : limit, isOpen }));
+  if (ended === null || sent.at < ended.at) return span;
+  const label = isOpen
+    ? t('{call}: in the background, still waiting', { call: span.label })
+    : t('{call}: in the background', { call: span.label });
+  return { ...span, label };
+}

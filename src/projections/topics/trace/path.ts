@@ -1,0 +1,300 @@
+// The deciding path of an operation at its client: the calls and sleeps that followed each other from its start to its end.
+// Each of the client's inputs names the answer, the failure or the timer that triggered it, so the path is read backward.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import { isRoutineCall } from '../../../tikv/pd/message.ts';
+import {
+  deathsIn,
+  during,
+  last,
+  latest,
+  newest,
+  type Asked,
+  type RecordOf,
+} from '../journal/search.ts';
+import { pauseAt } from './call-span.ts';
+import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from './calls.ts';
+import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
+import { requestType } from './span-words.ts';
+
+type Ended = RecordOf<'client/op-ended'>;
+type BackedOff = RecordOf<'client/backed-off'>;
+
+/** One call or sleep, from the input that began it to the input that ended it. */
+export type Leg = { readonly start: Input; readonly end: Input | null } & (
+  | { readonly type: 'call'; readonly call: Call }
+  | { readonly type: 'backoff'; readonly backoff: BackedOff }
+  /** The client sleeps without a record. */
+  | { readonly type: 'rest' }
+);
+
+export interface Course {
+  readonly op: number;
+  readonly client: NodeId;
+  readonly started: RecordOf<'client/op-started'>;
+  readonly ended: Ended | null;
+  /** The record of the client's death, if that ended the operation. */
+  readonly death: JournalRecord | null;
+  readonly to: Micros;
+}
+
+/** Null if the operation's start is not on record. */
+export function courseOf(asked: Asked, op: number): Course | null {
+  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const started = newest(asked, 'client/op-started', isOurs);
+  // A missing record would look like a message that never arrived.
+  if (started === null || started.n < asked.records.wholeFrom) return null;
+  const client = started.id.node;
+  const since = { from: started.at, to: asked.world.at };
+  const [ended = null] = during(asked, 'client/op-ended', since, isOurs);
+  const [death = null] = deathsIn(asked, client, since).filter(
+    ({ n }) => ended === null && n > started.n,
+  );
+  return { op, client, started, ended, death, to: (ended ?? death)?.at ?? since.to };
+}
+
+export interface Path {
+  /** The ends of the earlier requests that it waited for in the client's queue. A null end has not come. */
+  readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
+  readonly legs: readonly Leg[];
+  /** Its other calls to stores: those beside the path, and those that it began in the background as it ended. */
+  readonly others: readonly Call[];
+}
+
+export function pathOf(asked: Asked, course: Course): Path {
+  const { op, client, started, ended, to } = course;
+  const patience = microsOf(asked.world.settings['client.rpc-timeout']);
+  const heard = { from: started.at, to: Math.min(asked.world.at, to + patience) };
+  const calls = callsOf(asked, client, heard).filter(
+    ({ sent }) => sent.at <= to && !isRoutine(sent),
+  );
+  const own = calls.filter(({ sent }) => routeOf(asked, sent)?.event.op === op);
+  const queue = queueOf(asked, course);
+  const begun = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
+  if (begun === undefined) return { queue, legs: [], others: [] };
+
+  const walk = { asked, op, begun, calls, own };
+  // A client that is killed at a step of its commit dies in the input that reached that step.
+  const [trap = null] = during(asked, 'client/trap-met', { from: to, to }, (each) =>
+    isTagged(each, op),
+  );
+  const final = ended ?? trap;
+  const open = final === null ? openLeg(walk, course) : null;
+  const input = open?.start ?? (final && inputOf(asked, final));
+  const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
+  const others = own.filter(
+    (call) => !legs.some((leg) => leg.type === 'call' && leg.call === call),
+  );
+  return { queue, legs, others };
+}
+
+/** No operation ever waits for these calls. */
+export const isRoutine = ({ event }: Call['sent']): boolean =>
+  (event.message.type === 'pd-request' && isRoutineCall(event.message.id)) ||
+  ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
+
+const isTagged = ({ event }: JournalRecord, op: number): boolean =>
+  'op' in event && event.op === op;
+
+/** A client runs the steps of its transactions one after the other, and every later request waits behind them. */
+function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue'] {
+  const isBusy = (record: JournalRecord): boolean =>
+    record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
+  if (inputOf(asked, started).some(isBusy)) return [];
+  const booted = last(asked, 'node/booted', started, ({ event }) => event.node === client);
+  const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
+    id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
+  // A request that has ended has had its turn, and so have all before it.
+  const done = last(asked, 'client/op-ended', started, isStep)?.event.op;
+  const first = last(asked, 'client/op-started', started, ({ event }) => event.op === done);
+  const since = { from: (first ?? booted)?.at ?? 0, to };
+  const ends = during(asked, 'client/op-ended', since, isStep);
+  const ahead = during(asked, 'client/op-started', since, isStep).filter(({ n }) => n < started.n);
+  const queue = [];
+  let turn: JournalRecord = started;
+  for (const [i, { event }] of ahead.entries()) {
+    const end = ends.find((each) => each.event.op === event.op);
+    if (end !== undefined && end.n < started.n) continue;
+    const later = new Set(ahead.slice(i).map((each) => each.event.op));
+    // A read outside a transaction runs beside the queue.
+    if (event.request.type === 'read' && !isInTransaction(asked, turn, later)) continue;
+    queue.push({ op: event.op, end: end ?? null });
+    if (end === undefined) break;
+    turn = end;
+  }
+  return queue;
+}
+
+/** Whether a request can be a step of a transaction. */
+export const isSessionRequest = (request: ClientRequest): boolean =>
+  !isRaw(request) &&
+  request.type !== 'gc' &&
+  (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
+
+/** Whether the client that made this record had a transaction open, apart from what the `later` operations did. */
+function isInTransaction(asked: Asked, record: JournalRecord, later: ReadonlySet<number>): boolean {
+  const { node } = record.id;
+  const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
+    last(asked, type, record, ({ id, event }) => id.node === node && !later.has(event.op)),
+  );
+  const booted = last(asked, 'node/booted', record, ({ event }) => event.node === node);
+  return latest([...edges, booted])?.event.type === 'client/txn-begun';
+}
+
+interface Walk {
+  readonly asked: Asked;
+  readonly op: number;
+  /** When the operation left the queue. */
+  readonly begun: Micros;
+  /** All calls of the client, and those among them that this operation sent to stores. */
+  readonly calls: readonly Call[];
+  readonly own: readonly Call[];
+}
+
+/** The legs that led to this input, oldest first. */
+function legsTo(walk: Walk, end: Input | null): Leg[] {
+  const legs: Leg[] = [];
+  for (let input = end; input !== null && input[0].at > walk.begun;) {
+    const leg = legBefore(walk, input);
+    if (leg !== null) legs.unshift(leg);
+    input = leg?.start ?? null;
+  }
+  return legs;
+}
+
+/** Whether the client slept on a timer of its own in this leg, or after its answer. */
+function hasSlept({ asked }: Walk, leg: Leg): boolean {
+  if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
+  const [{ at, id }] = leg.end;
+  return isHeard(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
+}
+
+/** Null if the trigger is no longer kept. */
+function legBefore(walk: Walk, end: Input): Leg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const trigger = triggerOf(asked, end, begun);
+  if (trigger === null) return null;
+  const callLeg = (call: Call): Leg => ({
+    type: 'call',
+    call,
+    start: inputOf(asked, call.sent),
+    end,
+  });
+  if (trigger.event.type === 'network/sent') {
+    const id = callId({ ...trigger, event: trigger.event });
+    const call = calls.find(({ sent }) => callId(sent) === id);
+    if (call !== undefined) return callLeg(call);
+  }
+  if (trigger.id.node !== end[0].id.node) return null;
+  // A timer names the first record of the input that set it.
+  const start = inputOf(asked, trigger);
+  const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
+  if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
+  const silent = calls.filter(
+    (call) =>
+      start.some(({ n }) => n === call.sent.n) &&
+      (own.includes(call) || isPdNode(call.sent.event.to)) &&
+      // An answer that arrives at the instant of the timeout comes too late.
+      (!isHeard(asked, call, end[0].at - 1) || pauseAt(asked, trigger.id.node, end[0].at) !== null),
+  );
+  const node = failureIn(end, op)?.node;
+  const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
+  return call === undefined ? { type: 'rest', start, end } : callLeg(call);
+}
+
+const isHeard = (asked: Asked, { reply }: Call, by: Micros): boolean =>
+  reply !== null && fateOf(asked, reply, by)?.event.type === 'network/delivered';
+
+/** The call that this input gave up for lack of an answer, as the operation's next record tells it. */
+export function failureIn(input: Input | null, op: number) {
+  const errors = (input ?? []).flatMap(({ event }) => {
+    if (event.type === 'client/backed-off' && event.op === op) return [event.error];
+    if (event.type !== 'client/op-ended' || event.op !== op || event.outcome.status === 'ok')
+      return [];
+    const { why } = event.outcome;
+    return [why.type === 'gave-up' ? why.last : why];
+  });
+  return errors.find((each) => each.type === 'timed-out' || each.type === 'unreachable');
+}
+
+const CLEANUP: readonly string[] = [
+  'rollback',
+  'pessimistic-rollback',
+  'resolve-lock',
+  'resolve-lock-lite',
+];
+
+/** Of all that an open operation waits for, the oldest. Cleanups come last, because most run in the background. */
+function openLeg(walk: Walk, { client, to }: Course): Leg | null {
+  const { asked, op, begun, calls, own } = walk;
+  const now = pauseAt(asked, client, to)?.at ?? to;
+  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, (each) =>
+    isTagged(each, op),
+  );
+  const givenUp = new Set(
+    backoffs.flatMap((backoff) => {
+      const leg = legBefore(walk, inputOf(asked, backoff));
+      return leg?.type === 'call' ? [leg.call] : [];
+    }),
+  );
+  const ours = calls.filter((call) => own.includes(call) || isAskedFor(walk, call));
+  // A transfer that starts over no longer waits for the calls of its last attempt.
+  const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
+  const waiting: Leg[] = [
+    ...ours
+      .filter((call) => call.sent.n > restart && !givenUp.has(call) && !isHeard(asked, call, now))
+      .map(
+        (call) => ({ type: 'call', call, start: inputOf(asked, call.sent), end: null }) as const,
+      ),
+    ...backoffs
+      .filter(({ at, event }) => at + microsOf(event.waitMs) > now)
+      .map(
+        (backoff) =>
+          ({ type: 'backoff', backoff, start: inputOf(asked, backoff), end: null }) as const,
+      ),
+  ].toSorted((a, b) => a.start[0].n - b.start[0].n);
+  const isCleanup = (leg: Leg): boolean =>
+    leg.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
+  const work = waiting.filter((leg) => !isCleanup(leg));
+  // A lock's heartbeat asks PD in the operation's name, but it begins with a sleep beside the operation's own work.
+  const isAwake = ({ start }: Leg): boolean =>
+    !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
+  const found = work.find(isAwake) ?? work[0] ?? waiting[0];
+  // With nothing outstanding, the client sleeps after its newest call or backoff.
+  const call = ours.at(-1);
+  const backoff = backoffs.at(-1);
+  if (found !== undefined) return found;
+  if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1))
+    return { type: 'backoff', backoff, start: inputOf(asked, backoff), end: null };
+  return call === undefined
+    ? null
+    : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
+}
+
+/** An operation that begins as another one ends has no record of its own in that input. */
+const isAskedFor = ({ asked, op, begun }: Walk, { sent }: Call): boolean =>
+  isPdNode(sent.event.to) &&
+  originOf(asked, sent).some(
+    (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
+  );
+
+/** A call to PD names no operation. These are the records that do, in the nearest input before it that has any. */
+export function originOf(asked: Asked, sent: Sent): JournalRecord[] {
+  const patience = microsOf(asked.world.settings['client.rpc-timeout']);
+  for (let input = inputOf(asked, sent); ;) {
+    const named = input.filter(({ event }) => 'op' in event);
+    if (named.length > 0) return named;
+    const trigger = triggerOf(asked, input, input[0].at - 2 * patience);
+    if (trigger === null) return [];
+    const id =
+      trigger.event.type === 'network/sent' ? callId({ ...trigger, event: trigger.event }) : null;
+    const isCall = (each: Sent): boolean => each.id.node === sent.id.node && callId(each) === id;
+    const earlier =
+      trigger.id.node === sent.id.node ? trigger : last(asked, 'network/sent', trigger, isCall);
+    if (earlier === null) return [];
+    input = inputOf(asked, earlier);
+  }
+}

@@ -1,0 +1,180 @@
+// The labels of spans, and of the parts of a trace's time.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import { keysOf } from '../../../tikv/txn/request.ts';
+import { keysOrCount } from '../clients/request-words.ts';
+import type { Call } from './calls.ts';
+import type { Cost, SpanKind, Wait } from './trace.ts';
+
+type Action = readonly [kind: SpanKind, label: (keys: string) => string];
+
+const READ: Action = ['read', (keys) => t('Read {keys}', { keys })];
+const SCAN: Action = ['read', () => t('Scan (context: a request)')];
+const WRITE: Action = ['write', (keys) => t('Write {keys}', { keys })];
+const DELETE: Action = ['write', (keys) => t('Delete {keys}', { keys })];
+const LOCK: Action = ['lock', (keys) => t('Lock {keys}', { keys })];
+const RESOLVE: Action = ['resolve', () => t('Resolve the lock')];
+
+const ACTIONS: Readonly<Partial<Record<string, Action>>> = {
+  tso: ['timestamp', () => t('Get a timestamp')],
+  'get-region': ['lookup', () => t('Look up the Region')],
+  'advance-txn-safe-point': ['lookup', () => t('Ask for a safe point')],
+  'advance-gc-safe-point': ['lookup', () => t('Save the safe point')],
+  'get-gc-state': ['lookup', () => t('Check the safe point')],
+  'get-all-stores': ['lookup', () => t('Look up the stores')],
+  'get-store-safe-ts': ['lookup', () => t('Ask for the safe-ts (GetStoreSafeTS)')],
+  get: READ,
+  'batch-get': READ,
+  'raw-get': READ,
+  'raw-batch-get': READ,
+  scan: SCAN,
+  'raw-scan': SCAN,
+  'raw-put': WRITE,
+  'raw-batch-put': WRITE,
+  'raw-delete': DELETE,
+  'raw-batch-delete': DELETE,
+  'raw-delete-range': ['write', () => t('Delete the range')],
+  'raw-cas': ['write', (keys) => t('Compare and swap {keys}', { keys })],
+  prewrite: LOCK,
+  'acquire-pessimistic-lock': LOCK,
+  commit: ['commit', (keys) => t('Commit {keys}', { keys })],
+  rollback: ['rollback', (keys) => t('Roll back {keys}', { keys })],
+  'pessimistic-rollback': ['rollback', (keys) => t('Unlock {keys}', { keys })],
+  'check-txn-status': ['resolve', (keys) => t('Ask the lock’s primary, {keys}', { keys })],
+  'check-secondary-locks': ['resolve', (keys) => t('Check the locks on {keys}', { keys })],
+  'resolve-lock': RESOLVE,
+  'resolve-lock-lite': RESOLVE,
+  'scan-lock': ['read', () => t('Look for old locks')],
+  gc: ['write', () => t('Collect old versions')],
+};
+
+/** The kind of a call, under the name that its message has. */
+export function requestType(message: Message): string {
+  if (message.type === 'pd-request') return message.call.type;
+  return 'context' in message ? message.request.type : message.type;
+}
+
+function actionOf(message: Message): Action {
+  const isOnePhase =
+    message.type === 'txn-request' && 'tryOnePc' in message.request && message.request.tryOnePc;
+  if (isOnePhase) return ['commit', (keys) => t('Commit {keys} in one phase', { keys })];
+  if ('context' in message && message.context.read === 'stale')
+    return ['read', (keys) => t('Stale read of {keys}', { keys })];
+  const type = requestType(message);
+  // A rare request goes by TiKV's name.
+  return ACTIONS[type] ?? ['read', () => type];
+}
+
+function keysIn(message: Message): readonly Bytes[] {
+  if (!('context' in message)) return [];
+  const { request } = message;
+  if ('key' in request) return [request.key];
+  if ('pairs' in request) return request.pairs.map(([key]) => key);
+  if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
+  return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
+}
+
+export const callKind = (message: Message): SpanKind => actionOf(message)[0];
+
+/** `others` are the calls of the same kind that went out with it. */
+export const callLabel = (message: Message, others: readonly Message[] = []): string =>
+  actionOf(message)[1](keysOrCount([message, ...others].flatMap(keysIn).toSorted()));
+
+const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
+  unreachable: () => t('no connection'),
+  'timed-out': () => t('no answer in time'),
+  'no-region': () => t('PD knows none'),
+  NotLeader: () => t('refused, not the leader'),
+  StaleCommand: () => t('refused, the leader has changed'),
+  EpochNotMatch: () => t('refused, the Region has changed'),
+  KeyNotInRegion: () => t('refused, the key is in another Region'),
+  RegionNotFound: () => t('refused, no such Region here'),
+  DataIsNotReady: () => t('refused, newer than the safe-ts'),
+  DiskFull: () => t('refused, a disk is full'),
+  ProposalInMergingMode: () => t('refused, the Region is being merged'),
+  RecoveryInProgress: () => t('refused, a recovery is under way'),
+  UndeterminedResult: () => t('outcome unknown'),
+};
+
+export function failureLabel({ sent, reply }: Call, error: string): string {
+  const failure = hasSplit(sent, reply)
+    ? t('refused, the Region has split')
+    : (FAILURES[error]?.() ?? t('refused with {error}', { error }));
+  return t('{call}: {failure}', { call: callLabel(sent.event.message), failure });
+}
+
+/** A store names the sibling of a Region that has split, beside that Region with its later version. */
+function hasSplit({ event: { message: request } }: Call['sent'], reply: Call['reply']): boolean {
+  const answer = reply?.event.message;
+  if (!('context' in request) || answer === undefined || !('result' in answer)) return false;
+  const { result } = answer;
+  if (typeof result !== 'object' || !('error' in result) || result.error.type !== 'EpochNotMatch')
+    return false;
+  const [own, sibling] = result.error.currentRegions;
+  return (
+    sibling !== undefined &&
+    own?.epoch.version === sibling.epoch.version &&
+    own.epoch.version > request.context.regionEpoch.version
+  );
+}
+
+/** `node` is the one that waits. */
+export function waitLabel(wait: Wait, node: string): string {
+  switch (wait) {
+    case 'paused':
+      return t('{node} is paused', { node });
+    case 'queue':
+      return t('Wait for an earlier request');
+    case 'idle':
+      return t('{node} has no request', { node });
+    case 'store':
+      return t('{node} holds the request', { node });
+    case 'backoff':
+      return t('{node} pauses, as the protocol requires', { node });
+    case 'unknown':
+      return t('No longer on record');
+    default:
+      return t('{node} waits for {awaited}', { node, awaited: awaitedWords(wait) });
+  }
+}
+
+const AWAITED: Readonly<Record<Wait, () => string>> = {
+  paused: () => t('a paused node'),
+  queue: () => t('an earlier request'),
+  idle: () => t('the next request'),
+  leader: () => t('a leader'),
+  route: () => t('the right store'),
+  answer: () => t('an answer'),
+  store: () => t('the store'),
+  pd: () => t('PD'),
+  majority: () => t('a majority'),
+  snapshot: () => t('a snapshot'),
+  apply: () => t('entries to be applied'),
+  latch: () => t('a latch'),
+  lock: () => t('a lock'),
+  conflict: () => t('another attempt'),
+  full: () => t('disk space'),
+  merge: () => t('a merge'),
+  recovery: () => t('an unsafe recovery'),
+  backoff: () => t('a pause to end'),
+  unknown: () => t('something that is no longer on record'),
+};
+
+/** A noun phrase: `a leader`. */
+export const awaitedWords = (wait: Wait): string => AWAITED[wait]();
+
+const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {
+  network: () => t('network'),
+  disk: () => t('disks'),
+  paused: () => t('paused'),
+  idle: () => t('idle'),
+  route: () => t('finding the right store'),
+  conflict: () => t('discarded attempts'),
+  backoff: () => t('backing off'),
+  unknown: () => t('not on record'),
+};
+
+export const costLabel = (cost: Cost): string =>
+  COSTS[cost]?.() ?? t('waiting for {awaited}', { awaited: awaitedWords(cost as Wait) });

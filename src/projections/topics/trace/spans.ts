@@ -1,0 +1,80 @@
+// Builds spans, and cuts them to a stretch of time.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Span } from '../journal/search.ts';
+import { waitLabel } from './span-words.ts';
+import type { SpanFacts, TraceSpan, Wait } from './trace.ts';
+
+export const lengthOf = ({ from, to }: Span): Micros => to - from;
+
+export const timeOf = (spans: readonly Span[]): Micros =>
+  spans.reduce((sum, span) => sum + lengthOf(span), 0);
+
+/** A record, or any other moment with a place in the journal. */
+export type Moment = Pick<JournalRecord, 'at' | 'n'>;
+
+export const spanOf = (
+  { at, n }: Moment,
+  to: Micros,
+  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
+): TraceSpan => ({
+  where: '',
+  from: at,
+  to,
+  isOpen: false,
+  isDeciding: true,
+  cost: null,
+  n,
+  nodes: [],
+  facts: {},
+  children: [],
+  ...fields,
+});
+
+export interface Waiting {
+  readonly wait: Wait;
+  /** The first is the node that waits, by the name that the label uses. */
+  readonly nodes: readonly NodeId[];
+  readonly name: string;
+  readonly facts?: SpanFacts;
+}
+
+export const waitSpan = (since: Moment, to: Micros, waiting: Waiting): TraceSpan => {
+  const { wait, nodes, name, facts = {} } = waiting;
+  return spanOf(since, to, {
+    kind: 'wait',
+    label: waitLabel(wait, name),
+    cost: wait,
+    nodes,
+    facts,
+  });
+};
+
+/** A span that holds these, which must not be empty. */
+export function groupOf(
+  children: readonly TraceSpan[],
+  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
+): TraceSpan {
+  const deciding = children.filter(({ isDeciding }) => isDeciding);
+  const { from = 0, n = 0 } = deciding[0] ?? {};
+  const { to = from, isOpen = false } = deciding.at(-1) ?? {};
+  return spanOf({ at: from, n }, to, { isOpen, children, ...fields });
+}
+
+/** The parts of these spans that lie in a stretch. With `isOpen`, those that reach its end go on. */
+export const within = (spans: readonly TraceSpan[], bounds: Span, isOpen = false): TraceSpan[] =>
+  spans.flatMap((span) => {
+    const from = Math.max(span.from, bounds.from);
+    const to = Math.min(span.to, bounds.to);
+    if (from >= to) return [];
+    const children = within(span.children, bounds, isOpen);
+    return [{ ...span, from, to, isOpen: to === bounds.to && (isOpen || span.isOpen), children }];
+  });
+
+/** The same span, off the deciding path. */
+export const aside = (span: TraceSpan): TraceSpan => ({
+  ...span,
+  isDeciding: false,
+  children: span.children.map(aside),
+});

@@ -1,0 +1,202 @@
+// What a store did with a call, from its arrival to its answer. The records that name the call divide that time into stages.
+// Within a stage, the hops that led to its end are measured, and whatever lies before them is a wait.
+
+import { t } from '../../../language/translate.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { sameId } from '../../../sim/record-id.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import { isRawWrite } from '../../../tikv/raftstore/message.ts';
+import { during, isOf, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { nodeName, nodeNames, shown } from '../../state/format.ts';
+import { txnName } from '../transactions/txn-words.ts';
+import { callId, type Sent } from './calls.ts';
+import { hopsTo, type Work } from './hops.ts';
+import { inputOf, recordsIn, type Input } from './inputs.ts';
+import { groupOf, waitSpan, type Moment } from './spans.ts';
+import type { TraceSpan, Wait } from './trace.ts';
+
+/** A call while its store has it. */
+export interface Visit {
+  readonly sent: Sent;
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly begun: Moment;
+  /** Null if the store had not answered by `to`. */
+  readonly reply: Sent | null;
+  readonly to: Micros;
+}
+
+interface Stage extends Span {
+  readonly begun: Moment;
+  /** Null if the stage had not ended by `to`. */
+  readonly end: Input | null;
+}
+
+export function storeSpans(asked: Asked, visit: Visit): TraceSpan[] {
+  const { sent, store, begun, reply, to } = visit;
+  const isOurs = ({ id, event }: RecordOf<'raftstore/proposed' | 'raftstore/read-served'>) =>
+    id.node === store && event.client === sent.event.from && event.request === callId(sent);
+  const span = { from: begun.at, to };
+  const marks: JournalRecord[] = [
+    ...during(asked, 'raftstore/read-served', span, isOurs),
+    ...during(asked, 'raftstore/proposed', span, isOurs),
+  ].toSorted((a, b) => a.n - b.n);
+  return [null, ...marks].flatMap((mark, i) => {
+    const next = marks[i] ?? reply;
+    const stage = stageOf(asked, mark ?? begun, next, to);
+    if (stage.from >= stage.to) return [];
+    if (mark?.event.type === 'raftstore/proposed')
+      return replicating(asked, visit, stage, mark.event.index);
+    const lock = mark && lockWaitIn(inputOf(asked, mark), sent);
+    return lock ? locked(asked, visit, stage, lock) : reading(asked, visit, stage);
+  });
+}
+
+const stageOf = (asked: Asked, begun: Moment, end: JournalRecord | null, to: Micros): Stage => ({
+  begun,
+  from: begun.at,
+  to: end?.at ?? to,
+  end: end && inputOf(asked, end),
+});
+
+/** The stage before a record, and the stage after it. */
+const divided = (asked: Asked, stage: Stage, record: JournalRecord): [Stage, Stage] => [
+  stageOf(asked, stage.begun, record, stage.to),
+  { ...stage, begun: record, from: record.at },
+];
+
+const hopsOf = (asked: Asked, { end, from }: Stage, work: Work): TraceSpan[] =>
+  end === null ? [] : hopsTo(asked, end, from, work);
+
+/** The part of a stage that lies before these hops. */
+function before(hops: readonly Span[], visit: Visit, stage: Stage, wait: Wait): TraceSpan[] {
+  const { store, region } = visit;
+  const to = hops[0]?.from ?? stage.to;
+  const waiting = { wait, nodes: [store], name: nodeName(store), facts: { region } };
+  return to > stage.from ? [waitSpan(stage.begun, to, waiting)] : [];
+}
+
+const raftIn = (message: Message, region: RegionId) =>
+  message.type === 'raft' && message.regionId === region && message.extra === undefined
+    ? message.message
+    : null;
+
+function replicating(asked: Asked, visit: Visit, whole: Stage, index: number): TraceSpan[] {
+  const { store, region } = visit;
+  const committed = during(asked, 'raft/committed', whole, isOf(visit)).find(
+    ({ event }) => event.index >= index,
+  );
+  const [stage, rest] = committed === undefined ? [whole] : divided(asked, whole, committed);
+  const labelOf = (message: Message, receiver: string): string | null => {
+    const raft = raftIn(message, region);
+    if (raft?.msgType === 'MsgAppend' && (raft.entries.at(-1)?.index ?? 0) >= index)
+      return t('Entry {index} travels', { index });
+    const isAck = raft?.msgType === 'MsgAppendResponse' && !raft.reject && raft.index >= index;
+    return isAck && committed !== undefined
+      ? t('{store} hears back: a majority', { store: receiver })
+      : null;
+  };
+  const hops = hopsOf(asked, stage, { kind: 'replicate', facts: { region, index }, labelOf });
+  const awaited = hops.at(-1)?.nodes[0] ?? store;
+  const isFilled =
+    during(asked, 'raftstore/snapshot-installed', stage, isOf({ store: awaited, region })).length >
+    0;
+  return [
+    ...before(hops, visit, stage, isFilled && awaited !== store ? 'snapshot' : 'majority'),
+    ...hops,
+    ...(rest === undefined ? [] : before([], visit, rest, 'apply')),
+  ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
+}
+
+const CONFIRMING: Readonly<Record<string, () => string>> = {
+  MsgReadIndex: () => t('The follower asks how far to apply'),
+  MsgHeartbeat: () => t('A heartbeat travels'),
+  MsgHeartbeatResponse: () => t('Its answer travels'),
+  MsgReadIndexResp: () => t('The leader’s answer travels'),
+};
+
+/** Before a store reads, it takes the keys' latches, confirms that it may read, and applies its log that far. */
+function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
+  const { store, region } = visit;
+  const labelOf = (message: Message): string | null =>
+    CONFIRMING[raftIn(message, region)?.msgType ?? '']?.() ?? null;
+  const work = { kind: 'confirm', facts: { region }, labelOf } as const;
+  const [served] = recordsIn(whole.end, 'raftstore/read-served');
+  const confirmed =
+    served === undefined || hopsOf(asked, whole, work).length > 0
+      ? undefined
+      : during(
+          asked,
+          'raft/read-index-confirmed',
+          whole,
+          ({ event }) => event.region === region,
+        ).find(({ event }) => event.index === served.event.readIndex);
+  const [stage, rest] = confirmed === undefined ? [whole] : divided(asked, whole, confirmed);
+  const hops = hopsOf(asked, stage, work);
+  const others = [...new Set(hops.flatMap(({ nodes }) => nodes))].filter((node) => node !== store);
+  const fields =
+    served?.event.path === 'replica'
+      ? { label: t('{store} asks its leader how far to apply', { store: nodeName(store) }) }
+      : {
+          label: t('{store} confirms that it leads', { store: nodeName(store) }),
+          note: t('TiKV usually saves this round trip by a lease.'),
+        };
+  const where = t('with {stores}', { stores: nodeNames(others) });
+  return [
+    ...before(hops, visit, stage, heldBy(asked, visit, stage)),
+    ...(hops.length === 0
+      ? []
+      : [groupOf(hops, { kind: 'confirm', where, nodes: [store], ...fields })]),
+    ...(rest === undefined ? [] : before([], visit, rest, 'apply')),
+  ];
+}
+
+/** What a call waits for before its read or its entry, by what the store did when the stage began. */
+function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
+  const { sent, store, begun } = visit;
+  const instant = { from: stage.from, to: stage.from };
+  const isForCall = ({ id, cause }: JournalRecord): boolean =>
+    id.node === store && (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)));
+  const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested'): boolean =>
+    during(asked, type, instant, isForCall).length > 0;
+  if (has('txn/latch-awaited')) return 'latch';
+  if (has('raft/read-index-requested')) return 'majority';
+  // A new leader reads only once it has committed an entry of its own term.
+  if (during(asked, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
+  // The latch of a raw write leaves no record, but nothing else lets a store hold such a write and then carry it out.
+  const { message } = sent.event;
+  const isWrite = message.type === 'kv-request' && isRawWrite(message.request);
+  const isCarriedOut = [
+    ...recordsIn(stage.end, 'raftstore/proposed'),
+    ...recordsIn(stage.end, 'raftstore/read-served'),
+  ].some(({ event }) => event.request === callId(sent));
+  return isWrite && isCarriedOut ? 'latch' : 'store';
+}
+
+function lockWaitIn(input: Input, { event: { message } }: Sent) {
+  if (message.type !== 'txn-request' || message.request.type !== 'acquire-pessimistic-lock')
+    return null;
+  const { startTs } = message.request;
+  return recordsIn(input, 'txn/lock-wait-started').find(({ event }) => event.startTs === startTs);
+}
+
+function locked(
+  asked: Asked,
+  visit: Visit,
+  whole: Stage,
+  started: RecordOf<'txn/lock-wait-started'>,
+): TraceSpan[] {
+  const { key, lockTs, token } = started.event;
+  const ended = during(asked, 'txn/lock-wait-ended', whole, isOf(visit)).find(
+    ({ event }) => event.token === token,
+  );
+  const [stage, rest] = ended === undefined ? [whole] : divided(asked, whole, ended);
+  const facts = { region: visit.region, lock: { key, startTs: Number(lockTs) }, record: started.n };
+  const label = t('Wait for the lock on {key}', { key: shown(key) });
+  const where = t('held by {txn}', { txn: txnName(asked.world, lockTs) });
+  return [
+    ...before([], visit, stage, 'lock').map((span) => ({ ...span, label, where, facts })),
+    ...(rest === undefined || rest.from === rest.to ? [] : reading(asked, visit, rest)),
+  ];
+}

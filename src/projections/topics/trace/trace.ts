@@ -1,0 +1,136 @@
+// Where an operation's or a transaction's time went, as a tree of spans. It is plain data, measured from the journal.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { GivenCommand } from '../../state/acts.ts';
+
+/** What the client, or a store on its behalf, waited for instead of making progress. */
+export type Wait =
+  /** The client was paused, or `node` was. */
+  | 'paused'
+  /** The client was still busy with an earlier request, `op`. */
+  | 'queue'
+  /** Between two operations of a transaction, the client had no request. */
+  | 'idle'
+  /** The Region had no leader for some of this time. */
+  | 'leader'
+  /** The Region had a leader, but the client asked other stores or had an outdated Region. */
+  | 'route'
+  /** A store did not answer. */
+  | 'answer'
+  /** A store held the request or turned it away for now, and its records do not say what it was doing. */
+  | 'store'
+  | 'pd'
+  | 'majority'
+  /** The majority included a replica that first needed a snapshot. */
+  | 'snapshot'
+  /** The store had not yet applied the entries before the request. */
+  | 'apply'
+  /** An earlier request held the key's latch. */
+  | 'latch'
+  | 'lock'
+  /** The transaction met a conflict, and this attempt was thrown away. */
+  | 'conflict'
+  | 'full'
+  | 'merge'
+  | 'recovery'
+  /** The client's protocol has a pause here. */
+  | 'backoff'
+  /** The records do not tell, or are no longer kept. */
+  | 'unknown';
+
+/** What a stretch of time counts as. */
+export type Cost = 'network' | 'disk' | Wait;
+
+/** What a span is. Its color follows from this. */
+export type SpanKind =
+  /** These hold calls: an operation of a transaction, an attempt of a transfer, or the calls of one wait. */
+  | 'operation'
+  | 'attempt'
+  | 'retries'
+  /** These are calls. A call that was refused or never answered is `failed`, whatever it asked. */
+  | 'timestamp'
+  | 'lookup'
+  | 'read'
+  | 'write'
+  | 'lock'
+  | 'commit'
+  | 'rollback'
+  | 'resolve'
+  | 'failed'
+  /** These make up a call: a request or an answer on its way, a leader's check of its majority, and Raft's work. */
+  | 'travel'
+  | 'confirm'
+  | 'replicate'
+  | 'disk'
+  | 'wait';
+
+export interface TraceSpan {
+  readonly kind: SpanKind;
+  /** `Commit ann` */
+  readonly label: string;
+  /** `S3 to S4`, or empty. */
+  readonly where: string;
+  /** A sentence about how real TiKV differs here. */
+  readonly note?: string;
+  readonly from: Micros;
+  /** For an open span, this is the moment of the trace. */
+  readonly to: Micros;
+  readonly isOpen: boolean;
+  /** The answer waited for it. The deciding spans under one parent cover that parent without a gap or an overlap. */
+  readonly isDeciding: boolean;
+  /** The whole span counts as this. If it is null, its deciding children count. */
+  readonly cost: Cost | null;
+  /** The place in the journal of the record with which it begins. */
+  readonly n: number;
+  /** For a message, its sender and then its receiver. */
+  readonly nodes: readonly NodeId[];
+  readonly facts: SpanFacts;
+  readonly children: readonly TraceSpan[];
+}
+
+/** What the search for a span's reasons starts from. */
+export interface SpanFacts {
+  readonly region?: RegionId;
+  /** The entry that the store waited for. */
+  readonly index?: number;
+  /** The operation that this span is, or that it waited for. */
+  readonly op?: number;
+  readonly lock?: { readonly key: Bytes; readonly startTs: number };
+  /** The error with which a call failed or a backoff began, under TiKV's name, or `timed-out` or `unreachable`. */
+  readonly error?: string;
+  /** The place in the journal of the message that travels or the call that failed, or of the first sign of a lock. */
+  readonly record?: number;
+}
+
+/** A fault that was given while the trace ran. It need not have cost any time. */
+export interface TraceMark {
+  readonly given: GivenCommand;
+  readonly at: Micros;
+  readonly n: number;
+}
+
+export interface Trace {
+  /** `c1: move 30 from ann to zoe` */
+  readonly title: string;
+  /** The operation, or for a transaction its newest one. */
+  readonly op: number;
+  readonly client: NodeId;
+  readonly from: Micros;
+  readonly to: Micros;
+  /** An `abandoned` trace ends with its client's death. */
+  readonly end: 'ended' | 'open' | 'abandoned';
+  /** Oldest first. Spans that are not deciding, such as work in the background, may reach beyond `to`. */
+  readonly spans: readonly TraceSpan[];
+  readonly marks: readonly TraceMark[];
+  /** When the last wait or slow hop ended. Only Why knows what is slow, so only its traces have this. */
+  readonly delayedUntil?: Micros;
+}
+
+/** The total time of one cost. */
+export interface TracePart {
+  readonly cost: Cost;
+  /** `network`, `waiting for a leader` */
+  readonly label: string;
+  readonly time: Micros;
+}

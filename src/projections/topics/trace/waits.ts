@@ -1,0 +1,247 @@
+// Finds the waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a transfer.
+// Their messages and disk writes then count as that wait, and their rows are grouped.
+
+import { equalPlain } from '../../../base/plain.ts';
+import { t } from '../../../language/translate.ts';
+import { isPdNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
+import {
+  deathsIn,
+  during,
+  instantAt,
+  isOf,
+  last,
+  type Asked,
+  type Span,
+} from '../journal/search.ts';
+import { shown } from '../../state/format.ts';
+import { txnName } from '../transactions/txn-words.ts';
+import { costLabel } from './span-words.ts';
+import { groupOf } from './spans.ts';
+import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
+
+/** A span on the deciding path, with what its client made of it. */
+export interface Row {
+  readonly span: TraceSpan;
+  /** The lock that the client found in the call's answer. */
+  readonly met?: SpanFacts | undefined;
+  /** For a backoff, what the client backs off from. */
+  readonly backoff?: 'error' | 'lock' | 'restart';
+  /** The client does this between two tries for a lock, as when it asks about the lock's owner. */
+  readonly isAsking?: boolean;
+  /** The error in an answer that is still on its way. */
+  readonly coming?: string | null;
+}
+
+const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
+
+/** The same span, in which ordinary work counts as this wait. A wait of its own stays what it is. */
+function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
+  if (span.cost === null)
+    return { ...span, children: span.children.map((each) => counted(each, cost, facts, also)) };
+  return PLAIN.includes(span.cost) || span.cost === also
+    ? { ...span, cost, facts: facts ?? span.facts }
+    : span;
+}
+
+/** Runs of neighbors with the same key. A null key stands alone. */
+function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | null): Item[][] {
+  const runs: Item[][] = [];
+  let previous = null;
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== null && key === previous) runs.at(-1)?.push(item);
+    else runs.push([item]);
+    previous = key;
+  }
+  return runs;
+}
+
+export function withWaits(asked: Asked, rows: readonly Row[]): TraceSpan[] {
+  const grouped = withLocks(asked, withRetries(asked, rows));
+  const attempts: TraceSpan[] = [];
+  let current: TraceSpan[] = [];
+  for (const { span, backoff } of grouped) {
+    current.push(span);
+    if (backoff !== 'restart') continue;
+    const { facts } = span;
+    const label = t('Attempt {number}, discarded', { number: attempts.length + 1 });
+    const children = current.map((each) => counted(each, 'conflict'));
+    attempts.push(groupOf(children, { kind: 'attempt', label, where: facts.error ?? '', facts }));
+    current = [];
+  }
+  return [...attempts, ...current];
+}
+
+const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
+  DiskFull: 'full',
+  RecoveryInProgress: 'recovery',
+  ProposalInMergingMode: 'merge',
+  ServerIsBusy: 'store',
+  ReadIndexNotReady: 'store',
+  RegionNotInitialized: 'store',
+  'pd-refused': 'pd',
+};
+
+const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
+const LEADERLESS: readonly string[] = [
+  ...UNANSWERED,
+  'NotLeader',
+  'StaleCommand',
+  'UndeterminedResult',
+];
+
+/** A replica that refuses a stale read was the right one to ask, so that call is no part of a later wait. */
+const isRetry = ({ span, backoff }: Row): boolean =>
+  (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
+
+/** The call is lost, or refused as the one before it was, but its client does not know that yet. */
+const isDoomed = ({ span, coming = null }: Row, before: Row): boolean =>
+  span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
+
+function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
+  const keys = new Map<Row, string | null>();
+  for (const [i, row] of rows.entries()) {
+    const before = rows[i - 1];
+    const isAfter = before !== undefined && keys.get(before) !== null;
+    const goesOn = isAfter && (row.span.kind === 'lookup' || isDoomed(row, before));
+    keys.set(row, isRetry(row) || goesOn ? 'retry' : null);
+  }
+  return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
+    // A store that only sends the client elsewhere costs a round trip, and no wait.
+    const hasWaited = run.some(
+      ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
+    );
+    if (!hasWaited) return run;
+    let reason: { wait: Wait; facts: SpanFacts } | null = null;
+    const waits: Wait[] = [];
+    const children = run.map(({ span }) => {
+      if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
+      // A pause of the client has parted these from the call that failed.
+      if (reason === null) return span;
+      // A lookup that had to wait for PD is no longer part of the wait for a store.
+      if (
+        span.kind === 'lookup' &&
+        reason.wait === 'answer' &&
+        span.children.some(({ cost }) => cost === 'pd')
+      )
+        return span;
+      const { wait, facts } = reason;
+      waits.push(wait);
+      // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.
+      const isHeld = span.children.some(
+        ({ kind, cost }) => kind === 'wait' && cost !== 'answer' && cost !== 'pd',
+      );
+      return span.kind === 'failed' && (span.facts.error === 'timed-out' || isHeld)
+        ? span
+        : counted(span, wait, facts, 'answer');
+    });
+    const [only] = children;
+    const isAsking = run[0]?.isAsking === true;
+    if (only !== undefined && children.length === 1) return [{ span: only, isAsking }];
+    const wait = waits.includes('leader') ? 'leader' : (waits[0] ?? 'backoff');
+    const label = t('Retries: {part}', { part: costLabel(wait) });
+    const count = run.filter(({ span }) => span.kind === 'failed').length;
+    const where = t('{count, plural, one {# failed call} other {# failed calls}}', { count });
+    return [{ span: groupOf(children, { kind: 'retries', label, where }), isAsking }];
+  });
+}
+
+/** What a failed call, and the backoff after it, count as. */
+function reasonFor(
+  asked: Asked,
+  call: TraceSpan,
+  previous: { wait: Wait; facts: SpanFacts } | null,
+): { wait: Wait; facts: SpanFacts } {
+  const { facts, nodes } = call;
+  const { error = '', region } = facts;
+  // A call that timed out has its own account, so only the time after it is left to explain.
+  const span = error === 'timed-out' ? instantAt(call.to) : call;
+  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))
+    return { wait: 'leader', facts };
+  const isOnTheWay =
+    error === 'unreachable' &&
+    region !== undefined &&
+    !nodes.includes(lastWinner(asked, region, call.from)?.id.node ?? '');
+  // After a store has failed it, the client tries the others in turn, and each is only on its way to the leader.
+  if (previous !== null && ['answer', 'leader'].includes(previous.wait) && isOnTheWay)
+    return previous;
+  if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
+  // After a store has not answered, the client tries the others, which send it back.
+  if (error === 'NotLeader' && previous?.wait === 'answer') return previous;
+  return { wait: BY_ERROR[error] ?? 'route', facts };
+}
+
+const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
+  last(asked, 'raft/became-leader', at, ({ event }) => event.region === region);
+
+/** Whether the Region was without a leader, or elected one, in this time. */
+function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
+  const won = lastWinner(asked, region, to);
+  if (won === null) return !isLedAt(asked, region, to);
+  const store = won.id.node;
+  const term = { from: won.at, to };
+  const ends = [
+    ...during(asked, 'raft/became-follower', term, isOf({ store, region })),
+    ...deathsIn(asked, store, term),
+  ];
+  return won.at >= from || ends.some(({ n }) => n > won.n);
+}
+
+/** An election may be too old to be kept, and then the leader's commits still show it. */
+const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
+  last(
+    asked,
+    'raft/committed',
+    at,
+    ({ event }) => event.region === region && event.by === 'quorum',
+  ) !== null;
+
+const lockIn = ({ children }: TraceSpan): number =>
+  children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
+
+/** The same transaction's lock on another key may be newer, so it keeps its own record. */
+const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
+  earlier !== null && equalPlain(earlier.lock, sign.lock) ? earlier : sign;
+
+/** A wait for a lock lasts from the first sign of it, through asking about it and trying again, to the last. */
+function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
+  let held: SpanFacts | null = null;
+  const marked = rows.map((row) => {
+    const { span, met = null, isAsking } = row;
+    const place = lockIn(span);
+    const sign = span.children[place]?.facts ?? met;
+    const before = held;
+    if (sign === null) {
+      held = isAsking ? before : null;
+      // Calls that fail have a reason of their own.
+      return held === null || span.kind === 'retries'
+        ? { row, lock: held }
+        : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
+    }
+    const lock = firstSign(before, sign);
+    held = met && firstSign(lock, met);
+    const children = span.children.map((child, i) => {
+      if (i === place) return { ...child, facts: lock };
+      if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);
+      // The lock's holder takes the key's latch as it commits.
+      return before === null ? child : counted(child, 'lock', before, 'latch');
+    });
+    return { row: { ...row, span: { ...span, children } }, lock };
+  });
+  return runsOf(marked, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap(
+    (run) => {
+      const lock = run[0]?.lock?.lock;
+      if (lock === undefined || run.length === 1) return run.map(({ row }) => row);
+      const span = groupOf(
+        run.map(({ row }) => row.span),
+        {
+          kind: 'retries',
+          label: t('Retries: {key} is locked', { key: shown(lock.key) }),
+          where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
+          facts: { lock },
+        },
+      );
+      return [{ span }];
+    },
+  );
+}

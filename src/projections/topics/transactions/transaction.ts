@@ -1,0 +1,204 @@
+// How far a transaction is, and who holds which key.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { physicalOf, tsOf } from '../../../tikv/mvcc/timestamp.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { instantOn } from '../cluster/questions.ts';
+import { versionsNow } from './key-home.ts';
+import type { Operation } from '../../state/clients.ts';
+import type { LockRow, LockSpan, Transaction, TxnKey } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+
+export type TxnState =
+  /** It reads, or collects what it will write. */
+  | 'open'
+  /** Its locks are on their way. */
+  | 'locking'
+  /** All keys are locked; nothing is committed. */
+  | 'locked'
+  /** The lock of another transaction is in its way. */
+  | 'waiting'
+  /** It was refused a lock: the wait would have closed a circle. */
+  | 'deadlocked'
+  /** The commit is under way, and can still fail. */
+  | 'committing'
+  /** It can no longer fail, and some of its keys are still locked. */
+  | 'committed'
+  | 'done'
+  | 'failed'
+  | 'rolled-back'
+  /** Its client had no answer: the primary knows. */
+  | 'undetermined'
+  /** Its client died before the commit. Whoever meets its locks rolls it back. */
+  | 'abandoned';
+
+/** From the keys, not from what the client knows: its answer comes later. */
+export function txnState(txn: Transaction): TxnState {
+  const { phase, keys, committedAt, endedAt } = txn;
+  if (committedAt !== null) return lockedKeys(txn).length > 0 ? 'committed' : 'done';
+  if (phase === 'failed') return phase;
+  if (keys.some(({ end }) => end === 'rolled-back') && endedAt !== null) return 'rolled-back';
+  if (txn.waits !== null) return 'waiting';
+  if (isDeadlocked(txn)) return 'deadlocked';
+  if (phase === 'committed') return 'done';
+  if (phase !== 'prewriting') return phase;
+  const isHeld = ([key]: Transaction['buffer'][number]) => lockedKeys(txn).includes(key);
+  return txn.buffer.every(isHeld) ? 'locked' : 'locking';
+}
+
+/** Until it locks something, or ends. */
+function isDeadlocked({ deadlock, keys, endedAt }: Transaction): boolean {
+  if (deadlock === null || endedAt !== null) return false;
+  return keys.every(({ lockedAt }) => (lockedAt ?? 0) <= deadlock.at);
+}
+
+/** The keys on which its locks still are, as far as any store has applied. */
+export const lockedKeys = ({ keys }: Transaction): Bytes[] =>
+  keys
+    .filter(({ lockedAt, endedAt }) => lockedAt !== null && endedAt === null)
+    .map(({ key }) => key);
+
+/** Each time that the transaction held the key, oldest first. */
+export const locksIn = ({ earlier = [], lockedAt, expiresAt, endedAt }: TxnKey): LockSpan[] =>
+  lockedAt === null ? [] : [...earlier, { lockedAt, expiresAt, endedAt }];
+
+/** Its keys with that end, in the order in which they were locked. */
+export const keysEnded = ({ keys }: Transaction, end: TxnKey['end']): Bytes[] =>
+  keys.filter((row) => row.end === end).map(({ key }) => key);
+
+/** One key is committed and another is not, for good or ahead of the commit point. That takes a broken rule. */
+export const isTorn = (txn: Transaction): boolean =>
+  keysEnded(txn, 'committed').length > 0 &&
+  (txn.committedAt === null || keysEnded(txn, 'rolled-back').length > 0);
+
+export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
+  world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;
+
+/** The transactions that a transfer has begun, oldest first. Each attempt after the first has a number after its name. */
+export function attemptsOf(
+  world: World,
+  { client, request, startedAt, endedAt }: Operation,
+): Transaction[] {
+  if (request.type !== 'move') return [];
+  return world.transactions.list
+    .filter(
+      (txn) =>
+        txn.client === client && txn.begunAt >= startedAt && txn.begunAt <= (endedAt ?? Infinity),
+    )
+    .filter(({ name }) => name === request.name || name.startsWith(`${request.name}-`));
+}
+
+export interface HeldKey {
+  readonly key: Bytes;
+  readonly region: RegionId;
+  readonly lock: LockRow;
+  /** Who holds it; null where that is too old to be known. */
+  readonly txn: Transaction | null;
+  readonly isExpired: boolean;
+  /** Who waits for it, the longest first. */
+  readonly waiting: readonly Transaction[];
+}
+
+/** Every lock, as the leaders of the Regions have it, in the order of keys. */
+export function heldLocks(world: World): HeldKey[] {
+  const waits = world.transactions.list.filter((txn) => txn.waits !== null);
+  return versionsNow(world).flatMap(({ key, region, lock }) => {
+    if (lock === null) return [];
+    const txn = txnOf(world, lock.startTs);
+    const waiting = waits
+      .filter((each) => each.waits?.key === key)
+      .toSorted((a, b) => (a.waits?.since ?? 0) - (b.waits?.since ?? 0));
+    return [{ key, region, lock, txn, isExpired: expiryOf(world, lock) <= world.at, waiting }];
+  });
+}
+
+/** When a lock's TTL runs out. PD's timestamps decide that, so it follows PD's clock, and cannot go back with it. */
+export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Micros {
+  const dueMs = physicalOf(tsOf(startTs)) + Number(ttl);
+  const due = instantOn(world, pdNode(world), dueMs * 1000);
+  return physicalOf(world.pd.timestamp) > dueMs ? Math.min(due, world.at) : due;
+}
+
+/** How long a transaction that is over stays in sight. */
+const STAYS: Micros = 500_000;
+
+/** When nothing was left of it; null: its client is at it, or a lock of it is still there. */
+export function overAt(txn: Transaction): Micros | null {
+  if (txn.endedAt === null || lockedKeys(txn).length > 0) return null;
+  return Math.max(txn.endedAt, ...txn.keys.map(({ endedAt }) => endedAt ?? 0));
+}
+
+/** Transactions that are under way or were a moment ago, those first that hold up others or are held up. */
+export function transactionsInSight(world: World, now: Micros): Transaction[] {
+  const { list } = world.transactions;
+  const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
+  const rankOf = (txn: Transaction): number | null => {
+    const over = overAt(txn);
+    // Of one that only read, nothing is left to see.
+    if (over !== null) return txn.keys.length > 0 && over + STAYS > now ? 4 : null;
+    if (txn.waits !== null || blocking.has(txn.startTs) || isDeadlocked(txn)) return 0;
+    if (lockedKeys(txn).length > 0) return 1;
+    return txn.phase === 'open' ? 3 : 2;
+  };
+  return list
+    .flatMap((txn) => {
+      const rank = rankOf(txn);
+      return rank === null ? [] : [{ txn, rank }];
+    })
+    .toSorted((a, b) => a.rank - b.rank || b.txn.startTs - a.txn.startTs)
+    .map(({ txn }) => txn);
+}
+
+/** In the order in which they began, but who waits stands behind the one it waits for. */
+export function besideBlockers<Row extends Waiting>(rows: readonly Row[]): Row[] {
+  const left = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
+  const placed: Row[] = [];
+  const place = (row: Row) => {
+    if (!left.delete(row)) return;
+    placed.push(row);
+    for (const other of [...left]) if (other.waits?.lockTs === row.startTs) place(other);
+  };
+  const here = new Set(rows.map(({ startTs }) => startTs));
+  for (const row of [...left]) if (row.waits === null || !here.has(row.waits.lockTs)) place(row);
+  for (const row of [...left]) place(row);
+  return placed;
+}
+
+interface Waiting {
+  readonly startTs: number;
+  readonly waits: { readonly lockTs: number } | null;
+}
+
+/** Who waits for whom in a circle, from one back to itself; null: nobody does. */
+export function circleOf(world: World, txn: Transaction): readonly Transaction[] | null {
+  const found: Transaction[] = [];
+  let at: Transaction | null = txn;
+  while (at !== null && !found.includes(at)) {
+    found.push(at);
+    const next: number | undefined =
+      at.waits?.lockTs ?? (isDeadlocked(at) ? at.deadlock?.lockTs : undefined);
+    at = next === undefined ? null : txnOf(world, next);
+  }
+  return at === txn && found.length > 1 ? found : null;
+}
+
+/** The values that its client was given for single keys. */
+export function valuesRead(
+  world: World,
+  { client, begunAt, reads }: Transaction,
+): Map<Bytes, Bytes> {
+  const got = new Map<Bytes, Bytes>();
+  for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
+      continue;
+    const { result } = outcome;
+    if (
+      result.type === 'get' &&
+      result.value !== null &&
+      reads.some(({ key }) => key === request.key)
+    )
+      got.set(request.key, result.value);
+  }
+  return got;
+}

@@ -1,0 +1,39 @@
+// What a transactional request does, as a short label and a color, for every view that draws it in flight.
+
+import { t } from '../../../language/translate.ts';
+import type { TxnRequest } from '../../../tikv/txn/request.ts';
+
+/** The colors of a read, a lock, a commit and a failure. */
+export type ActionTone = 'muted' | 'lock' | 'commit' | 'fault';
+
+export interface RequestAction {
+  /** `lock ann`. The keys are empty if the request names none, which leaves a space at one end. */
+  readonly label: (keys: string) => string;
+  readonly tone: ActionTone;
+}
+
+const READ: RequestAction = { label: (keys) => t('read {keys}', { keys }), tone: 'muted' };
+const LOCK: RequestAction = { label: (keys) => t('lock {keys}', { keys }), tone: 'lock' };
+const COMMIT: RequestAction = { label: (keys) => t('commit {keys}', { keys }), tone: 'commit' };
+const UNDO: RequestAction = { label: (keys) => t('undo {keys}', { keys }), tone: 'fault' };
+
+const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
+  get: READ,
+  'batch-get': READ,
+  prewrite: LOCK,
+  'acquire-pessimistic-lock': LOCK,
+  commit: COMMIT,
+  rollback: UNDO,
+  'pessimistic-rollback': { ...UNDO, label: (keys) => t('unlock {keys}', { keys }) },
+  'check-txn-status': { ...READ, label: (keys) => t('ask {keys}', { keys }) },
+  'txn-heart-beat': { label: (keys) => t('keep {keys}', { keys }), tone: 'lock' },
+};
+
+export function requestAction(request: TxnRequest): RequestAction {
+  // A client that resolves another's lock rolls it back unless it has a commit timestamp.
+  if (request.type === 'resolve-lock-lite') return request.commitTs === 0 ? UNDO : COMMIT;
+  if (request.type === 'resolve-lock') return request.txns[0]?.commitTs === 0 ? UNDO : COMMIT;
+  // A rare request goes by TiKV's name.
+  const label = (keys: string): string => `${request.type.replaceAll('-', ' ')} ${keys}`;
+  return ACTIONS[request.type] ?? { ...READ, label };
+}

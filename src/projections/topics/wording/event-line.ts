@@ -1,0 +1,40 @@
+// A line of the event list before it has its place there.
+
+import type { Part } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Act } from '../../state/acts.ts';
+import type { Family, Glyph } from './line.ts';
+
+export interface EventLine {
+  readonly glyph: Glyph;
+  readonly family: Family;
+  /** The whole sentence, without a final period. */
+  readonly parts: readonly Part[];
+  readonly nodes: readonly NodeId[];
+  /** What one step sends to several stores is one line, which the list writes again for each further receiver. */
+  readonly sending?: Sending;
+  readonly act?: Act;
+  readonly region?: number;
+  readonly namesRegion?: boolean;
+  readonly index?: number;
+  readonly op?: number;
+}
+
+export interface Sending {
+  readonly from: NodeId;
+  /** The first and the last entry of an append. A vote request has none. */
+  readonly entries: readonly [first: number, last: number] | null;
+}
+
+export const fault = (nodes: readonly NodeId[], parts: readonly Part[]): EventLine => ({
+  glyph: 'fault',
+  family: 'faults',
+  nodes,
+  parts,
+});
+
+export const mending = (
+  glyph: 'heal' | 'start',
+  nodes: readonly NodeId[],
+  parts: readonly Part[],
+): EventLine => ({ glyph, family: 'faults', nodes, parts });

@@ -1,0 +1,99 @@
+// The clients of a storm that loses a majority. Every value is written once, and most raw keys too, so that the disks
+// show afterward which writes are there.
+
+import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { Storm } from '../run/storm-run.ts';
+
+/** The transactional keys, and the raw keys that are written again and again. Other raw keys begin with one of them. */
+export const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
+
+export const TXN_CLIENTS: readonly NodeId[] = ['c1', 'c2'];
+export const RAW_CLIENT: NodeId = 'c3';
+
+export class LossClients {
+  readonly #rng: Rng;
+  readonly #modes: readonly TxnMode[];
+  /** What each client has yet to ask for in its transaction. */
+  readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
+  #values = 0;
+  /** While false, clients only finish the transactions that they have begun. */
+  begins = true;
+  /** While true, no commit is asked for, so that transactions stay open with their pessimistic locks. */
+  holdsCommits = false;
+
+  constructor(seed: number, modes: readonly TxnMode[]) {
+    this.#rng = newRng(seed, 'lost majority clients');
+    this.#modes = modes;
+  }
+
+  get isDone(): boolean {
+    return [...this.#scripts.values()].every(({ requests }) => requests.length === 0);
+  }
+
+  /** Every client that is idle asks for its next thing. */
+  async work({ conductor, world }: Storm): Promise<void> {
+    const rng = this.#rng;
+    const isIdle = (client: NodeId, most = 0): boolean =>
+      world.nodes[client]?.status === 'up' && (world.clients[client]?.open.length ?? 0) <= most;
+    if (this.begins && isIdle(RAW_CLIENT, 2) && luck(rng, 250_000))
+      await conductor.give({ type: 'request', client: RAW_CLIENT, request: this.#rawWrite() });
+    for (const client of this.#modes.length === 0 ? [] : TXN_CLIENTS) {
+      const life = world.nodes[client]?.incarnation ?? 0;
+      const known = this.#scripts.get(client);
+      const script = known?.life === life ? known : { requests: [], life };
+      this.#scripts.set(client, script);
+      if (script.requests.length === 0 && this.begins && isIdle(client))
+        script.requests = this.#transaction();
+      // A buffered write ends at once, so several requests may go in one round.
+      while (isIdle(client) && !(this.holdsCommits && script.requests[0]?.type === 'commit')) {
+        const request = script.requests.shift();
+        if (request === undefined) break;
+        const last = world.clients[client]?.ended.at(-1);
+        // A pessimistic transaction must not write a key that it failed to lock.
+        if (request.type === 'txn-put' && last?.outcome?.status !== 'ok')
+          script.requests = [{ type: 'rollback', name: null }];
+        else await conductor.give({ type: 'request', client, request });
+      }
+    }
+  }
+
+  #value(): string {
+    this.#values += 1;
+    return `v${this.#values}`;
+  }
+
+  #rawWrite(): ClientRequest {
+    const rng = this.#rng;
+    const key = pick(rng, KEYS);
+    const value = this.#value();
+    if (luck(rng, 80_000)) return { type: 'delete', key };
+    if (luck(rng, 850_000))
+      return { type: 'put', key: luck(rng, 400_000) ? key : key + value, value };
+    const pairs = this.#someKeys().map((each) => [each + value, value] as const);
+    return { type: 'batch-put', pairs };
+  }
+
+  #someKeys(): string[] {
+    const count = between(this.#rng, 2, 3);
+    return [...new Set(Array.from({ length: count }, () => pick(this.#rng, KEYS)))];
+  }
+
+  #transaction(): ClientRequest[] {
+    const rng = this.#rng;
+    const keys = this.#someKeys();
+    if (luck(rng, 150_000)) return [{ type: 'read', keys, at: null }];
+    const mode = pick(rng, this.#modes);
+    const locks: ClientRequest[] = mode.pessimistic ? [{ type: 'lock', keys, wait: 500 }] : [];
+    // Now and then the first key is only locked, so that the primary has no value.
+    const written = keys.slice(Number(locks.length > 0 && keys.length > 1 && luck(rng, 150_000)));
+    const name = `t${this.#value()}`;
+    return [
+      { type: 'begin', name, ...mode },
+      ...locks,
+      ...written.map((key): ClientRequest => ({ type: 'txn-put', key, value: this.#value() })),
+      { type: 'commit', name: null },
+    ];
+  }
+}

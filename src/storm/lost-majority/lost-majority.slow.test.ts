@@ -1,0 +1,193 @@
+// A few storms that lose a majority, and proof that their oracle notices a wrong forecast.
+
+import { beforeAll, expect, test } from 'vitest';
+import type {
+  RecoveryForecast,
+  RegionForecast,
+} from '../../projections/topics/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../../projections/topics/recovery/recovery-transactions.ts';
+import { runLostMajority } from './lost-majority.ts';
+import { drawLoss, type LossPlan } from './plan.ts';
+import { forecastProblems, type Trial } from '../recovery/oracle.ts';
+import { stormWithout } from '../storm-rules.ts';
+
+const SEEDS = [
+  202, 211, 216, 227,
+  // A peer without data gets some after its leader was forced.
+  1171,
+  // A salvaged log has unapplied writes.
+  1627,
+  // The survivor's log releases a lock, and lacks the one that followed.
+  5678,
+  // A client has cached a split that PD never heard of.
+  5996,
+  // The lost history gave a Region's id to other keys.
+  6173,
+  // An empty peer hides the tombstone that refuses a member of the recovered Region.
+  101_236,
+  // The survivor asks a newer peer on its own store whether it is still a member.
+  101_242,
+  // A reader's rollback is lost, and the client then hears that it has committed.
+  102_057,
+  // A reader commits the primary while the client still sends a prewrite whose lock is lost.
+  102_502,
+  // A reader remembers a lost rollback, and tears the commit that follows.
+  201_620,
+  // A reader has rolled back a key that an async commit has yet to prewrite.
+  300_061,
+  // A survivor is forced twice, and its keys had been merged away in the lost history.
+  301_667,
+  // A lost rollback had marked another transaction's commit record, which survives.
+  400_141,
+  // The survivor counts on a removed voter, whose store has an empty peer again.
+  502_376,
+  // A lost rollback of the primary was only a mark on another transaction's commit record.
+  600_811,
+  // A second outdated survivor applies the split whose half was salvaged.
+  730_522,
+];
+
+const trials: Trial[] = [];
+const breaches: string[] = [];
+
+beforeAll(async () => {
+  for (const seed of SEEDS) {
+    // These two features would lead a seed away from the case that it stands for.
+    const drawn = drawLoss(seed);
+    const features = drawn.features.filter(
+      (name) => name !== 'pd-restarts' && name !== 'late-news',
+    );
+    const result = await runLostMajority({
+      seed,
+      plan: { ...drawn, features },
+      onTrial: (trial) => void trials.push(trial),
+    });
+    breaches.push(...result.breaches.map((breach) => `seed ${seed}: ${breach}`));
+  }
+}, 300_000);
+
+test('the forecast is exact, every key is served, and no replica is left over', () => {
+  expect([breaches, trials.length]).toEqual([[], SEEDS.length]);
+});
+
+test('a Region outlives an older survivor that is forced to finish a merge over its keys', async () => {
+  expect((await runLostMajority({ seed: 730_718 })).breaches).toEqual([]);
+});
+
+// A PD that has just restarted takes the command at once.
+test.each([
+  ['a replica that was told of its removal waits for its disk', 710_342],
+  ['a Region that PD never heard of needs an outdated replica to go', 710_476],
+  ['a survivor applies its own removal', 710_481],
+  ['a survivor still has PD’s word that it may delete', 720_334],
+  ['a snapshot narrows a survivor', 710_625],
+  ['a snapshot brings keys that were to be lost', 710_467],
+  ['a survivor has not read its disk yet', 710_759],
+  ['a survivor has applied more than its log holds', 710_831],
+  ['a surviving leader still appends', 710_779],
+])('a recovery begins right after the loss, while %s', async (_what, seed) => {
+  const drawn = drawLoss(seed);
+  const plan: LossPlan = {
+    ...drawn,
+    lag: seed % 2 === 1 ? 'slow-disk' : drawn.lag,
+    features: [...drawn.features, 'late-news', 'far-behind', 'pd-restarts'],
+  };
+  expect((await runLostMajority({ seed, plan })).breaches).toEqual([]);
+});
+
+test.each([
+  ['client/keep-reporting', 8],
+  ['client/withdraw-own-report', 11],
+  ['pd/await-readers', 6],
+  ['pd/outrank-forgotten', 7],
+  ['raftstore/removal-lease', 1],
+  ['pd/outrank-missed-split', 730_522],
+  ['pd/bury-with-whole-map', 740_132],
+  ['pd/bury-with-whole-map', 770_085],
+])('a storm finds the harm without %s', async (rule, seed) => {
+  expect((await stormWithout(rule, seed, 60)).breaches).not.toEqual([]);
+});
+
+type Change = (forecast: RecoveryForecast) => RecoveryForecast;
+
+const inRegions =
+  (change: (region: RegionForecast) => Partial<RegionForecast>): Change =>
+  (forecast) => ({
+    ...forecast,
+    regions: forecast.regions.map((region) => ({ ...region, ...change(region) })),
+  });
+
+/** Changes the transactions of one standing, and keeps the list of torn ones in step. */
+const inTxns =
+  (standing: TxnForecast['standing'], change: (txn: TxnForecast) => TxnForecast[]): Change =>
+  (forecast) => {
+    const transactions = forecast.transactions.flatMap((txn) =>
+      txn.standing === standing ? change(txn) : [txn],
+    );
+    const isNamed = ({ txn, key }: { readonly txn: string | null; readonly key: string }) =>
+      txn === null || transactions.some(({ name, lost }) => name === txn && lost.includes(key));
+    return {
+      ...inRegions(({ lost }) => ({ lost: lost.filter(isNamed) }))(forecast),
+      lostElsewhere: forecast.lostElsewhere.filter(isNamed),
+      transactions,
+      torn: transactions.filter(({ kept, lost }) => kept.length > 0 && lost.length > 0),
+    };
+  };
+
+const keysOf = ({ kept, lost, undecided }: TxnForecast) => [...kept, ...lost, ...undecided];
+
+const WRONG: readonly (readonly [what: string, change: Change, found: RegExp])[] = [
+  [
+    'leaves out a lost raw write',
+    inRegions(({ lost }) => ({ lost: lost.filter(({ space }) => space === 'txn') })),
+    /has lost \["v.*named lost \[\]/,
+  ],
+  [
+    'names a raw write that stays',
+    inRegions(({ lost }) => ({
+      lost: lost.concat(lost.map((write) => ({ ...write, value: 'kept' }))),
+    })),
+    /named lost \["kept"/,
+  ],
+  [
+    'names the wrong value to go back to',
+    inRegions(({ reverts }) => ({ reverts: reverts.map(([key]) => [key, 'wrong']) })),
+    /back to \["wrong"\]/,
+  ],
+  ['leaves out a write that appears', inRegions(() => ({ appearing: [] })), /log, .* named \[\]/],
+  [
+    'names a write that does not appear',
+    inRegions(() => ({ appearing: [['never', 'v0']] })),
+    /never got \[\]/,
+  ],
+  [
+    'leaves out an empty Region',
+    inRegions(({ survivor }) => ({ survivor: survivor ?? 's1' })),
+    /created empty/,
+  ],
+  ['names an empty Region too many', inRegions(() => ({ survivor: null })), /was not created/],
+  ['leaves out a confirmed transaction', inTxns('confirmed', () => []), /is not named/],
+  ['leaves out a pessimistic lock', inTxns('open', () => []), /lost its lock/],
+  [
+    'keeps a key that is lost',
+    inTxns('committing', (txn) => [{ ...txn, kept: keysOf(txn), lost: [], undecided: [] }]),
+    /lacks a key that was to stay/,
+  ],
+  [
+    'loses a key that stays',
+    inTxns('committing', (txn) => [{ ...txn, kept: [], lost: keysOf(txn), undecided: [] }]),
+    /has a key that was to be lost/,
+  ],
+  [
+    'leaves open what the disks decide',
+    inTxns('confirmed', (txn) => [{ ...txn, kept: [], lost: [], undecided: keysOf(txn) }]),
+    /was already decided/,
+  ],
+];
+
+test.each(WRONG)('the oracle fails a forecast that %s', (_what, change, found) => {
+  const problems = trials.flatMap(({ promised, ...trial }) =>
+    forecastProblems({ ...trial, promised: { ...promised, forecast: change(promised.forecast) } }),
+  );
+  expect(problems.join('\n')).toMatch(found);
+});

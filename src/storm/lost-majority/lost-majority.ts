@@ -1,0 +1,566 @@
+// A storm that loses a majority at the worst moment: in the middle of a merge, a replica's move, a split or a commit,
+// with a survivor that has fallen behind. The administrator gets one attempt at a recovery, and usually adds stores
+// afterward. It is short, because its faults show only in a few of thousands of seeds.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import { PD_NODE, storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
+import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { areAdjacent } from '../../tikv/raftstore/merge.ts';
+import { canElect } from '../../tikv/raftstore/recovery.ts';
+import { peerOn, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import { KEYS, LossClients, RAW_CLIENT, TXN_CLIENTS } from './clients.ts';
+import { drawLoss, settingsFor, type Feature, type LossPlan, type Moment } from './plan.ts';
+import {
+  isGivenUp,
+  newsHolds,
+  planWith,
+  playTwist,
+  releaseNews,
+  TWIST_STORES,
+  type Twist,
+} from './twists.ts';
+import { operationsLeft, servingStores } from '../run/progress.ts';
+import {
+  certainPromise,
+  leftoversOnDisks,
+  placementProblems,
+  projectionProblems,
+  promiseOf,
+  recoveryProblem,
+  resolvedRemains,
+  unservedKeys,
+} from '../recovery/aftermath.ts';
+import { RecoveryLedger } from '../recovery/ledger.ts';
+import { forecastProblems, type Promised, type Trial } from '../recovery/oracle.ts';
+import { Storm, type Breach, type StormResult } from '../run/storm-run.ts';
+import type { Step } from '../run/strikes.ts';
+import { joining } from '../mixed/actions.ts';
+
+/** The survivor falls behind at one of these steps, and the majority dies at a later one. */
+const STEPS: Readonly<Record<Moment, readonly Step[]>> = {
+  merge: [
+    'raftstore/admin-proposed',
+    'raftstore/merge-prepared',
+    'raftstore/merge-catching-up',
+    'raftstore/region-merged',
+  ],
+  move: [
+    'raftstore/admin-proposed',
+    'raftstore/region-changed',
+    'raftstore/snapshot-installed',
+    'raftstore/peer-destroyed',
+  ],
+  split: ['raftstore/split-asked', 'raftstore/admin-proposed', 'raftstore/region-split'],
+  commit: ['client/txn-prewriting', 'txn/prewritten', 'client/txn-committing', 'client/txn-ended'],
+};
+
+/** About as many steps as each takes with three replicas. */
+const STEPS_IN: Readonly<Record<Moment, number>> = { merge: 9, move: 18, split: 5, commit: 14 };
+
+/** Clients get their turn this often. */
+const ROUND: Micros = 40_000;
+/** Longer than a replica waits before it asks PD whether it is still a member, and than a client retries. */
+const AT_REST_WITHIN: Micros = 45_000_000;
+const RECORDS_MAX = 300_000;
+/** A replay doubles the cost of a storm, so only some have one. */
+const REPLAYED_ONE_IN = 20;
+
+export interface LossOptions {
+  readonly seed: number;
+  readonly stores?: number | undefined;
+  readonly broken?: readonly string[];
+  /** Stages this loss, in place of the moment and the lag that the seed draws. */
+  readonly twist?: Twist | undefined;
+  /** Replaces the plan that the seed draws. */
+  readonly plan?: LossPlan;
+  /** Its recording is not run again. */
+  readonly isRunOnce?: boolean;
+  /** Gets what the oracle judges, if the storm comes that far. */
+  readonly onTrial?: (trial: Trial) => void;
+}
+
+export async function runLostMajority(options: LossOptions): Promise<StormResult> {
+  const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
+  const { twist } = options;
+  const plan =
+    twist === undefined
+      ? (options.plan ?? drawLoss(seed, stores))
+      : planWith(twist, drawLoss(seed, TWIST_STORES));
+  const ledger = new RecoveryLedger();
+  const steps = { taken: 0 };
+  const watch = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      ledger.note(record);
+      if (STEPS[plan.moment].includes(record.event.type)) steps.taken += 1;
+    }
+  };
+  const cluster = { stores: plan.stores, clients: 3, settings: settingsFor(plan) };
+  const storm = await Storm.start(
+    seed,
+    broken.length > 0 ? { ...cluster, broken } : cluster,
+    watch,
+  );
+  storm.recordsMax = RECORDS_MAX;
+  const loss = new LostMajority(storm, { seed, plan, steps });
+  await loss.prepare();
+  const failed = await (twist === undefined ? loss.strike() : loss.stage(twist));
+  const since = storm.conductor.now;
+  const promised = await loss.recover(failed);
+  const stuck = await recoveryProblem(storm, since);
+  const found = stuck === null ? await loss.judge(ledger, promised, options.onTrial) : [stuck];
+  return storm.judged(found, isRunOnce);
+}
+
+interface Parts {
+  readonly seed: number;
+  readonly plan: LossPlan;
+  /** How many of the moment's steps the nodes have taken. */
+  readonly steps: { readonly taken: number };
+}
+
+class LostMajority {
+  readonly #storm: Storm;
+  readonly #plan: LossPlan;
+  readonly #steps: Parts['steps'];
+  readonly #rng: Rng;
+  readonly #clients: LossClients;
+  readonly #space: KeySpace;
+  /** The storm aims at the Region of this key. */
+  readonly #key: string;
+  /** The stores that fall behind, and then survive. */
+  #spared: readonly StoreId[] = [];
+  /** Further splits, merges or moves, each ordered when PD has finished the one before. */
+  #changesLeft = 0;
+  #changedAt: Micros = 0;
+
+  constructor(storm: Storm, { seed, plan, steps }: Parts) {
+    this.#storm = storm;
+    this.#plan = plan;
+    this.#steps = steps;
+    this.#rng = newRng(seed, 'lost majority storm');
+    this.#clients = new LossClients(seed, plan.modes);
+    this.#space = plan.modes.length > 0 ? 'txn' : 'raw';
+    this.#key = pick(this.#rng, KEYS);
+  }
+
+  #has(name: Feature): boolean {
+    return this.#plan.features.includes(name);
+  }
+
+  async #give(...commands: readonly Command[]): Promise<void> {
+    for (const command of commands) await this.#storm.conductor.give(command);
+  }
+
+  #ask(request: PdCommand): Promise<void> {
+    return this.#give({ type: 'pd', request });
+  }
+
+  #regions(): Region[] {
+    return Object.values(this.#storm.world.regions).map(({ region }) => region);
+  }
+
+  #region(): Region {
+    const regions = this.#regions();
+    const bound = boundOf(this.#space, this.#key);
+    return regions.find((region) => regionHolds(region, bound)) ?? pick(this.#rng, regions);
+  }
+
+  #leader(): NodeId | null {
+    return leaderOf(this.#storm.world, this.#region().id)?.store ?? null;
+  }
+
+  #misplaced(): Breach[] {
+    return placementProblems(this.#storm.world, this.#plan.replicas, Number(this.#has('learner')));
+  }
+
+  #isPdIdle(): boolean {
+    return Object.keys(this.#storm.world.pd.operators).length === 0;
+  }
+
+  /** Lets the clients work until the time is up or `isDue` says so. `isExact` asks it after every input. */
+  async #pass(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
+    const storm = this.#storm;
+    const { conductor } = storm;
+    const end = conductor.now + micros;
+    while (conductor.now < end && !isDue() && !storm.isCutOff) {
+      await this.#clients.work(storm);
+      await this.#changeAgain();
+      await conductor.advance(Math.min(end, conductor.now + ROUND), isExact ? isDue : undefined);
+    }
+  }
+
+  #passSteps(count: number, within: Micros): Promise<void> {
+    const due = this.#steps.taken + count;
+    return this.#pass(within, () => this.#steps.taken >= due, true);
+  }
+
+  // ---- before the loss -----------------------------------------------------------------------------------------
+
+  /** Makes a few Regions, spreads their leaders and replicas, and writes some data. */
+  async prepare(): Promise<void> {
+    const { world } = this.#storm;
+    const { moment, replicas, stores } = this.#plan;
+    const rng = this.#rng;
+    const isReady = () =>
+      Object.keys(world.pd.regions).length === this.#regions().length &&
+      this.#isPdIdle() &&
+      this.#misplaced().length === 0;
+    const order = async (request: PdCommand): Promise<void> => {
+      await this.#ask(request);
+      await this.#pass(8_000_000, isReady);
+    };
+    this.#clients.begins = false;
+    await this.#pass(8_000_000, () => Object.keys(world.pd.regions).length > 0);
+    if (this.#has('learner')) {
+      const voters = { role: 'voter', count: replicas, constraints: [] } as const;
+      const rules = [voters, { role: 'learner', count: 1, constraints: [] }] as const;
+      await order({ type: 'set-rules', group: 'g', rules, from: null, to: null, space: 'raw' });
+    }
+    const splits = between(rng, moment === 'merge' || moment === 'commit' ? 1 : 0, 2);
+    if (splits > 0) await order(this.#split(splits));
+    for (const region of this.#regions()) {
+      const store = pick(rng, region.peers).storeId;
+      if (stores > replicas && luck(rng, 300_000)) await order(this.#move(region));
+      else if (luck(rng, 400_000))
+        await order({ type: 'transfer-leader', region: region.id, store });
+    }
+    this.#clients.begins = true;
+    await this.#pass(between(rng, 300_000, 900_000));
+  }
+
+  #split(count: number): PdCommand {
+    const keys = Array.from({ length: count }, () => pick(this.#rng, KEYS.slice(1)));
+    const sorted = [...new Set(keys)].toSorted();
+    return {
+      type: 'split-region',
+      region: null,
+      policy: 'usekey',
+      keys: sorted,
+      space: this.#space,
+    };
+  }
+
+  #move(region: Region): PdCommand {
+    const rng = this.#rng;
+    const { id, peers } = region;
+    const free = servingStores(this.#storm.world).filter((store) => !peerOn(region, store));
+    const behind = peers.filter(({ storeId }) => this.#spared.includes(storeId));
+    const from = pick(rng, behind.length > 0 && luck(rng, 600_000) ? behind : peers).storeId;
+    if (free.length === 0 || luck(rng, 200_000))
+      return { type: 'remove-peer', region: id, store: from };
+    return { type: 'transfer-peer', region: id, from, to: pick(rng, free) };
+  }
+
+  #change(moment: Moment): PdCommand {
+    const region = this.#region();
+    const neighbors = this.#regions().filter((other) => areAdjacent(region, other));
+    if (moment === 'move') return this.#move(region);
+    if (moment !== 'merge' || neighbors.length === 0) return this.#split(1);
+    const { id: other } = pick(this.#rng, neighbors);
+    return luck(this.#rng, 500_000)
+      ? { type: 'merge-region', region: region.id, target: other }
+      : { type: 'merge-region', region: other, target: region.id };
+  }
+
+  async #changeAgain(): Promise<void> {
+    const { now } = this.#storm.conductor;
+    if (this.#changesLeft === 0 || !this.#isPdIdle() || now < this.#changedAt + 200_000) return;
+    const isFirst = this.#changedAt === 0;
+    this.#changesLeft -= 1;
+    this.#changedAt = now;
+    const other = pick<Moment>(this.#rng, ['merge', 'move', 'split']);
+    await this.#ask(this.#change(isFirst || luck(this.#rng, 500_000) ? this.#plan.moment : other));
+  }
+
+  // ---- the loss ------------------------------------------------------------------------------------------------
+
+  /** Returns the stores that are gone, once PD shows them as disconnected. */
+  async strike(): Promise<StoreId[]> {
+    const { moment } = this.#plan;
+    const rng = this.#rng;
+    const steps = STEPS_IN[moment];
+    this.#spare();
+    const changes = moment === 'commit' ? 0 : pick(rng, [1, 1, 1, 2, 2, 3]);
+    this.#changesLeft = changes;
+    await this.#passSteps(luck(rng, 300_000) ? 0 : between(rng, 1, steps >> 1), 1_500_000);
+    await this.#pass(pick(rng, [0, 0, between(rng, 1, 80_000)]));
+    await this.#give(...this.#lag(), ...this.#troubleForClients());
+    if (this.#has('gc') && this.#space === 'txn') await this.#collectGarbage();
+    await this.#passSteps(between(rng, 1, steps * Math.max(1, changes)), 3_000_000);
+    await this.#pass(pick(rng, [0, 0, between(rng, 1, 120_000), between(rng, 1, 1_500_000)]));
+    if (this.#has('far-behind')) await this.#changeMore();
+    if (this.#has('healed-first')) {
+      await this.#heal(luck(rng, 500_000) ? this.#leader() : null);
+      await this.#pass(between(rng, 20_000, pick(rng, [150_000, 1_500_000])));
+    }
+    this.#clients.holdsCommits = luck(rng, 300_000);
+    this.#changesLeft = 0;
+    const restarts = this.#has('applied-ahead') ? await this.#applyAhead() : [];
+    const isExact = this.#has('change-in-tail') && (await this.#leaveChangeInTail());
+    const failed = this.#doomed();
+    if (this.#has('late-messages') && !isExact) await this.#delayMessages(failed);
+    for (const id of failed) await this.#give({ type: 'destroy', node: storeNode(id) });
+    await this.#give(...restarts);
+    await this.#pass(between(rng, 0, 200_000));
+    this.#clients.begins = false;
+    await this.#waitForPd(failed);
+    return failed;
+  }
+
+  /** Lets PD finish a few more changes of any kind, most of them moves. */
+  async #changeMore(): Promise<void> {
+    const rng = this.#rng;
+    this.#changesLeft = 0;
+    for (let left = between(rng, 2, 4); left > 0; left--) {
+      await this.#ask(this.#change(pick<Moment>(rng, ['move', 'move', 'move', 'split', 'merge'])));
+      await this.#pass(150_000);
+      await this.#pass(2_000_000, () => this.#isPdIdle());
+    }
+  }
+
+  /** Spares the leader instead, and cuts its power. Returns the command that starts it again. */
+  async #applyAhead(): Promise<Command[]> {
+    const node = this.#leader();
+    if (node === null) return [];
+    await this.#give({ type: 'disk', node, fault: { type: 'slow', by: 3_000_000 } });
+    await this.#pass(between(this.#rng, 700_000, 1_200_000));
+    await this.#give({ type: 'kill', node }, { type: 'disk', node, fault: { type: 'none' } });
+    this.#spared = [...this.#spared, this.#storm.world.nodes[node]?.number ?? 0];
+    return [{ type: 'restart', node }];
+  }
+
+  /** Spares the followers that hold a membership change that they have not applied. False if none came to that. */
+  async #leaveChangeInTail(): Promise<boolean> {
+    const { world } = this.#storm;
+    const { id } = this.#region();
+    const holders = (): StoreId[] =>
+      servingStores(world).filter((store) => {
+        const replica = world.replicas[storeNode(store)]?.[id];
+        const last = replica?.log.entries.at(-1);
+        if (replica === undefined || last === undefined || replica.role === 'leader') return false;
+        const isChange = last.content.type === 'admin' && last.content.command === 'change-peer';
+        return isChange && last.index > replica.commit;
+      });
+    await this.#ask(this.#move(this.#region()));
+    await this.#pass(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
+    await this.#pass(1_000_000, () => holders().length > 0, true);
+    if (holders().length === 0) return false;
+    this.#spared = [...this.#spared, pick(this.#rng, holders())];
+    return true;
+  }
+
+  /** The doomed stores live on for a moment, but what they tell the others is held. */
+  async #delayMessages(failed: readonly StoreId[]): Promise<void> {
+    const others = servingStores(this.#storm.world).filter((id) => !failed.includes(id));
+    for (const from of failed.map(storeNode)) {
+      await this.#give({ type: 'hold-kind', kind: 'region-heartbeat', from, to: null });
+      for (const to of others.map(storeNode))
+        await this.#give({ type: 'hold-kind', kind: null, from, to });
+    }
+    await this.#give({ type: 'heal', node: null });
+    await this.#pass(between(this.#rng, 300_000, 2_200_000));
+  }
+
+  /** Like `strike`, but with a staged loss. */
+  async stage(twist: Twist): Promise<StoreId[]> {
+    const failed = await playTwist(twist, {
+      storm: this.#storm,
+      rng: this.#rng,
+      region: () => this.#region(),
+      pass: (micros, isDue, isExact) => this.#pass(micros, isDue, isExact),
+      split: () => this.#split(1),
+    });
+    this.#clients.begins = false;
+    await this.#waitForPd(failed);
+    return failed;
+  }
+
+  /** Chooses a minority of the Region's voters, and often its learners. */
+  #spare(): void {
+    const rng = this.#rng;
+    const { peers } = this.#region();
+    const leader = this.#leader();
+    const voters = peers.filter(({ role }) => role !== 'Learner').map(({ storeId }) => storeId);
+    const leading = voters.filter((id) => storeNode(id) === leader);
+    const following = voters.filter((id) => storeNode(id) !== leader);
+    const candidates = following.length === 0 ? voters : following;
+    const first = pick(
+      rng,
+      this.#plan.lag === 'ahead' && leading.length > 0 ? leading : candidates,
+    );
+    const second = voters.length >= 5 && luck(rng, 700_000) ? [pick(rng, voters)] : [];
+    const learners = peers
+      .filter(({ role }) => role === 'Learner' && luck(rng, 600_000))
+      .map(({ storeId }) => storeId);
+    this.#spared = [...new Set([first, ...second, ...learners])];
+  }
+
+  #lag(): Command[] {
+    const stores = storesOf(this.#storm.world);
+    const leader = this.#leader() ?? 's1';
+    // The first one always falls behind. The others may differ from it.
+    const lagging = this.#spared.filter((_, i) => i === 0 || luck(this.#rng, 600_000));
+    return lagging.map(storeNode).flatMap((node): Command[] => {
+      const others = stores.filter((other) => other !== node);
+      switch (this.#plan.lag) {
+        case 'none':
+          return [];
+        case 'isolated':
+        case 'ahead':
+          return [{ type: 'partition', groups: [[node], others], oneWay: false }];
+        case 'deaf':
+          return [{ type: 'partition', groups: [others, [node]], oneWay: true }];
+        case 'cut-from-leader':
+          return [{ type: 'cut', from: leader, to: node }];
+        case 'down':
+          return [{ type: 'kill', node }];
+        case 'slow-disk':
+          return [{ type: 'disk', node, fault: { type: 'slow', by: 400_000 } }];
+      }
+    });
+  }
+
+  /** A commit stays open, or its outcome unknown, if its client dies or loses touch with one store. */
+  #troubleForClients(): Command[] {
+    const rng = this.#rng;
+    return TXN_CLIENTS.flatMap((client): Command[] => {
+      if (this.#space === 'raw') return [];
+      if (this.#has('dying-clients') && luck(rng, 700_000))
+        return [{ type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) }];
+      const store = leaderOf(this.#storm.world, pick(rng, this.#regions()).id)?.store;
+      if (store === undefined || luck(rng, 600_000)) return [];
+      const from = pick(rng, [client, client, store]);
+      return [{ type: 'cut', from, to: from === client ? store : client }];
+    });
+  }
+
+  /** Everything that began before the oldest open transaction is garbage. */
+  async #collectGarbage(): Promise<void> {
+    await this.#pass(between(this.#rng, 0, 800_000));
+    const { list } = this.#storm.world.transactions;
+    // Transactions are listed as their timestamps arrive, which is not always the order of those timestamps.
+    const open = list.filter(({ endedAt }) => endedAt === null).map(({ startTs }) => startTs);
+    const request = {
+      type: 'gc',
+      safePoint: Math.min(list.at(-1)?.startTs ?? 1, ...open) - 1,
+    } as const;
+    await this.#give({ type: 'request', client: RAW_CLIENT, request });
+    // A round waits for two seconds before it deletes anything.
+    await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
+  }
+
+  /** Ends the lag. A survivor that still cannot hear `leader` meets tombstones, but gets no entries. */
+  async #heal(leader: NodeId | null): Promise<void> {
+    await this.#give({ type: 'heal', node: null });
+    for (const node of this.#spared.map(storeNode)) {
+      if (this.#plan.lag === 'down') await this.#give({ type: 'restart', node });
+      if (this.#plan.lag === 'slow-disk')
+        await this.#give({ type: 'disk', node, fault: { type: 'none' } });
+      if (leader !== null) await this.#give({ type: 'cut', from: leader, to: node });
+    }
+  }
+
+  /** A majority of the Region as it is now, and some other stores. Now and then nobody is spared. */
+  #doomed(): StoreId[] {
+    const rng = this.#rng;
+    const region = this.#region();
+    const spared = luck(rng, 50_000) ? [] : this.#spared;
+    const others = servingStores(this.#storm.world).filter((id) => !spared.includes(id));
+    const doomed = others.filter((id) => luck(rng, peerOn(region, id) ? 850_000 : 250_000));
+    for (const id of [...others, ...spared])
+      if (canElect(region, doomed) && peerOn(region, id) && !doomed.includes(id)) doomed.push(id);
+    return doomed.toSorted((a, b) => a - b);
+  }
+
+  async #waitForPd(failed: readonly StoreId[]): Promise<void> {
+    const { world } = this.#storm;
+    const rng = this.#rng;
+    if (this.#has('late-news')) await this.#give(...newsHolds(world));
+    await this.#heal(null);
+    if (this.#has('pd-restarts')) {
+      const node = world.pd.group.leader ?? PD_NODE;
+      await this.#give({ type: 'kill', node }, { type: 'restart', node });
+      if (this.#has('pd-group')) await this.#pass(15_000_000, () => world.pd.group.leader !== null);
+    }
+    for (const node of TXN_CLIENTS) {
+      if (world.clients[node]?.trap !== null)
+        await this.#give({ type: 'kill-at', node, step: null });
+      if (world.nodes[node]?.status === 'down') await this.#give({ type: 'restart', node });
+    }
+    if (servingStores(world).length === 0) await this.#give(joining(world));
+    const node = storeNode(pick(rng, servingStores(world)));
+    if (this.#has('almost-full'))
+      await this.#give({ type: 'disk', node, fault: { type: 'almost-full' } });
+    if (!this.#has('late-news'))
+      await this.#pass(
+        pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
+      );
+    const isKnown = (id: StoreId): boolean => id in world.pd.stores;
+    await this.#pass(
+      5_000_000,
+      () => isGivenUp(world, failed) && servingStores(world).every(isKnown),
+    );
+  }
+
+  // ---- the recovery --------------------------------------------------------------------------------------------
+
+  /** Starts the one attempt, and returns the first forecast that is certain. */
+  async recover(failed: readonly StoreId[]): Promise<Promised> {
+    const storm = this.#storm;
+    const promised = promiseOf(storm, failed);
+    await this.#ask({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
+    // A reader races with the open commits for their locks.
+    if (this.#space === 'txn' && luck(this.#rng, 500_000)) {
+      const request = { type: 'read', keys: KEYS, at: null } as const;
+      await this.#give({ type: 'request', client: RAW_CLIENT, request });
+    }
+    await releaseNews(storm, failed);
+    return certainPromise(storm, promised);
+  }
+
+  async #refill(): Promise<void> {
+    const { world } = this.#storm;
+    const { replicas, refill } = this.#plan;
+    for (const { id: node, diskFault } of Object.values(world.nodes))
+      if (diskFault.type !== 'none')
+        await this.#give({ type: 'disk', node, fault: { type: 'none' } });
+    const missing = replicas - servingStores(world).length;
+    const joins = { enough: missing, 'too-few': missing - 1, none: 0 }[refill];
+    for (let i = 0; i < joins; i++) await this.#give(joining(world));
+  }
+
+  async judge(
+    ledger: RecoveryLedger,
+    promised: Promised,
+    onTrial: LossOptions['onTrial'],
+  ): Promise<Breach[]> {
+    const storm = this.#storm;
+    const { world } = storm;
+    this.#clients.holdsCommits = false;
+    if (this.#has('late-messages')) await this.#give({ type: 'release', message: null });
+    await this.#refill();
+    const unrest = () => [...operationsLeft(world), ...this.#misplaced()];
+    const isAtRest = () => this.#clients.isDone && this.#isPdIdle() && unrest().length === 0;
+    await this.#pass(AT_REST_WITHIN, () => storm.isSpoiled || isAtRest());
+    if (storm.isSpoiled) return [];
+    const stuck = unrest();
+    const txnKeys = this.#space === 'txn' ? KEYS : [];
+    const remains = await resolvedRemains(storm, txnKeys);
+    if (typeof remains === 'string') return [...stuck, remains];
+    const trial = { ledger, promised, remains };
+    onTrial?.(trial);
+    const wrong = forecastProblems(trial);
+    const left = [...leftoversOnDisks(storm), ...projectionProblems(world, remains)];
+    // A version of the lost history can come back only with a new split.
+    await this.#ask(this.#split(1));
+    await this.#pass(500_000);
+    const unserved = await unservedKeys(storm, KEYS, txnKeys);
+    return [...wrong, ...stuck, ...left, ...unserved];
+  }
+}

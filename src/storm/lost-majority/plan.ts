@@ -1,0 +1,112 @@
+// What a storm that loses a majority draws from its seed.
+
+import { between, luck, newRng, pick } from '../../base/rng.ts';
+import type { TxnMode } from '../../tikv/client/request.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
+import { SHORT_LOGS } from '../profiles/profiles.ts';
+
+/** What is under way when the stores die. */
+export type Moment = 'merge' | 'move' | 'split' | 'commit';
+
+/** How a survivor falls behind. `ahead`: it leads, and is cut off with entries that nobody else has. */
+export type Lag = 'none' | 'isolated' | 'cut-from-leader' | 'deaf' | 'down' | 'slow-disk' | 'ahead';
+
+const FEATURES = {
+  learner: 15,
+  'pd-group': 10,
+  hibernation: 40,
+  gc: 15,
+  'almost-full': 12,
+  'short-logs': 20,
+  'left-derive': 25,
+  balancing: 10,
+  'dying-clients': 25,
+  'healed-first': 35,
+  // The survivor misses several whole changes, which leave tombstones and Regions that it has never heard of.
+  'far-behind': 25,
+  // What the failed stores sent last arrives after the recovery.
+  'late-messages': 20,
+  // The survivor is a leader that applied ahead of its disk, and then lost its power.
+  'applied-ahead': 6,
+  // The stores die as soon as a survivor has stored a membership change.
+  'change-in-tail': 25,
+  // PD forgets what it allowed, because it restarts before the recovery.
+  'pd-restarts': 20,
+  // A survivor that missed its removal hears nothing from the other stores until the command, which comes as early as it can.
+  'late-news': 20,
+} as const;
+
+export type Feature = keyof typeof FEATURES;
+
+export interface LossPlan {
+  readonly stores: number;
+  readonly replicas: number;
+  readonly moment: Moment;
+  readonly lag: Lag;
+  /** Empty in a storm that has only raw keys. */
+  readonly modes: readonly TxnMode[];
+  readonly refill: 'enough' | 'too-few' | 'none';
+  readonly features: readonly Feature[];
+}
+
+const MODES: readonly TxnMode[] = [
+  {},
+  { asyncCommit: true },
+  { onePc: true },
+  { onePc: true, asyncCommit: true },
+  { pessimistic: true },
+  { pessimistic: true, asyncCommit: true },
+];
+
+export function drawLoss(seed: number, givenStores?: number): LossPlan {
+  const rng = newRng(seed, 'lost majority');
+  const moment = pick<Moment>(rng, ['merge', 'merge', 'move', 'move', 'split', 'commit', 'commit']);
+  const drawn = pick(rng, moment === 'move' ? [4, 4, 5, 5, 6, 7] : [3, 3, 3, 4, 4, 5, 5, 6, 7]);
+  const stores = givenStores ?? drawn;
+  const hasTxns = moment === 'commit' || luck(rng, 400_000);
+  return {
+    stores,
+    replicas: stores >= 5 && luck(rng, 400_000) ? 5 : 3,
+    moment,
+    lag: pick<Lag>(rng, [
+      'none',
+      'isolated',
+      'isolated',
+      'cut-from-leader',
+      'cut-from-leader',
+      'deaf',
+      'down',
+      'slow-disk',
+      'ahead',
+    ]),
+    modes: Array.from({ length: hasTxns ? between(rng, 1, 3) : 0 }, () => pick(rng, MODES)),
+    refill: pick(rng, ['enough', 'enough', 'enough', 'too-few', 'none'] as const),
+    // Each feature has its own stream, so that a new one does not change what known seeds draw.
+    features: (Object.keys(FEATURES) as Feature[]).filter((name) =>
+      luck(newRng(seed, `lost majority ${name}`), FEATURES[name] * 10_000),
+    ),
+  };
+}
+
+export function settingsFor({ replicas, features }: LossPlan): SettingChanges {
+  const has = (name: Feature) => features.includes(name);
+  return {
+    'replication.max-replicas': replicas,
+    // Heartbeats are most of the journal, and so most of a storm's cost.
+    'raftstore.raft-heartbeat-ticks': 4,
+    'schedule.replica-schedule-limit': 8,
+    ...(has('pd-group') && { 'pd.members': 3 }),
+    ...(has('hibernation') && { 'raftstore.hibernate-regions': true }),
+    ...(has('short-logs') && SHORT_LOGS),
+    ...(has('left-derive') && { 'raftstore.right-derive-when-split': false }),
+    ...(!has('balancing') && {
+      'schedule.leader-schedule-limit': 0,
+      'schedule.region-schedule-limit': 0,
+      'schedule.hot-region-schedule-limit': 0,
+    }),
+  };
+}
+
+// Untranslated: only `loom storm` prints this.
+export const lossText = ({ stores, replicas, moment, lag, refill, features }: LossPlan): string =>
+  `${stores} stores, ${replicas} replicas, during a ${moment}, lag ${lag}, refill ${refill}: ${features.join(' ')}`;

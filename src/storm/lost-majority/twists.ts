@@ -1,0 +1,219 @@
+// Losses that need several exact steps in a row, which random timing finds in too few seeds. A twist stages those steps,
+// and the seed still draws the clients, the features, the Regions and the stores.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { between, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { microsOf } from '../../tikv/config.ts';
+import { storeNode, type Micros, type StoreId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
+import type { WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import { peerOn, type Region } from '../../tikv/raftstore/region.ts';
+import type { LossPlan } from './plan.ts';
+import { servingStores } from '../run/progress.ts';
+import type { Storm } from '../run/storm-run.ts';
+
+export type Twist =
+  | 'own-removal'
+  | 'passing-voter'
+  | 'missed-removal'
+  | 'lost-half'
+  | 'forgotten-split'
+  | 'late-tombstone';
+
+/** A twist moves replicas, so it needs free stores. */
+export const TWIST_STORES = 5;
+
+/** What a twist needs of its storm. */
+export interface Stage {
+  readonly storm: Storm;
+  readonly rng: Rng;
+  /** The Region that the storm aims at, as it is now. */
+  region(): Region;
+  /** Lets the clients work until the time is up or `isDue` says so. */
+  pass(micros: Micros, isDue?: () => boolean, isExact?: boolean): Promise<void>;
+  split(): PdCommand;
+}
+
+/** Each gets the follower that will survive, and returns the stores that die. */
+const TWISTS: Readonly<Record<Twist, (stage: Stage, survivor: StoreId) => Promise<StoreId[]>>> = {
+  // The survivor has stored its own removal, and has not applied it.
+  async 'own-removal'(stage, survivor) {
+    const doomed = othersIn(stage.region(), survivor);
+    await changeUntilStored(stage, { do: 'remove-peer', store: survivor }, survivor);
+    return doomed;
+  },
+  // The survivor's log adds a voter that the others have removed again.
+  async 'passing-voter'(stage, survivor) {
+    const doomed = othersIn(stage.region(), survivor);
+    const store = freeStore(stage, stage.region());
+    await changeUntilStored(stage, { do: 'add-peer', store }, survivor);
+    await kill(stage, survivor);
+    await stage.pass(1_000_000, () => peerOn(stage.region(), store) !== undefined);
+    await stage.pass(between(stage.rng, 300_000, 900_000));
+    await order(stage, { type: 'remove-peer', region: stage.region().id, store });
+    return doomed;
+  },
+  // The survivor misses its removal, and the administrator is so slow that it asks PD before the recovery begins.
+  async 'missed-removal'(stage, survivor) {
+    const region = stage.region();
+    await kill(stage, survivor);
+    const to = freeStore(stage, region);
+    await order(stage, { type: 'transfer-peer', region: region.id, from: survivor, to });
+    return othersIn(stage.region(), survivor);
+  },
+  // The survivor misses a split, and another store has only the new half.
+  async 'lost-half'(stage, survivor) {
+    const { world } = stage.storm;
+    const known = Object.keys(world.regions);
+    await kill(stage, survivor);
+    await order(stage, stage.split());
+    const half = Object.entries(world.regions).find(([id]) => !known.includes(id))?.[1].region;
+    if (half !== undefined) {
+      const to = freeStore(stage, half);
+      await order(stage, { type: 'transfer-peer', region: half.id, from: survivor, to });
+    }
+    return othersIn(half ?? stage.region(), survivor);
+  },
+  // The survivor misses a split that a client has cached, and that no heartbeat reports.
+  async 'forgotten-split'(stage, survivor) {
+    const { storm } = stage;
+    await kill(stage, survivor);
+    await storm.conductor.give({
+      type: 'hold-kind',
+      kind: 'region-heartbeat',
+      from: null,
+      to: null,
+    });
+    await order(stage, stage.split());
+    await storm.ask('c1', [{ type: 'scan', from: '', to: '', limit: 1000 }]);
+    return othersIn(stage.region(), survivor);
+  },
+  // The survivor misses its removal, and another store that leaves after it keeps a tombstone.
+  async 'late-tombstone'(stage, survivor) {
+    const region = stage.region();
+    const free = servingStores(stage.storm.world).filter((id) => peerOn(region, id) === undefined);
+    await kill(stage, survivor);
+    for (const [i, from] of [survivor, pick(stage.rng, othersIn(region, survivor))].entries())
+      await order(stage, { type: 'transfer-peer', region: region.id, from, to: free[i] ?? from });
+    return othersIn(stage.region(), survivor);
+  },
+};
+
+/** What a twist needs in place of what the seed has drawn. */
+export function planWith(twist: Twist, plan: LossPlan): LossPlan {
+  const { features } = plan;
+  if (twist === 'forgotten-split')
+    return { ...plan, replicas: 3, modes: [], features: [...features, 'pd-restarts'] };
+  return { ...plan, replicas: 3 };
+}
+
+/** Stages the twist and destroys the stores that die in it, which it returns. */
+export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> {
+  const { conductor, world, breaches } = stage.storm;
+  const region = stage.region();
+  const leader = leaderOf(world, region.id)?.store;
+  const followers = region.peers.filter(({ storeId }) => storeNode(storeId) !== leader);
+  const survivor = pick(stage.rng, followers.length > 0 ? followers : region.peers).storeId;
+  const doomed = await TWISTS[twist](stage, survivor);
+  for (const id of doomed) await conductor.give({ type: 'destroy', node: storeNode(id) });
+  await conductor.give({ type: 'restart', node: storeNode(survivor) });
+  if (twist === 'missed-removal' || twist === 'late-tombstone') {
+    await (twist === 'missed-removal' ? hesitate(stage) : tellLate(stage, doomed));
+    // A forecast made afterward would be exact even if the last copy were gone.
+    if (!replicasOf(world, region.id).some(({ store }) => world.nodes[store]?.status === 'up'))
+      breaches.push(
+        `recovery:last-copy: S${survivor} deleted the last replica of Region ${region.id}`,
+      );
+  }
+  return doomed.toSorted((a, b) => a - b);
+}
+
+/** Waits until the survivor has asked PD. */
+async function hesitate(stage: Stage): Promise<void> {
+  const { settings } = stage.storm.world;
+  const asksAfter =
+    settings['raftstore.max-leader-missing-duration'] +
+    2 * settings['raftstore.peer-stale-state-check-interval'];
+  await stage.pass(microsOf(asksAfter));
+}
+
+/** The survivor hears of its removal at the first moment at which a recovery could begin. */
+async function tellLate(stage: Stage, failed: readonly StoreId[]): Promise<void> {
+  const { conductor, world } = stage.storm;
+  for (const hold of newsHolds(world)) await conductor.give(hold);
+  await stage.pass(5_000_000, () => isGivenUp(world, failed));
+  await releaseNews(stage.storm, failed);
+  await stage.pass(300_000);
+}
+
+export const isGivenUp = ({ pd }: World, failed: readonly StoreId[]): boolean =>
+  failed.every((id) => pd.stores[id]?.state !== 'Up');
+
+/** Holds what the other stores tell a store that has missed a replica's removal. */
+export function newsHolds(world: World): Command[] {
+  const isRemoved = ({ region, peer }: Replica): boolean =>
+    world.regions[region]?.region.peers.some(({ id }) => id === peer) !== true;
+  const stores = servingStores(world).map(storeNode);
+  const to = stores.find((store) => Object.values(world.replicas[store] ?? {}).some(isRemoved));
+  if (to === undefined) return [];
+  return stores
+    .filter((from) => from !== to)
+    .map((from) => ({ type: 'hold-kind', kind: null, from, to }));
+}
+
+/** Releases what living nodes have sent. */
+export async function releaseNews(
+  { conductor, world }: Storm,
+  failed: readonly StoreId[],
+): Promise<void> {
+  for (const { kind, from, to } of world.holds.slice())
+    if (!failed.some((id) => storeNode(id) === from))
+      await conductor.give({ type: 'release-kind', kind, from, to });
+}
+
+const othersIn = ({ peers }: Region, survivor: StoreId): StoreId[] =>
+  peers.map(({ storeId }) => storeId).filter((id) => id !== survivor);
+
+const kill = ({ storm }: Stage, store: StoreId) =>
+  storm.conductor.give({ type: 'kill', node: storeNode(store) });
+
+/** A store without a replica of the Region, if there is one. */
+function freeStore({ storm, rng }: Stage, region: Region): StoreId {
+  const stores = servingStores(storm.world);
+  const free = stores.filter((id) => peerOn(region, id) === undefined);
+  return pick(rng, free.length > 0 ? free : stores);
+}
+
+/** Gives PD an operator, and waits until it has ended. */
+async function order(stage: Stage, request: PdCommand): Promise<void> {
+  const { conductor, world } = stage.storm;
+  await conductor.give({ type: 'pd', request });
+  await stage.pass(4_000_000, () => Object.keys(world.pd.operators).length === 0);
+  await stage.pass(between(stage.rng, 100_000, 400_000));
+}
+
+/** Has the leader propose a change, and stops time as soon as `store` has the entry on its disk. */
+async function changeUntilStored(
+  stage: Stage,
+  change: WantedChange,
+  store: StoreId,
+): Promise<void> {
+  const { conductor, world } = stage.storm;
+  const region = stage.region().id;
+  const node = leaderOf(world, region)?.store ?? storeNode(store);
+  const request = { type: 'change-peer', changes: [change] } as const;
+  await conductor.give({ type: 'admin', node, region, request });
+  const isStored = (): boolean => {
+    const replica = world.replicas[storeNode(store)]?.[region];
+    if (replica === undefined) return true;
+    return replica.log.entries.some(
+      ({ index, content }) =>
+        content.type === 'admin' && index > replica.applied && index <= replica.persistedIndex,
+    );
+  };
+  await stage.pass(1_000_000, isStored, true);
+}

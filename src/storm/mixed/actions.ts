@@ -1,0 +1,402 @@
+// How a mixed storm carries out each fault and each act of an administrator. All of them aim at a target, so that several hit the
+// same node, Region or client at the same moment.
+
+import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
+import { below, between, luck, pick, type Rng } from '../../base/rng.ts';
+import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { nextStore } from '../../sim/commands/nodes.ts';
+import type { DiskFault } from '../../sim/disk.ts';
+import { kindOf } from '../../sim/network.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import {
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../../tikv/ids.ts';
+import type { PdCommand, RegionTarget } from '../../tikv/pd/command.ts';
+import type { StoreLabel } from '../../tikv/pd/message.ts';
+import type { PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
+import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../../tikv/pd/schedulers.ts';
+import { EVICT_SLOW_STORE } from '../../tikv/pd/slow-store.ts';
+import { HELD_CALLS } from '../profiles/bank-storm.ts';
+import type { FaultKind, Profile } from '../profiles/profiles.ts';
+import { usualLink } from '../run/storm-run.ts';
+import { admin, faultOfKind, type Nemesis } from '../profiles/nemesis.ts';
+import type { Action, IngredientName } from './mix.ts';
+import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './pd-group.ts';
+
+/** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
+export const forceRetry = ({ client, region }: FaultContext): readonly Command[] => [
+  { type: 'drop-kind', kind: null, from: null, to: client },
+  ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
+];
+
+/** What an action knows, and what it aims at. */
+export interface FaultContext {
+  readonly world: World;
+  readonly rng: Rng;
+  readonly has: (name: IngredientName) => boolean;
+  /** The keys in use, in each key space in use. */
+  readonly keys: readonly string[];
+  readonly spaces: readonly ('raw' | 'txn')[];
+  /** Stores that stay down until the faults end. An action may add to this list. */
+  readonly lost: NodeId[];
+  readonly store: NodeId;
+  readonly client: NodeId;
+  readonly region: RegionId;
+}
+
+/** The commands that begin an action, and those that end it later: after `lasts`, or else after a random time. */
+export type Blow = readonly [begin: readonly Command[], end?: readonly Command[], lasts?: Micros];
+
+const NOTHING: Blow = [[]];
+
+/** Regions cost time, and a few are enough to have keys on both sides of a boundary. */
+const REGIONS_MAX = 6;
+const STORES_MAX = 7;
+
+export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = {
+  'store-crashes': (context) => (canSpare(context) ? crash(context.store) : NOTHING),
+  'pd-crashes': (context) => crash(somePd(context)),
+  'pd-handovers': handOver,
+  'pd-partitions': splitPd,
+  'pd-leader-faults': stopPdLeader,
+  'pd-clocks': skewPd,
+  'client-crashes': ({ rng, client: node }) =>
+    luck(rng, 400_000) ? crash(node) : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
+  pauses(context) {
+    const node = pick(context.rng, [
+      context.client,
+      somePd(context),
+      ...(canSpare(context) ? [context.store] : []),
+    ]);
+    return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
+  },
+  partitions: (context) => [[borrowed(context, 'network', 'cut')], [{ type: 'heal', node: null }]],
+  'cut-links'(context) {
+    const a = leaderIn(context);
+    const b = storeNode(memberOf(context));
+    return cut(
+      pick(context.rng, [
+        [[a, b]],
+        [[b, a]],
+        [
+          [a, b],
+          [b, a],
+        ],
+        [
+          [a, b],
+          [b, a],
+        ],
+      ] as const),
+    );
+  },
+  // Half of the time the leader is only deaf, and the others still hear it.
+  'cut-off-leaders'(context) {
+    const leader = leaderIn(context);
+    const stores = storesOf(context.world);
+    const inward = stores.map((store) => [store, leader] as const);
+    const outward = stores.map((store) => [leader, store] as const);
+    return cut(luck(context.rng, 500_000) ? inward : [...inward, ...outward]);
+  },
+  'cut-off-pd': ({ world, rng, store }) =>
+    cut(
+      pick(rng, [
+        [[store, pdNode(world)]] as const,
+        storesOf(world).map((to) => [pdNode(world), to] as const),
+      ]),
+    ),
+  'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
+  'lost-answers': ({ world, rng, client }) =>
+    luck(rng, 700_000)
+      ? cut(storesOf(world).map((store) => [store, client]))
+      : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
+  'bad-links'(context) {
+    const link = borrowed(context, pick(context.rng, ['network', 'routes', 'elections']), 'link');
+    return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
+  },
+  'stray-messages': (context) => [[1, 2, 3].map(() => borrowed(context, 'messages', 'message'))],
+  'late-calls': ({ rng, client }) => hold(pick(rng, [...HELD_CALLS, ...MORE_CALLS]), client),
+  'late-raft'({ world, rng, store }) {
+    const inFlight = world.flights.map(({ message }) => kindOf(message));
+    const rare = RAFT_KINDS.filter(
+      (kind) => inFlight.includes(kind) && !/Append|Heartbeat/.test(kind),
+    );
+    return hold(pick(rng, rare.length > 0 ? rare : RAFT_KINDS), pick(rng, [store, null]));
+  },
+  'late-pd': ({ rng }) => hold(pick(rng, PD_KINDS), null),
+  'late-rounds': ({ rng, store }) =>
+    hold(pick(rng, ['check-leader', 'check-leader-response']), pick(rng, [store, null])),
+  'switched-rounds': ({ rng }) =>
+    luck(rng, 400_000) ? [[switchStaleReads(false)], [switchStaleReads(true)]] : NOTHING,
+  'slow-disks': ({ world, rng, store }) =>
+    disk(
+      luck(rng, 800_000) ? store : somePd({ world, rng }),
+      luck(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
+    ),
+  'slow-stores': evictedStore,
+  'full-disks': ({ rng, store }) => disk(store, { type: pick(rng, ['almost-full', 'full']) }),
+  'clock-drift': ({ world, rng, store: node }) => {
+    const offset = world.nodes[node]?.clock.offset ?? 0;
+    return [[{ type: 'skew', node, offset, ppm: between(rng, -50, 50) }]];
+  },
+  'clock-jumps': jump,
+  // A lease counts on followers that wait out their election timeout.
+  campaigns: (context) =>
+    usesLeases(context.has)
+      ? NOTHING
+      : [[{ type: 'campaign', node: storeNode(memberOf(context)), region: context.region }]],
+  transfers(context) {
+    const others = membersOf(context).filter((store) => storeNode(store) !== leaderIn(context));
+    if (others.length === 0) return NOTHING;
+    const request = { type: 'transfer-leader', to: pick(context.rng, others) } as const;
+    return [[{ type: 'admin', node: leaderIn(context), region: context.region, request }]];
+  },
+  // The leader gives a transfer up after one election timeout.
+  'stalled-transfers'(context) {
+    const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
+    return [[...begin, ...BLOWS.transfers(context)[0]], end, between(context.rng, 8, 30) * 100_000];
+  },
+  splits({ world, rng, keys, spaces }) {
+    if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
+    const key = pick(rng, keys);
+    const space = pick(rng, spaces);
+    return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
+  },
+  merges(context) {
+    const { world, rng } = context;
+    const map = mapRegions(world);
+    const place = Math.max(
+      0,
+      map.findIndex(({ id }) => id === context.region),
+    );
+    const beside = [map[place - 1], map[place + 1]].flatMap((each) => each?.id ?? []);
+    if (beside.length === 0) return BLOWS.splits(context);
+    return pd({ type: 'merge-region', region: map[place]?.id ?? 1, target: pick(rng, beside) });
+  },
+  members: (context) => [[admin(nemesisOf(context, 'raft'), context.world, context.region)]],
+  operators: (context) => pd(operator(context)),
+  schedulers: scheduler,
+  'placement-rules': placementRules,
+  'replica-counts': ({ rng }) => [
+    [{ type: 'config-set', name: 'replication.max-replicas', value: between(rng, 2, 5) }],
+  ],
+  joins: ({ world, rng }) =>
+    storesOf(world).length < STORES_MAX && luck(rng, 300_000) ? [[joining(world)]] : NOTHING,
+  // Half of the time the administrator has begun to replace the store's replica by hand.
+  'deleted-stores'(context) {
+    const { world, rng, lost, region } = context;
+    const store = world.nodes[pick(rng, [...lost, ...lost, context.store])]?.number ?? 0;
+    if (luck(rng, 150_000)) return pd({ type: 'cancel-delete-store', store });
+    const [learner] = luck(rng, 500_000)
+      ? pd({ type: 'add-learner', region, store: freeStore(context) })
+      : NOTHING;
+    return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
+  },
+  'lost-stores'({ lost, store: node }) {
+    if (lost.length > 0) return NOTHING;
+    lost.push(node);
+    return [[{ type: 'kill', node }]];
+  },
+};
+
+const MORE_CALLS = [
+  'kv-resolve-lock',
+  'kv-resolve-lock-lite',
+  'kv-check-secondary-locks',
+  'kv-scan-lock',
+];
+const RAFT_KINDS = [
+  'MsgTimeoutNow',
+  'MsgTimeoutNow',
+  'MsgTransferLeader',
+  'MsgRequestVote',
+  'MsgRequestVoteResponse',
+  'MsgAppend',
+  'MsgAppendResponse',
+  'MsgHeartbeatResponse',
+  'MsgReadIndexResp',
+  'snapshot-chunk',
+];
+const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
+
+/** The profiles' faults draw from the mixed storm's stream. */
+const nemesisOf = ({ rng, keys }: FaultContext, profile: Profile): Nemesis => ({
+  rng,
+  profile,
+  keys,
+  writes: 0,
+  destroyed: 0,
+});
+
+const borrowed = (context: FaultContext, profile: Profile, kind: FaultKind): Command =>
+  faultOfKind(kind, nemesisOf(context, profile), context.world);
+
+const leaderIn = ({ world, region, store }: FaultContext): NodeId =>
+  leaderOf(world, region)?.store ?? store;
+
+const membersOf = ({ world, region }: FaultContext): StoreId[] =>
+  world.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [1];
+
+const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
+
+/** Mostly only one store is away at a time, because a cluster without a majority shows little. */
+const canSpare = ({ world, rng }: FaultContext): boolean =>
+  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
+
+/** A leader serves a stale read above its safe-ts from its lease. */
+const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
+
+const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
+
+const pd = (request: PdCommand): Blow => [[{ type: 'pd', request }]];
+
+function cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): Blow {
+  const all = (type: 'cut' | 'mend') =>
+    links.filter(([from, to]) => from !== to).map(([from, to]) => ({ type, from, to }));
+  return [all('cut'), all('mend')];
+}
+
+const hold = (kind: string, from: NodeId | null): Blow => [
+  [{ type: 'hold-kind', kind, from, to: null }],
+  [{ type: 'release-kind', kind, from, to: null }],
+];
+
+const disk = (node: NodeId, fault: DiskFault): Blow => [
+  [{ type: 'disk', node, fault }],
+  [{ type: 'disk', node, fault: { type: 'none' } }],
+];
+
+/** A disk is slow or hung for long enough that PD evicts its store. */
+function evictedStore({ rng, store }: FaultContext): Blow {
+  const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
+  const [begin, end = []] = disk(
+    store,
+    luck(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 },
+  );
+  return [[...watch, ...begin], end, 12_000_000];
+}
+
+/** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
+function jump({ world, rng, has, store, client }: FaultContext): Blow {
+  const member = somePd({ world, rng });
+  const node = pick(rng, [member, member, client, ...(usesLeases(has) ? [] : [store])]);
+  const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
+  const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
+  return [[{ type: 'skew', node, offset, ppm: 0 }]];
+}
+
+export const zoneOf = (store: StoreId): StoreLabel[] => [
+  { key: 'zone', value: `z${1 + (store % 3)}` },
+];
+
+/** Spreads the clients over the stores' zones, of which the first two are close and the third is far from both. */
+export const spreadOut = ({ clients }: World): Command[] => [
+  ...Object.keys(clients).map((node, i): Command => ({ type: 'label', node, labels: zoneOf(i) })),
+  ...['z1', 'z2', 'z3'].flatMap((a, i, zones) =>
+    zones.slice(i).map((b): Command => {
+      // With `short-logs`, a round trip longer than the compaction tick would keep a leader compacting forever.
+      const latency = a === b ? 2000 : b === 'z3' ? 32_000 : 10_000;
+      return { type: 'distance', a, b, timing: { latency, jitter: latency / 4 } };
+    }),
+  ),
+];
+
+export function joining(world: World): Command {
+  const stores = storesOf(world);
+  const isLabeled = Object.values(world.pd.stores).some(({ labels }) => labels.length > 0);
+  return {
+    type: 'join',
+    node: nextStore(stores),
+    labels: isLabeled ? zoneOf(stores.length + 1) : [],
+  };
+}
+
+/** A store without a replica of the Region, if there is one. */
+function freeStore(context: FaultContext): StoreId {
+  const members = membersOf(context);
+  const all = Object.values(context.world.pd.stores).map(({ id }) => id);
+  const free = all.filter((id) => !members.includes(id));
+  return pick(context.rng, free.length > 0 ? free : members);
+}
+
+function operator(context: FaultContext): PdCommand {
+  const { world, rng, region } = context;
+  const members = membersOf(context);
+  const member = memberOf(context);
+  const other = freeStore(context);
+  switch (below(rng, 10)) {
+    case 0:
+      return { type: 'transfer-leader', region, store: member };
+    case 1:
+    case 2:
+      return { type: pick(rng, ['add-peer', 'add-learner']), region, store: other };
+    case 3:
+      return { type: 'remove-peer', region, store: member };
+    case 4:
+    case 5:
+      return { type: 'transfer-peer', region, from: member, to: other };
+    case 6:
+      return { type: pick(rng, ['scatter-region', 'remove-operator']), region };
+    default: {
+      const stores = [...new Set(luck(rng, 300_000) ? [...members, other] : members)];
+      const demoted = luck(rng, 500_000) ? world.nodes[leaderIn(context)]?.number : member;
+      const target = (store: StoreId): RegionTarget => ({
+        store,
+        role: store === demoted ? 'learner' : 'voter',
+      });
+      return { type: 'transfer-region', region, peers: stores.map(target) };
+    }
+  }
+}
+
+/** A longer list would change what the pinned seeds pick. */
+const PAUSED = SCHEDULER_NAMES.slice(0, 5);
+
+function scheduler({ world, rng, store: node }: FaultContext): Blow {
+  const store = world.nodes[node]?.number ?? 0;
+  if (luck(rng, 200_000)) {
+    const duration = between(rng, 1, 5) * 1_000_000;
+    return pd({ type: 'pause-scheduler', name: pick(rng, PAUSED), duration });
+  }
+  if (luck(rng, 200_000))
+    return pd({ type: 'store-limit', store, limit: null, rate: pick(rng, [null, 1, 15]) });
+  const type = luck(rng, 600_000) ? 'add-scheduler' : 'remove-scheduler';
+  return pd({ type, name: pick(rng, STORE_SCHEDULERS), store });
+}
+
+/** Rules may overlap, and may ask for more than the stores can give. */
+function placementRules({ rng, keys, spaces }: FaultContext): Blow {
+  const group = `g${between(rng, 1, 2)}`;
+  if (luck(rng, 250_000)) return pd({ type: 'remove-rules', group });
+  const zone = (op: 'in' | 'notIn') => zoneOf(below(rng, 3)).map((label) => ({ ...label, op }));
+  const rule = (role: RuleRole, count: number, constraints: PlacementRule['constraints'] = []) => ({
+    role,
+    count,
+    constraints,
+  });
+  const rules = pick(rng, [
+    [rule('voter', between(rng, 2, 4))],
+    [rule('voter', 2, zone(pick(rng, ['in', 'notIn'])))],
+    [rule('learner', 1, luck(rng, 500_000) ? zone('in') : [])],
+    [rule('voter', 1, zone('in')), rule('voter', 2)],
+    [rule('voter', 2), rule('learner', 1, zone('in'))],
+    [rule('leader', 1, zone('in')), rule('follower', 2)],
+  ]);
+  // Only two bounds, because each one makes a Region.
+  const low = keys[1] ?? '';
+  const high = keys[3] ?? '';
+  const [from, to] = pick(rng, [
+    [null, null],
+    [low, null],
+    [null, high],
+    [low, high],
+  ] as const);
+  return pd({ type: 'set-rules', group, rules, from, to, space: spaces[0] ?? 'raw' });
+}

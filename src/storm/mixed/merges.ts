@@ -1,0 +1,102 @@
+// The administrator of a mixed storm that drew `merges`. It splits and merges Regions all the time, because a fault shows
+// something only in the fraction of a second that a merge takes.
+
+import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { readJournalSentence } from '../../projections/topics/journal/journal-sentences.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import type { Step } from '../run/strikes.ts';
+import { BLOWS, type FaultContext } from './actions.ts';
+
+/** The storm strikes right after these. */
+export const MERGE_STEPS: readonly Step[] = [
+  'raftstore/order-received',
+  'raftstore/admin-proposed',
+  'raftstore/merge-prepared',
+  'raftstore/merge-catching-up',
+  'raftstore/region-merged',
+];
+
+export class Merges {
+  readonly #rng: Rng;
+  #nextAt: Micros = 0;
+  /** A merge that has just been proposed, and by which store. */
+  #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
+  /** What ends a stall, with the next split or merge. */
+  #ending: Command[] = [];
+  /** A merge that waits until prewrites have piled up. */
+  #delayed: Command[] = [];
+
+  constructor(seed: number) {
+    this.#rng = newRng(seed, 'merges');
+  }
+
+  note({ event, id }: JournalRecord): void {
+    if (event.type === 'raftstore/admin-proposed' && event.command === 'prepare-merge')
+      this.#begun = { target: Number(readJournalSentence(event.detail)?.values[0]), node: id.node };
+  }
+
+  /** What to give now. */
+  due(now: Micros, contextOf: () => FaultContext): readonly Command[] {
+    const rng = this.#rng;
+    const begun = this.#begun;
+    this.#begun = null;
+    if (begun !== null && luck(rng, 250_000))
+      return changeOf({ ...contextOf(), rng }, begun.target);
+    // The others finish the merge, while the source's leader cannot apply even its first step.
+    if (begun !== null && contextOf().has('lease-reads')) {
+      const { node } = begun;
+      this.#nextAt = now + 1_000_000;
+      this.#ending.push({ type: 'disk', node, fault: { type: 'none' } });
+      return [{ type: 'disk', node, fault: { type: 'stuck' } }];
+    }
+    if (now < this.#nextAt) return [];
+    this.#nextAt = now + between(rng, 200_000, 900_000);
+    if (this.#delayed.length > 0) return this.#delayed.splice(0);
+    const context = { ...contextOf(), rng };
+    if (context.has('merges-under-commits')) return this.#underCommits(context);
+    return [...this.#ending.splice(0), ...splitOrMerge(context)];
+  }
+
+  /**
+   * Prewrites are held from before a merge until after it, so their timestamps are older than the source's last reads.
+   * They then go on client by client. The target's leader changes first, so that another store has served those reads.
+   */
+  #underCommits(context: FaultContext): readonly Command[] {
+    const { world, rng } = context;
+    if (this.#ending.length > 0) return this.#ending.splice(below(rng, this.#ending.length), 1);
+    const commands = splitOrMerge(context);
+    const [first] = commands;
+    if (first?.type !== 'pd' || first.request.type !== 'merge-region') return commands;
+    const { region, target } = first.request;
+    if (leaderOf(world, region)?.store === leaderOf(world, target)?.store)
+      return BLOWS.transfers({ ...context, region: target })[0];
+    const prewrites = Object.keys(world.clients).map((from) => ({
+      kind: 'kv-prewrite',
+      from,
+      to: null,
+    }));
+    this.#delayed = [first];
+    this.#ending = prewrites.map((each) => ({ type: 'release-kind', ...each }));
+    return prewrites.map((each) => ({ type: 'hold-kind', ...each }));
+  }
+}
+
+function splitOrMerge(context: FaultContext): readonly Command[] {
+  const isFew = Object.keys(context.world.regions).length <= between(context.rng, 1, 3);
+  return BLOWS[isFew ? 'splits' : 'merges'](context)[0];
+}
+
+/** Splits the target behind PD's back, which races with CommitMerge. */
+function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
+  const space = pick(rng, spaces);
+  const bounds = keys.map((key) => boundOf(space, key)).filter(() => luck(rng, 500_000));
+  if (bounds.length === 0) return [];
+  const node = leaderOf(world, region)?.store ?? store;
+  return [
+    { type: 'admin', node, region, request: { type: 'split', policy: 'usekey', keys: bounds } },
+  ];
+}

@@ -1,0 +1,336 @@
+// What one mixed storm is made of. Each storm draws its own subset of features, faults and settings from its seed, so that nobody has
+// to think of the combination (Groce et al., "Swarm Testing", 2012). Leaving things out matters as much: a cluster that is always
+// partitioned never gets far enough to show other bugs.
+
+import { below, between, newRng, pick } from '../../base/rng.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
+import { SHORT_LOGS } from '../profiles/profiles.ts';
+
+const CHAPTERS = ['transactions', 'garbage', 'placement', 'raft'] as const;
+export type Chapter = (typeof CHAPTERS)[number];
+
+interface Ingredient {
+  /** A storm about one of these chapters draws it much more often. */
+  readonly in: readonly Chapter[];
+  /** Percent of all storms that draw it, whatever their chapter. */
+  readonly percent?: number;
+  readonly settings?: SettingChanges;
+  /** It was added after tests had pinned their seeds, so only later seeds draw it. */
+  readonly late?: true;
+  /** It makes sense only in a storm that has drawn this one. */
+  readonly needs?: 'pd-group' | 'merges' | 'resolved-ts';
+}
+
+/** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
+const LAST_PINNED_SEED = 100;
+
+const [T, G, P, R] = CHAPTERS;
+
+const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
+const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
+
+/** What clients do. */
+const WORK = {
+  raw: { in: [R, P] },
+  '2pc': { in: [T, G] },
+  async: { in: [T, G] },
+  '1pc': { in: [T] },
+  pessimistic: { in: [T, G] },
+  'follower-reads': { in: [T, R] },
+  // The other storms may force elections and move the stores' clocks, which a lease does not survive.
+  'stale-reads': { ...OF_RESOLVED_TS, percent: 90 },
+  'old-reads': { in: [G] },
+  'long-transactions': { in: [G] },
+  gc: { in: [G] },
+  'unlocked-keys': { in: [], percent: 4 },
+} as const satisfies Record<string, Ingredient>;
+
+/** What goes wrong, and what an administrator does meanwhile. */
+const ACTIONS = {
+  'store-crashes': { in: [R, P] },
+  'pd-crashes': { in: [T, G, P] },
+  'client-crashes': { in: [T, G] },
+  pauses: { in: [R, G] },
+  partitions: { in: [R] },
+  'cut-links': { in: [R, P] },
+  'cut-off-leaders': { in: [R] },
+  'cut-off-pd': { in: [P] },
+  'cut-off-clients': { in: [T] },
+  'lost-answers': { in: [T] },
+  'bad-links': { in: [R] },
+  'stray-messages': { in: [R] },
+  'late-calls': { in: [T, G] },
+  'late-raft': { in: [R] },
+  'late-pd': { in: [P] },
+  'late-rounds': OF_RESOLVED_TS,
+  'switched-rounds': { ...OF_RESOLVED_TS, percent: 25 },
+  'slow-disks': { in: [R] },
+  'full-disks': { in: [] },
+  'slow-stores': { in: [], percent: 20, late: true },
+  'clock-drift': { in: [] },
+  'clock-jumps': { in: [G] },
+  campaigns: { in: [R, P] },
+  transfers: { in: [R, P, T] },
+  'stalled-transfers': { in: [R] },
+  splits: { in: [T, G, P] },
+  merges: { in: [], percent: 35, late: true },
+  members: { in: [R, P] },
+  operators: { in: [P] },
+  schedulers: { in: [P] },
+  'placement-rules': { in: [P] },
+  'replica-counts': { in: [] },
+  // A spare store hides most mistakes in a repair.
+  joins: { in: [] },
+  'deleted-stores': { in: [P] },
+  'lost-stores': { in: [P] },
+  'pd-handovers': OF_PD_GROUP,
+  'pd-partitions': OF_PD_GROUP,
+  'pd-leader-faults': OF_PD_GROUP,
+  'pd-clocks': OF_PD_GROUP,
+} as const satisfies Record<string, Ingredient>;
+
+/** How the storm aims. */
+const TACTICS = {
+  'lost-majority': { in: [], percent: 15, late: true },
+  'lasting-full-disk': { in: [], percent: 10, late: true },
+  'replaced-stores': { in: [], percent: 12, late: true, needs: 'merges' },
+  zones: OF_RESOLVED_TS,
+  'hounded-retries': { in: [T] },
+  'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
+  'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
+  // Its Regions are often without a leader, which leaves little time for anything else.
+  'shrinking-regions': { in: [], percent: 12 },
+} as const satisfies Record<string, Ingredient>;
+
+const SETTINGS = {
+  'short-backoff': { in: [T], settings: { 'client.max-backoff': 1000 } },
+  'short-timeout': { in: [T], settings: { 'client.rpc-timeout': 700 } },
+  hibernation: { in: [], percent: 60, settings: { 'raftstore.hibernate-regions': true } },
+  'lease-reads': { in: [R], settings: { 'client.lease-reads': true } },
+  'short-logs': { in: [R], settings: SHORT_LOGS },
+  'small-regions': {
+    in: [],
+    settings: { 'coprocessor.region-split-keys': 8, 'coprocessor.region-max-keys': 12 },
+  },
+  'merge-checker': {
+    in: [],
+    late: true,
+    settings: { 'schedule.max-merge-region-keys': 3, 'schedule.split-merge-interval': 2000 },
+  },
+  'five-replicas': { in: [], percent: 10, late: true, settings: { 'replication.max-replicas': 5 } },
+  'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
+  'batch-append': { in: [], late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
+  'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
+  // Leases are then unsafe, so no storm draws this by chance.
+  'no-check-quorum': { in: [], percent: 0, settings: { 'raftstore.check-quorum': false } },
+  // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
+  'coarse-timestamps': {
+    in: [T],
+    settings: { 'pd.tso-update-physical-interval': 2000, 'pd.lease': 4000 },
+  },
+  'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
+  'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
+  'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
+  // Its rounds would change the journal of every known seed, so only a mix that asks for it has it.
+  'resolved-ts': { in: [], percent: 0, settings: { 'resolved-ts.enable': true } },
+  'quick-rounds': {
+    ...OF_RESOLVED_TS,
+    percent: 60,
+    settings: { 'resolved-ts.advance-ts-interval': 250 },
+  },
+  'no-balancing': {
+    in: [T, G, P],
+    settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
+  },
+} as const satisfies Record<string, Ingredient>;
+
+export type Action = keyof typeof ACTIONS;
+export type IngredientName =
+  | keyof typeof WORK
+  | Action
+  | keyof typeof TACTICS
+  | keyof typeof SETTINGS;
+
+const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
+  IngredientName,
+  Ingredient
+>;
+export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
+
+/** Percent of storms that draw an ingredient of their own chapter, and one of another chapter. */
+const OWN = 60;
+const OTHER = 14;
+
+export interface Mix {
+  readonly chapter: Chapter;
+  readonly stores: number;
+  readonly clients: number;
+  /** Virtual seconds of faults. */
+  readonly seconds: number;
+  /** Mean microseconds between two strikes. */
+  readonly pace: number;
+  readonly drawn: readonly IngredientName[];
+}
+
+/** `fixed` says which ingredients the mix has or lacks, whatever its seed. */
+export function drawMix(seed: number, fixed: Partial<Record<IngredientName, boolean>> = {}): Mix {
+  const rng = newRng(seed, 'mix');
+  const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
+  // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
+  const isDrawn = (name: IngredientName): boolean => {
+    const { in: chapters, percent, late, needs } = INGREDIENTS[name];
+    if (fixed[name] !== undefined) return fixed[name];
+    if (late === true && seed <= LAST_PINNED_SEED) return false;
+    if (needs !== undefined && !isDrawn(needs)) return false;
+    const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
+    return below(newRng(seed, `mix ${name}`), 100) < share;
+  };
+  const drawn = INGREDIENT_NAMES.filter(isDrawn);
+  const hasWork = drawn.some((name) =>
+    ['raw', '2pc', 'async', '1pc', 'pessimistic'].includes(name),
+  );
+  return {
+    chapter,
+    stores: pick(rng, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    clients: between(rng, chapter === P ? 2 : 3, 4),
+    // Garbage has to be 20 s old.
+    seconds: chapter === G ? 36 : 12,
+    pace: pick(rng, [300_000, 600_000, 1_200_000]),
+    drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
+  };
+}
+
+export const actionsOf = ({ drawn }: Mix): Action[] =>
+  drawn.filter((name): name is Action => name in ACTIONS);
+
+export const settingsOf = ({ drawn }: Mix): SettingChanges =>
+  Object.assign(
+    // Heartbeats are most of the journal, and so most of a storm's cost.
+    { 'replication.max-replicas': 3, 'raftstore.raft-heartbeat-ticks': 4 },
+    ...drawn.map((name) => INGREDIENTS[name].settings),
+  ) as SettingChanges;
+
+// Untranslated: only `loom storm` prints this.
+export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
+  `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
+
+/** Any mix, with resolved-ts and some kind of transaction. Nobody would clear a lock on the unlocked key. */
+export const staleReadMix = (seed: number): Mix =>
+  drawMix(seed, {
+    'resolved-ts': true,
+    'unlocked-keys': false,
+    [pick(newRng(seed, 'commits'), ['2pc', 'async', '1pc'])]: true,
+  });
+
+/** Frequent rounds and every kind of commit meet only these ingredients. */
+export const safeTsMix =
+  (...more: IngredientName[]) =>
+  (): Mix => ({
+    chapter: T,
+    stores: 3,
+    clients: 3,
+    seconds: 12,
+    pace: 600_000,
+    drawn: ['2pc', 'async', '1pc', 'resolved-ts', 'quick-rounds', 'no-balancing', ...more],
+  });
+
+/** A storm about nothing but PD's leadership. Odd seeds have a lease that outlasts an election. */
+export const pdGroupMix = (seed: number): Mix => ({
+  chapter: T,
+  stores: 3,
+  clients: 4,
+  seconds: 20,
+  pace: 1_200_000,
+  drawn: [
+    '2pc',
+    'pd-group',
+    'pd-handovers',
+    'pd-clocks',
+    'pd-leader-faults',
+    'no-balancing',
+    ...(seed % 2 === 0 ? [] : (['coarse-timestamps', 'pd-partitions'] as const)),
+  ],
+});
+
+/** A storm about nothing but merges. Odd seeds have raw keys and lease reads, and even ones have transactions. */
+export const mergeMix = (seed: number): Mix => ({
+  chapter: R,
+  stores: 3,
+  clients: 4,
+  seconds: 12,
+  pace: 600_000,
+  drawn:
+    seed % 2 === 0
+      ? ['async', '1pc', 'merges', 'transfers', 'late-pd', 'cut-off-pd', 'no-balancing']
+      : ['raw', 'lease-reads', 'merges', 'transfers', 'cut-links', 'no-balancing'],
+});
+
+/** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
+export const mergeUnderCommitsMix = (): Mix => ({
+  chapter: T,
+  stores: 3,
+  clients: 4,
+  seconds: 20,
+  pace: 1_200_000,
+  drawn: ['async', '1pc', 'merges', 'merges-under-commits', 'no-balancing'],
+});
+
+/** PD's deposed leaders come back, under a lease that outlasts an election. */
+export const pdComebackMix = (): Mix => ({
+  chapter: T,
+  stores: 3,
+  clients: 2,
+  seconds: 30,
+  pace: 1_200_000,
+  drawn: ['2pc', 'pd-group', 'pd-comebacks', 'coarse-timestamps', 'no-balancing'],
+});
+
+/** A storm about nothing but a lost majority. With five replicas, two survive and can disagree. */
+export const recoveryMix = (): Mix => ({
+  chapter: R,
+  stores: 5,
+  clients: 3,
+  seconds: 16,
+  pace: 600_000,
+  drawn: ['raw', 'lost-majority', 'five-replicas', 'cut-links', 'partitions', 'members'],
+});
+
+/** One store is lost, and the disk of another stays almost full. */
+export const fullDiskMix = (): Mix => ({
+  chapter: P,
+  stores: 3,
+  clients: 2,
+  seconds: 6,
+  pace: 600_000,
+  drawn: ['raw', 'lost-stores', 'lasting-full-disk', 'no-balancing'],
+});
+
+/** Regions split and merge while a store is away and all others are replaced. */
+export const replacementMix = (): Mix => ({
+  chapter: P,
+  stores: 3,
+  clients: 2,
+  seconds: 24,
+  pace: 1_200_000,
+  drawn: ['raw', 'merges', 'replaced-stores', 'short-down-time', 'no-balancing'],
+});
+
+/** Replicas are removed before their snapshots arrive, and their Regions are then merged away. */
+export const emptyPeerMix = (): Mix => ({
+  chapter: P,
+  stores: 5,
+  clients: 2,
+  seconds: 14,
+  pace: 300_000,
+  drawn: ['raw', 'merges', 'members', 'cut-links', 'no-balancing'],
+});
+
+/** Placement rules change in a cluster that has few stores to spare. */
+export const tightRulesMix = (seed: number): Mix => ({
+  chapter: P,
+  stores: 3 + (seed % 2),
+  clients: 2,
+  seconds: 6,
+  pace: 600_000,
+  drawn: ['raw', 'placement-rules', 'no-balancing'],
+});

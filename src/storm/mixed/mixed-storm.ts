@@ -1,0 +1,414 @@
+// A mixed storm: the clients, faults and settings that its seed drew, then the calm, and the judges of progress.
+
+import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { TxnMode } from '../../tikv/client/request.ts';
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import type { Habits } from '../profiles/bank-counter.ts';
+import { TXN_STEPS } from '../profiles/bank-storm.ts';
+import { Tellers } from '../profiles/bank-tellers.ts';
+import { ReplicaReads } from './replica-reads.ts';
+import {
+  knownCauseOf,
+  playStorm,
+  type Breach,
+  type Storm,
+  type StormKind,
+  type StormResult,
+} from '../run/storm-run.ts';
+import { Strikes, type Step } from '../run/strikes.ts';
+import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from '../profiles/nemesis.ts';
+import { BLOWS, forceRetry, spreadOut, zoneOf, type FaultContext } from './actions.ts';
+import { ALMOST_FULL, comeToRest, makeProgressPossible } from './calm.ts';
+import {
+  actionsOf,
+  drawMix,
+  settingsOf,
+  type Action,
+  type Chapter,
+  type IngredientName,
+  type Mix,
+} from './mix.ts';
+import { MERGE_STEPS, Merges } from './merges.ts';
+import { Comebacks } from './pd-group.ts';
+import { Disaster } from './recovery.ts';
+import { Replacement } from './replacement.ts';
+import { Shrinks } from './shrinks.ts';
+import { StaleReads } from './stale-reads.ts';
+
+/** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
+const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
+  transactions: {
+    frequent: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
+    rare: ['client/txn-fell-back', 'txn/secondaries-checked'],
+  },
+  garbage: { frequent: TXN_STEPS, rare: ['pd/safe-point-moved'] },
+  placement: {
+    frequent: ['raftstore/order-received', 'raft/conf-changed', 'raftstore/peer-created'],
+    rare: ['pd/operator-step-finished', 'raft/snapshot-sent'],
+  },
+  raft: {
+    frequent: [
+      'raft/voted',
+      'raft/conf-changed',
+      'raft/read-index-requested',
+      'raftstore/region-split',
+      'raftstore/hibernated',
+      'raftstore/woken',
+      'raftstore/snapshot-installing',
+    ],
+    rare: ['raft/transfer-timeout-now-sent', 'raft/became-leader', 'raftstore/admin-proposed'],
+  },
+};
+
+/** The end of a fault is a delicate moment too, so some targets are struck again this long before it. */
+const ENCORE_BEFORE: Micros = 50_000;
+
+/** A message that was held for long does most harm when its sender cannot hear the answers. */
+const isCut = (action: Action): boolean =>
+  ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
+
+const stopsClient = (action: Action): boolean => ['cut-off-clients', 'pd-crashes'].includes(action);
+
+/** Longer than a client's timeout. */
+const RETRY_WITHIN: Micros = 2_500_000;
+
+const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
+
+/** Several times what the busiest storm needs, and a few seconds of real time. */
+const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
+
+/** The storm that the seed draws, without its replay. */
+export function runSwarmOnce(
+  seed: number,
+  broken: readonly string[],
+  mix = drawMix(seed),
+): Promise<StormResult> {
+  const kind = new SwarmStorm(seed, mix, broken);
+  kind.isRunOnce = true;
+  return playStorm(seed, kind);
+}
+
+/** Its first violation. */
+export const swarmBreach = async (
+  seed: number,
+  broken: readonly string[],
+  mix = drawMix(seed),
+): Promise<Breach | null> => (await runSwarmOnce(seed, broken, mix)).breaches[0] ?? null;
+
+export const runSwarm = (
+  seed: number,
+  mix: Mix,
+  broken: readonly string[] = [],
+): Promise<StormResult> => playStorm(seed, new SwarmStorm(seed, mix, broken));
+
+class SwarmStorm implements StormKind {
+  readonly cluster: ClusterConfig;
+  readonly recordsMax: number;
+  isRunOnce = false;
+  readonly #mix: Mix;
+  readonly #rng: Rng;
+  readonly #strikes = new Strikes();
+  /** Null in a storm without transactions. */
+  readonly #tellers: Tellers | null;
+  /** Null unless the storm drew `shrinking-regions`. */
+  readonly #shrinks: Shrinks | null;
+  /** Null unless the storm drew `merges`. */
+  readonly #merges: Merges | null;
+  /** Null unless the storm drew `pd-comebacks`. */
+  readonly #comebacks: Comebacks | null;
+  /** Null unless the storm drew `lost-majority`. */
+  readonly #disaster: Disaster | null;
+  /** Null unless the storm drew `replaced-stores`. */
+  readonly #replacement: Replacement | null;
+  /** Null unless the storm drew `lasting-full-disk`. */
+  readonly #full: NodeId | null;
+  /** Null unless the storm has `resolved-ts`. */
+  readonly #staleReads: StaleReads | null;
+  readonly #raw: Nemesis;
+  readonly #rawClients: readonly NodeId[];
+  readonly #replicaReads = new ReplicaReads();
+  readonly #misrouted: Breach[] = [];
+  readonly #lost: NodeId[] = [];
+  /** Null until the clients have started. */
+  #endsAt: Micros | null = null;
+  #strikeAt: Micros = 0;
+  #struckAt: Micros = 0;
+  #encores: {
+    readonly at: Micros;
+    readonly context: FaultContext;
+    readonly actions: readonly Action[];
+  }[] = [];
+  #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
+  /** The faults against a hounded client may outlast its patience. */
+  #noEndBefore: Micros = 0;
+  #calmSince: Micros = 0;
+
+  constructor(seed: number, mix: Mix, broken: readonly string[]) {
+    const { stores, clients } = mix;
+    this.#mix = mix;
+    this.#rng = newRng(seed, 'swarm storm');
+    this.recordsMax = recordsMax(mix);
+    this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
+    this.#merges = this.#has('merges') ? new Merges(seed) : null;
+    this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
+    this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
+    this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
+    this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
+    const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
+    this.#full = this.#has('lasting-full-disk') ? full : null;
+    // The profile `elections` is the one whose reads go to replicas too.
+    this.#raw = {
+      ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
+      keys: KEYS,
+    };
+    const habits = habitsOf(mix);
+    const tellers = habits === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
+    this.#tellers = habits && new Tellers({ seed, accounts: KEYS, habits, clients: tellers });
+    this.#rawClients = Array.from({ length: clients - tellers }, (_, i) => `c${tellers + i + 1}`);
+    this.cluster = {
+      stores,
+      clients,
+      settings: settingsOf(mix),
+      ...(habits === null ? {} : { accounts: KEYS }),
+      ...(broken.length === 0 ? {} : { broken }),
+    };
+  }
+
+  readonly #has = (name: IngredientName): boolean => this.#mix.drawn.includes(name);
+
+  readonly knownCause = knownCauseOf;
+
+  readonly watch = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      this.#strikes.note(record);
+      this.#tellers?.note(record);
+      this.#merges?.note(record);
+      this.#disaster?.note(record);
+      this.#staleReads?.note(record);
+      const wrong = this.#replicaReads.find(record);
+      if (wrong !== null) this.#misrouted.push(wrong);
+    }
+  };
+
+  isOver({ conductor, isSpoiled }: Storm): boolean {
+    return isSpoiled || conductor.now >= (this.#endsAt ?? Infinity);
+  }
+
+  async act(storm: Storm): Promise<void> {
+    const { conductor, world } = storm;
+    const rng = this.#rng;
+    const strikes = this.#strikes;
+    const shrinks = this.#shrinks;
+    if (this.#endsAt === null) await this.#begin(storm);
+    await this.#tellers?.work(storm);
+    if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
+    if (this.#rawClients.length > 0 && luck(rng, 80_000) && openOperations(world).length < OPEN_MAX)
+      await conductor.give(request(this.#raw, world, this.#rawClients));
+    const reached = await strikes.advance(
+      conductor,
+      conductor.now + between(rng, 1, 40_000),
+      shrinks === null ? undefined : () => shrinks.isDue(world),
+    );
+    await shrinks?.act(storm);
+    await this.#replacement?.act(storm, strikes);
+    await this.#disaster?.act(storm);
+    for (const command of this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ??
+      [])
+      await conductor.give(command);
+    for (const command of this.#comebacks?.due(conductor.now, world) ?? [])
+      await conductor.give(command);
+    if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
+    for (const { id: node, status } of Object.values(world.nodes))
+      if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
+        strikes.endAt(this.#later(storm), node, { type: 'restart', node });
+    await strikes.endDue(conductor);
+    for (const node of this.#lost)
+      if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
+    storm.breaches.push(...this.#misrouted.splice(0));
+    // Only the disks at the end tell whether a recovery has lost a payment, and so whether a wrong total is excused.
+    if (this.#disaster?.hasRecovered !== true)
+      storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
+  }
+
+  async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
+    const { conductor, world } = storm;
+    const rng = this.#rng;
+    const strikes = this.#strikes;
+    // A strike that is due waits a while for a step, and comes anyway if none is taken.
+    if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
+      await this.#strike(storm, this.#contextAt(world, reached));
+    const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
+    this.#encores = this.#encores.filter((encore) => !due.includes(encore));
+    for (const { context, actions } of due) await this.#strike(storm, context, actions);
+    const { frequent, rare } = STEPS[this.#mix.chapter];
+    strikes.wanted = [
+      ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
+      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(rng, 300_000)) : []),
+      ...(this.#merges === null ? [] : [pick(rng, MERGE_STEPS)]),
+    ];
+  }
+
+  /** Forces a prewrite to be retried, and strikes its client again in the middle of that. True while it is doing so. */
+  async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
+    const { conductor, world } = storm;
+    const hounded = this.#hounded;
+    if (hounded === null) {
+      if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
+      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#rng, 300_000))
+        return false;
+      const context = this.#contextAt(world, reached);
+      for (const command of forceRetry(context)) await conductor.give(command);
+      this.#hounded = { context, until: conductor.now + RETRY_WITHIN };
+    } else if (reached?.id.node === hounded.context.client) {
+      this.#hounded = null;
+      this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
+      await this.#strike(storm, hounded.context, actionsOf(this.#mix).filter(stopsClient));
+    } else if (conductor.now >= hounded.until) this.#hounded = null;
+    this.#strikes.wanted =
+      this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
+    return true;
+  }
+
+  async #begin(storm: Storm): Promise<void> {
+    const { conductor } = storm;
+    await conductor.advance(2_000_000);
+    if (this.#has('zones'))
+      for (const command of spreadOut(storm.world)) await conductor.give(command);
+    if (this.#has('placement-rules') || this.#has('zones'))
+      for (let store = 1; store <= this.#mix.stores; store++)
+        await conductor.give({
+          type: 'pd',
+          request: { type: 'label-store', store, labels: zoneOf(store) },
+        });
+    await this.#tellers?.open(storm);
+    if (this.#full !== null)
+      await conductor.give({ type: 'disk', node: this.#full, fault: ALMOST_FULL });
+    this.#strikeAt = conductor.now;
+    this.#endsAt = conductor.now + this.#mix.seconds * 1_000_000;
+  }
+
+  /** One to three actions at once, all at the same target. */
+  async #strike(
+    storm: Storm,
+    context: FaultContext,
+    actions: readonly Action[] = actionsOf(this.#mix),
+  ): Promise<void> {
+    const { conductor } = storm;
+    const rng = this.#rng;
+    this.#struckAt = conductor.now;
+    this.#strikeAt = conductor.now + between(rng, 0, this.#mix.pace);
+    for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
+      const [begin, end = [], lasts] = BLOWS[pick(rng, actions)](context);
+      for (const command of begin)
+        if ((await conductor.give(command)).ok && command.type === 'kill-at')
+          this.#tellers?.trapped.add(command.node);
+      const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
+      for (const command of end) this.#strikes.endAt(at, null, command);
+      if (lasts !== undefined) {
+        // Other faults would end the stall early, so the next strike is the one at its end.
+        this.#encores.push({ at, context, actions: actions.filter(isCut) });
+        this.#strikeAt = this.#struckAt = at;
+        return;
+      }
+      if (end.length > 0 && luck(rng, 150_000)) this.#encores.push({ at, context, actions });
+    }
+  }
+
+  /** Most faults are over before a timeout notices them. Some last longer than any timeout. */
+  #later({ conductor }: Storm): Micros {
+    const most = pick(this.#rng, [500_000, 2_000_000, 2_000_000, 6_000_000]);
+    return Math.max(this.#noEndBefore, conductor.now + between(this.#rng, 1000, most));
+  }
+
+  /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
+  #contextAt(world: World, step: JournalRecord | null): FaultContext {
+    const rng = this.#rng;
+    const stores = storesOf(world);
+    const node = step?.id.node ?? '';
+    const open = openOperations(world);
+    const waiting = open.filter(({ client, to }) => client === node || to === node);
+    const committing = waiting.filter(
+      ({ request: { type } }) => type === 'commit' || type === 'move',
+    );
+    const [operations = []] = [committing, waiting, open].filter((some) => some.length > 0);
+    const operation = operations.length === 0 ? null : pick(rng, operations);
+    const regions = Object.values(world.regions).map(({ region }) => region.id);
+    return {
+      world,
+      rng,
+      has: this.#has,
+      keys: KEYS,
+      lost: this.#lost,
+      spaces: [
+        ...(this.#tellers === null ? [] : (['txn'] as const)),
+        ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
+      ],
+      store: stores.includes(node) && luck(rng, 700_000) ? node : pick(rng, stores),
+      client: operation?.client ?? pick(rng, Object.keys(world.clients)),
+      region: regionOf(step) ?? pick(rng, regions.length === 0 ? [1] : regions),
+    };
+  }
+
+  readonly clear = async (storm: Storm): Promise<void> => {
+    this.#strikes.wanted = [];
+    await makeProgressPossible(storm, {
+      lost: this.#lost,
+      disaster: this.#disaster,
+      full: this.#full,
+    });
+    for (const [node, { trap }] of Object.entries(storm.world.clients))
+      if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
+    this.#calmSince = storm.conductor.now;
+  };
+
+  readonly finish = async (storm: Storm): Promise<void> => this.#tellers?.finish(storm);
+
+  async afterwards(storm: Storm): Promise<readonly Breach[]> {
+    const stuck = await comeToRest(storm, this.#calmSince);
+    if (stuck.length > 0) return stuck;
+    const audit = await this.#disaster?.audit(storm);
+    if (audit?.hasTorn === true) this.#tellers?.excuse();
+    return [
+      ...(audit?.breaches ?? []),
+      ...((await this.#tellers?.afterwards(storm)) ?? []),
+      ...((await this.#staleReads?.afterwards(storm)) ?? []),
+      ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
+    ];
+  }
+}
+
+function regionOf(step: JournalRecord | null): number | null {
+  const event = step?.event ?? {};
+  const named = 'regionId' in event ? event.regionId : 'region' in event ? event.region : null;
+  return typeof named === 'number' ? named : null;
+}
+
+/** Null if the storm drew no transactions. */
+function habitsOf({ drawn, stores }: Mix): Habits | null {
+  const has = (name: IngredientName) => drawn.includes(name);
+  const optimistic: TxnMode[] = [
+    ...(has('2pc') ? [{}] : []),
+    ...(has('async') ? [{ asyncCommit: true } as const] : []),
+    ...(has('1pc') ? [{ onePc: true } as const] : []),
+    ...(has('1pc') && has('async') ? [{ onePc: true, asyncCommit: true } as const] : []),
+  ];
+  const locking = (optimistic.length === 0 ? [{}] : optimistic).map(
+    (mode) => ({ ...mode, pessimistic: true }) as const,
+  );
+  const modes = [...optimistic, ...(has('pessimistic') ? locking : [])];
+  if (modes.length === 0) return null;
+  return {
+    modes,
+    adds: 8,
+    shops: 0,
+    notes: has('unlocked-keys'),
+    collects: has('gc') ? 12 : 0,
+    looksBack: has('old-reads') ? 15 : 0,
+    thinks: has('long-transactions') ? 25 : 0,
+    ...(has('follower-reads') ? { replicas: stores } : {}),
+  };
+}

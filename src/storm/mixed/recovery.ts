@@ -1,0 +1,157 @@
+// The loss of a majority in a mixed storm. Stores die for good in the middle of it. A hasty administrator tries to
+// recover while the other faults go on, and a patient one waits for the calm. Only an attempt that a fault disturbed is
+// repeated.
+
+import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import { isRecovering } from '../../projections/state/recovery.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import { promiseOf, recoveryProblem, resolvedRemains } from '../recovery/aftermath.ts';
+import { RecoveryLedger } from '../recovery/ledger.ts';
+import { forecastProblems, isDamaged, type Promised } from '../recovery/oracle.ts';
+import type { Breach, Storm } from '../run/storm-run.ts';
+import { joining } from './actions.ts';
+
+/** A fault still disturbs a recovery for this long after its end, because the survivors are catching up. */
+const AFTERMATH: Micros = 3_000_000;
+
+interface Attempt {
+  readonly since: Micros;
+  /** Null if an earlier attempt has taken keys back already. The oracle knows of one loss only. */
+  readonly promised: Promised | null;
+}
+
+/** Whatever the storm does to the cluster, except a client's request and the recovery itself. */
+const isFault = (command: Command): boolean =>
+  command.type !== 'request' &&
+  !(command.type === 'pd' && command.request.type === 'remove-failed-stores');
+
+export class Disaster {
+  readonly #rng: Rng;
+  /** The storm's list of stores that stay down. */
+  readonly #lost: NodeId[];
+  readonly #isPatient: boolean;
+  readonly #ledger = new RecoveryLedger();
+  #dueAt: Micros;
+  /** When the storm last began or ended a fault. */
+  #faultAt: Micros = 0;
+  /** The attempt that is under way. */
+  #open: Attempt | null = null;
+  /** The attempt that nothing disturbed. No other follows it. */
+  #last: Attempt | null = null;
+  hasStruck = false;
+
+  constructor(seed: number, lost: NodeId[]) {
+    this.#rng = newRng(seed, 'disaster');
+    this.#lost = lost;
+    this.#dueAt = between(this.#rng, 3_500_000, 9_000_000);
+    this.#isPatient = luck(newRng(seed, 'patience'), 500_000);
+  }
+
+  /** Some keys have gone on from a survivor, or from nothing. */
+  get hasRecovered(): boolean {
+    return this.#ledger.restarts.length > 0;
+  }
+
+  note(record: JournalRecord): void {
+    const { event, at } = record;
+    this.#ledger.note(record);
+    if (event.type === 'command/given' && isFault(event.command)) this.#faultAt = at;
+  }
+
+  async act(storm: Storm): Promise<void> {
+    const { conductor, world } = storm;
+    if (conductor.now < this.#dueAt) return;
+    this.#dueAt = conductor.now + between(this.#rng, 500_000, 3_500_000);
+    if (!this.hasStruck) return this.#strike(storm);
+    if (this.#isPatient || isRecovering(world.recovery)) return;
+    const stuck = await this.#conclude(storm);
+    if (stuck !== null) storm.breaches.push(stuck);
+    if (this.#last === null) this.#open = await this.#attempt(storm);
+  }
+
+  async #strike({ conductor, world }: Storm): Promise<void> {
+    this.hasStruck = true;
+    const { region } = pick(this.#rng, Object.values(world.regions));
+    const voters = region.peers
+      .filter(({ role }) => role !== 'Learner')
+      .map(({ storeId }) => storeNode(storeId));
+    // The replica that is furthest behind has most to lose.
+    const applied = (node: NodeId) => world.replicas[node]?.[region.id]?.applied ?? 0;
+    const spared = luck(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
+    const doomed = voters.toSorted((a, b) => applied(a) - applied(b)).slice(spared);
+    this.#lost.push(...doomed.filter((node) => !this.#lost.includes(node)));
+    for (const node of doomed) await conductor.give({ type: 'kill', node });
+    if (storesOf(world).every((node) => this.#lost.includes(node)))
+      await conductor.give(joining(world));
+  }
+
+  #failed({ nodes, pd }: World): StoreId[] {
+    // PD refuses the whole command for one store that it does not list.
+    return this.#lost.map((node) => nodes[node]?.number ?? 0).filter((id) => id in pd.stores);
+  }
+
+  async #attempt(storm: Storm): Promise<Attempt> {
+    const { conductor, world } = storm;
+    const stores = this.#failed(world);
+    const since = conductor.now;
+    const promised = this.hasRecovered ? null : promiseOf(storm, stores);
+    const request = { type: 'remove-failed-stores', stores, timeout: 15_000_000 } as const;
+    await conductor.give({ type: 'pd', request });
+    return { since, promised };
+  }
+
+  #hasFault({ nodes, links, holds }: World): boolean {
+    return (
+      holds.length > 0 ||
+      Object.values(links).some(({ cut, changed }) => cut || changed) ||
+      Object.values(nodes).some(
+        ({ id, status, diskFault }) =>
+          !this.#lost.includes(id) && (status !== 'up' || diskFault.type !== 'none'),
+      )
+    );
+  }
+
+  /** Closes the attempt that has ended. If PD took it and nothing disturbed it, it is the last, and must have finished. */
+  async #conclude(storm: Storm): Promise<Breach | null> {
+    const { world } = storm;
+    const attempt = this.#open;
+    this.#open = null;
+    if (attempt === null || (world.recovery.run?.stages[0]?.at ?? -1) < attempt.since) return null;
+    if (this.#faultAt > attempt.since - AFTERMATH || this.#hasFault(world)) return null;
+    this.#last = attempt;
+    return recoveryProblem(storm, attempt.since);
+  }
+
+  /** Recovers in the calm, with one attempt. Null, or what is stuck. */
+  async recover(storm: Storm): Promise<Breach | null> {
+    const { world } = storm;
+    if (this.#last !== null) return null;
+    const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
+    // A PD that has just started takes every store for connected at first.
+    await storm.conductor.advance(storm.conductor.now + 500_000);
+    await storm.settle(
+      '',
+      () => !isRecovering(world.recovery) && this.#failed(world).every(isSilent),
+    );
+    this.#last = await this.#attempt(storm);
+    return recoveryProblem(storm, this.#last.since);
+  }
+
+  /** Reads the disks once all is at rest. `hasTorn`: a committed transaction is missing, wholly or in part. */
+  async audit(storm: Storm): Promise<{ hasTorn: boolean; breaches: readonly Breach[] }> {
+    if (!this.hasStruck) return { hasTorn: false, breaches: [] };
+    const ledger = this.#ledger;
+    const remains = await resolvedRemains(storm, []);
+    if (typeof remains === 'string') return { hasTorn: false, breaches: [remains] };
+    const promised = this.#last?.promised ?? null;
+    const txns = [...ledger.txns.values()];
+    return {
+      hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, remains)),
+      breaches: promised === null ? [] : forecastProblems({ ledger, promised, remains }),
+    };
+  }
+}

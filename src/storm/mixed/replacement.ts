@@ -1,0 +1,51 @@
+// A mixed storm in which the administrator replaces every store, while one of them is away. When that one returns, none of
+// the stores that it knew is left to say what became of its Regions.
+
+import { newRng, pick } from '../../base/rng.ts';
+import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { isTombstone } from '../run/progress.ts';
+import type { Storm } from '../run/storm-run.ts';
+import type { Strikes } from '../run/strikes.ts';
+import { joining } from './actions.ts';
+import { isNeeded } from './calm.ts';
+
+/** By then the first strikes have made a few Regions. */
+const BEGINS_AT = 5_000_000;
+const NEW_STORES = 3;
+
+export class Replacement {
+  readonly #seed: number;
+  /** The old stores that still run. Null until the replacement has begun. */
+  #leaving: readonly NodeId[] | null = null;
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  async act(storm: Storm, strikes: Strikes): Promise<void> {
+    const { conductor, world } = storm;
+    if (conductor.now < BEGINS_AT) return;
+    this.#leaving ??= await this.#begin(storm, strikes);
+    const isEmpty = (node: NodeId) => isTombstone(world, node) && !isNeeded(world, node);
+    const node = this.#leaving.find(isEmpty);
+    if (node !== undefined) {
+      this.#leaving = this.#leaving.filter((other) => other !== node);
+      await conductor.give({ type: 'destroy', node });
+    }
+    // PD refuses to delete a store until enough new ones have registered.
+    const serving = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
+    const next = serving.find(({ node: each }) => this.#leaving?.includes(each));
+    if (next !== undefined && serving.length > (world.pd.maxReplicas ?? 0))
+      await conductor.give({ type: 'pd', request: { type: 'delete-store', store: next.id } });
+  }
+
+  async #begin({ conductor, world }: Storm, strikes: Strikes): Promise<NodeId[]> {
+    const stores = storesOf(world);
+    const node = pick(newRng(this.#seed, 'replacement'), stores);
+    await conductor.give({ type: 'kill', node });
+    strikes.endAt(Infinity, node, { type: 'restart', node });
+    for (let i = 0; i < NEW_STORES; i++) await conductor.give(joining(world));
+    return stores.filter((other) => other !== node);
+  }
+}

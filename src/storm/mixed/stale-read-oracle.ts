@@ -1,0 +1,115 @@
+// Compares what each stale read returned to its caller with the final history at its timestamp. The judges see only
+// what stores read, so they would miss a client that mixes timestamps or overlooks a garbage collection.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { isLostKey, type Loss } from '../../sim/judges/losses.ts';
+import { RaftPast } from '../../sim/judges/raft-past.ts';
+import { isData } from '../../sim/judges/txn-past.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import type { Breach } from '../run/storm-run.ts';
+
+interface Version {
+  readonly key: Bytes;
+  readonly ts: Ts;
+  readonly value: Bytes | null;
+  /** The record at which a replica first wrote it, or at which a read returned it. */
+  readonly n: number;
+}
+
+interface Read extends Version {
+  readonly op: number;
+  readonly began: number;
+}
+
+interface Asked {
+  readonly keys: readonly Bytes[];
+  readonly at: Ts | null;
+  readonly began: number;
+  /** The least direct way in which a store has served a part of it. */
+  way: keyof StaleReadOracle['counts'];
+}
+
+export class StaleReadOracle {
+  readonly counts = { staleAtFollowers: 0, staleAtLeader: 0, staleFellBack: 0 };
+  /** By key and commit timestamp. */
+  readonly #commits = new Map<string, Version>();
+  readonly #open = new Map<number, Asked>();
+  /** By client and call. */
+  readonly #calls = new Map<string, Asked | undefined>();
+  /** The stale read whose call is sent next. */
+  #routed: Asked | undefined;
+  readonly #reads: Read[] = [];
+  readonly #past = new RaftPast();
+  readonly #losses: Loss[] = [];
+
+  note(record: JournalRecord): void {
+    const { event, id, n } = record;
+    this.#past.take(record);
+    switch (event.type) {
+      case 'mvcc/write-written': {
+        const { key, commitTs, shortValue: value, writeType: type } = event;
+        const place = `${key} ${commitTs}`;
+        if (isData({ type }) && !this.#commits.has(place))
+          this.#commits.set(place, { key, ts: tsOf(commitTs), value, n });
+        return;
+      }
+      case 'client/op-started':
+        if (isStaleRead(event.request))
+          this.#open.set(event.op, { ...event.request, began: n, way: 'staleAtFollowers' });
+        return;
+      case 'client/routed':
+        return void (this.#routed = this.#open.get(event.op));
+      case 'network/sent':
+        if (event.message.type === 'txn-request' && 'version' in event.message.request)
+          this.#calls.set(`${id.node} ${event.message.id}`, this.#routed);
+        return;
+      case 'raftstore/read-served': {
+        const asked = this.#calls.get(`${event.client} ${event.request}`);
+        if (asked === undefined || asked.way === 'staleFellBack') return;
+        if (event.path !== 'stale') asked.way = 'staleFellBack';
+        else if (this.#past.peer(event.region, id.node)?.role === 'Leader')
+          asked.way = 'staleAtLeader';
+        return;
+      }
+      case 'client/op-ended': {
+        const { op, outcome } = event;
+        const open = this.#open.get(op);
+        if (open === undefined || outcome.status !== 'ok' || outcome.result.type !== 'read') return;
+        this.counts[open.way] += 1;
+        const values = new Map(outcome.result.pairs);
+        const ts = open.at ?? outcome.result.readTs ?? 0;
+        for (const key of open.keys)
+          this.#reads.push({ key, ts, value: values.get(key) ?? null, n, op, began: open.began });
+        return;
+      }
+      default:
+        for (const loss of this.#past.losses) if (loss.until === n) this.#lose(loss);
+    }
+  }
+
+  #lose(loss: Loss): void {
+    this.#losses.push(loss);
+    for (const [place, commit] of this.#commits)
+      if (isAfter(commit, loss)) this.#commits.delete(place);
+  }
+
+  /** No lock may be left. A read is skipped if it may have seen entries that a recovery then lost. */
+  wrongReads(): Breach[] {
+    const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
+    return this.#reads.flatMap((read) => {
+      if (this.#losses.some((loss) => isAfter(read, loss) && read.began < loss.until)) return [];
+      const { key, ts, value, op, n } = read;
+      const final =
+        commits.findLast((commit) => commit.key === key && commit.ts <= ts)?.value ?? null;
+      return value === final
+        ? []
+        : `stale-reads at record ${n}: operation ${op} read ${key} = ${value} at ${ts}, where the history has ${final}`;
+    });
+  }
+}
+
+const isAfter = ({ key, n }: Version, loss: Loss): boolean =>
+  n > loss.since && isLostKey(loss, 'txn', key);

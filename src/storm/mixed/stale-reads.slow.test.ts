@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { labAfter } from '../../testing/harness/drivers/lab-after.ts';
+import { withSaves } from '../run/replays.ts';
+import { StaleReadOracle } from './stale-read-oracle.ts';
+import { stormWithout } from '../storm-rules.ts';
+import { safeTsMix, staleReadMix, type IngredientName } from './mix.ts';
+import { runSwarm, runSwarmOnce } from './mixed-storm.ts';
+
+test.each<[seed: number, names: IngredientName[]]>([
+  [126, ['zones', 'merges', 'hibernation', 'short-logs', 'pessimistic']],
+  // Several reads at one timestamp meet the same lock.
+  [10_024, ['stale-reads']],
+  [139, ['members', 'client-crashes', 'five-replicas']],
+])(
+  'the stale reads of storm %i with %j agree with its history',
+  async (seed, names) => {
+    const mix = staleReadMix(seed);
+    expect(mix.drawn).toEqual(expect.arrayContaining(names));
+    const { breaches, counts } = await runSwarm(seed, mix);
+    expect(breaches).toEqual([]);
+    expect(counts.staleAtFollowers).toBeGreaterThan(0);
+    expect(counts.staleFellBack).toBeGreaterThan(0);
+  },
+  120_000,
+);
+
+test('a storm with stale reads goes on from a checkpoint as it would have without', async () => {
+  const mix = safeTsMix('stale-reads', 'zones', 'merges', 'slow-disks', 'switched-rounds')();
+  const { breaches, recording, hash } = await runSwarmOnce(1, [], { ...mix, seconds: 4 });
+  expect(breaches).toEqual([]);
+  expect(await withSaves(recording, 1)).toBe(hash);
+}, 120_000);
+
+test('a rule of resolved-ts gets a storm that shows its harm', async () => {
+  const { breaches } = await stormWithout('resolved-ts/merge-takes-minimum', 1, 0);
+  expect(breaches[0]).toMatch(/^inv:safe-ts/);
+}, 120_000);
+
+test('the oracle notices a read that misses a commit', async () => {
+  const write = ['hold MsgAppend to s3', 'begin', 'put ann 1', 'commit', 2];
+  const lab = await labAfter(
+    [...write, 'read ann --stale 500ms --store s3', 1],
+    ['resolved-ts/read-within-safe-ts'],
+    { 'resolved-ts.enable': true },
+  );
+  const oracle = new StaleReadOracle();
+  for (const record of lab.journal.since(0)) oracle.note(record);
+  expect(oracle.wrongReads()).toEqual([expect.stringMatching(/ann = null .* has 1$/)]);
+  expect(oracle.counts).toEqual({ staleAtFollowers: 1, staleAtLeader: 0, staleFellBack: 0 });
+});

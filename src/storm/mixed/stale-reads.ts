@@ -1,0 +1,81 @@
+// The stale reads of a mixed storm that has resolved-ts on. In the calm, every safe-ts must catch up.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
+import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import { storeNode } from '../../tikv/ids.ts';
+import type { Ts } from '../../tikv/mvcc/timestamp.ts';
+import { StaleReadOracle } from './stale-read-oracle.ts';
+import type { Breach, Storm } from '../run/storm-run.ts';
+import { demand } from './calm.ts';
+
+const OPEN_READS_MAX = 6;
+/** From a moment that no replica has reached, to one that garbage collection may have passed. */
+const AGES_MS = [0, 500, 2000, 3000, 5000, 8000, 30_000];
+
+export class StaleReads {
+  readonly #rng: Rng;
+  readonly #keys: readonly string[];
+  readonly #oracle = new StaleReadOracle();
+  #issued: Ts = 0;
+
+  constructor(seed: number, keys: readonly string[]) {
+    this.#rng = newRng(seed, 'stale reads');
+    this.#keys = keys;
+  }
+
+  note(record: JournalRecord): void {
+    this.#oracle.note(record);
+    if (record.event.type === 'pd/tso-given') this.#issued = record.event.timestamp;
+  }
+
+  async act({ conductor, world }: Storm): Promise<void> {
+    const open = openOperations(world).filter(({ request }) => request.type === 'read');
+    if (open.length >= OPEN_READS_MAX || !luck(this.#rng, 200_000)) return;
+    const client = pick(this.#rng, Object.keys(world.clients));
+    await conductor.give({ type: 'request', client, request: this.#request(world) });
+  }
+
+  #request(world: World): ClientRequest {
+    const rng = this.#rng;
+    const first = pick(rng, this.#keys);
+    const share = pick(rng, [0, 300_000, 1_000_000]);
+    const keys = this.#keys.filter((key) => key === first || luck(rng, share));
+    const store = between(rng, 1, storesOf(world).length);
+    // A mistake shows first at the very edge of a replica's promise.
+    const edges = Object.values(world.replicas[storeNode(store)] ?? {}).map(
+      ({ safeTs }) => safeTs + between(rng, 0, 1),
+    );
+    const at = luck(rng, 250_000) ? Math.max(1, pick(rng, [this.#issued, ...edges])) : null;
+    const read = {
+      type: 'stale',
+      store: luck(rng, 600_000) ? store : null,
+      agoMs: at === null ? pick(rng, AGES_MS) : 0,
+      isBound: at === null && luck(rng, 500_000),
+    } as const;
+    return { type: 'read', keys, at, read };
+  }
+
+  /** The locks must be gone by now, because one holds its Region's safe-ts back for good. */
+  async afterwards(storm: Storm): Promise<readonly Breach[]> {
+    Object.assign(storm.counts, this.#oracle.counts);
+    await storm.conductor.give(switchStaleReads(true));
+    const target = this.#issued;
+    await demand(storm, () => behind(storm.world, target));
+    return this.#oracle.wrongReads();
+  }
+}
+
+function behind({ regions, replicas, pd }: World, target: Ts): Breach[] {
+  const names = Object.values(regions).flatMap(({ region: { id, peers } }) =>
+    peers
+      .filter(({ storeId }) => (replicas[storeNode(storeId)]?.[id]?.safeTs ?? 0) < target)
+      .map(({ storeId }) => `Region ${id} on S${storeId}`),
+  );
+  if (pd.minResolvedTs < target) names.push('PD’s minimum');
+  return names.map((name) => `progress:safe-ts: ${name} has not reached ${target}`);
+}

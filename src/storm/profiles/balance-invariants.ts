@@ -1,0 +1,95 @@
+// What must hold once PD has nothing left to do: each key has one owner, PD and the stores agree on it, and the stores
+// are as balanced as the schedulers promise.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { SETTINGS } from '../../tikv/config.ts';
+import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import { tilingOf, type Breach } from '../run/storm-run.ts';
+
+/** An empty Region counts as so many bytes, for PD. */
+const SIZE_MIN = 128;
+const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
+
+/**
+ * PD's tree tiles the key space; each of its Regions has its replicas, voters all, on the very stores that it names and
+ * nowhere else, each with the same description; and PD knows who leads.
+ */
+export function ownersProblems(world: World): Breach[] {
+  const known = Object.values(world.pd.regions);
+  const gap = tilingOf(known.map(({ region }) => region));
+  const problems: Breach[] = gap === null ? [] : [`PD: ${gap}`];
+  const held = new Map<RegionId, Region[]>();
+  for (const store of storesOf(world))
+    for (const { region, described } of Object.values(world.replicas[store] ?? {})) {
+      if (described === null) problems.push(`${store} has a replica of ${region} without a range`);
+      else held.set(region, [...(held.get(region) ?? []), described]);
+    }
+  for (const { region, leader } of known) {
+    const replicas = held.get(region.id) ?? [];
+    held.delete(region.id);
+    if (region.peers.some(({ role }) => role !== 'Voter') || region.peers.length !== 3)
+      problems.push(`Region ${region.id} has the peers ${JSON.stringify(region.peers)}`);
+    if (replicas.length !== 3 || replicas.some((each) => !isSame(each, region)))
+      problems.push(`Region ${region.id} is not on the stores as PD knows it`);
+    if (region.peers.some(({ storeId }) => !has(world, storeId, region.id)))
+      problems.push(`Region ${region.id} is missing on a store`);
+    if (leaderOf(world, region.id)?.store !== storeNode(leader.storeId))
+      problems.push(`PD takes a store for the leader of Region ${region.id} that is not`);
+  }
+  return [...problems, ...[...held.keys()].map((id) => `PD does not know Region ${id}`)];
+}
+
+const has = (world: World, store: StoreId, region: RegionId): boolean =>
+  world.replicas[storeNode(store)]?.[region] !== undefined;
+
+const isSame = (a: Region, b: Region): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** A Region as far as balance looks at it. */
+export interface Weighed {
+  readonly size: number;
+  readonly leader: StoreId;
+  readonly stores: readonly StoreId[];
+}
+
+/** What PD knows of each Region. */
+export const weighedBy = ({ pd }: World): Weighed[] =>
+  Object.values(pd.regions).map(({ region, leader }) => ({
+    size: pd.flow[region.id]?.approximateSize ?? 0,
+    leader: leader.storeId,
+    stores: region.peers.map(({ storeId }) => storeId),
+  }));
+
+/**
+ * balance-leader rests when no Region is led by a store that leads more than `LEADER_TOLERANCE` more Regions than another
+ * store that holds the Region; balance-region rests when no replica could go to a store that holds none of its Region and
+ * is lighter by more than the larger of this Region and the average one. Neither promises anything about stores that no
+ * Region connects. PD's own rule about hot Regions: they are not moved; where PD rests, nobody writes, so there are none.
+ */
+export function evennessProblems(
+  regions: readonly Weighed[],
+  serving: readonly StoreId[],
+): Breach[] {
+  const sizeOf = ({ size }: Weighed) => Math.max(SIZE_MIN, size);
+  const sum = (some: readonly Weighed[]) => some.reduce((bytes, each) => bytes + sizeOf(each), 0);
+  const average = Math.floor(sum(regions) / regions.length);
+  const leads = (store: StoreId) => regions.filter(({ leader }) => leader === store).length;
+  const bytesOn = (store: StoreId) => sum(regions.filter(({ stores }) => stores.includes(store)));
+  const problems: Breach[] = [];
+  for (const region of regions) {
+    const { leader, stores } = region;
+    const tolerance = Math.max(average, sizeOf(region));
+    const lightest = Math.min(...serving.filter((id) => !stores.includes(id)).map(bytesOn));
+    for (const store of stores) {
+      const more = leads(leader) - leads(store);
+      if (more > LEADER_TOLERANCE)
+        problems.push(`s${leader} leads ${more} Regions more than s${store}`);
+      const over = bytesOn(store) - lightest;
+      if (over > tolerance)
+        problems.push(`s${store} holds ${over} bytes more than another, ${tolerance} are allowed`);
+    }
+  }
+  return problems;
+}

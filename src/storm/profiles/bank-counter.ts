@@ -1,0 +1,186 @@
+// One client's work in a bank storm. It moves money with every kind of transaction, sums the accounts now and in the
+// past, occasionally collects garbage, and sometimes idles with a transaction open.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { below, between, luck, pick, type Rng } from '../../base/rng.ts';
+import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
+import type { Breach } from '../run/storm-run.ts';
+
+/** What every account holds when the bank opens. */
+export const EACH = 100;
+
+/** A key that is not an account. */
+const NOTE = 'note';
+
+export const BEGIN: ClientRequest = { type: 'begin', name: null };
+export const COMMIT: ClientRequest = { type: 'commit', name: null };
+export const ROLLBACK: ClientRequest = { type: 'rollback', name: null };
+export const SCAN = { type: 'txn-scan', from: '', to: '', limit: 100 } as const;
+
+/** How a payment may be made; each one draws. The last is how TiDB makes them. */
+const MODES: readonly TxnMode[] = [
+  {},
+  { asyncCommit: true },
+  { onePc: true },
+  { pessimistic: true },
+  { pessimistic: true, asyncCommit: true },
+  { pessimistic: true, asyncCommit: true, onePc: true },
+];
+
+/** Percentages: how many of a client's actions are not payments, and what happens to its payments. */
+export interface Habits {
+  readonly collects: number;
+  readonly adds: number;
+  /** It adds up what was there at an earlier moment. */
+  readonly looksBack: number;
+  /** The client thinks while the transaction is open. */
+  readonly thinks: number;
+  /** It goes to the last account, as to the till of a shop: most conflicts are there. */
+  readonly shops: number;
+  /** The kinds of transaction that pay. All of `MODES` if absent. */
+  readonly modes?: readonly TxnMode[];
+  /** Reads go to the replicas on these first stores half of the time. */
+  readonly replicas?: number;
+  /** A pessimistic payment also writes `NOTE`, which it does not lock. */
+  readonly notes?: boolean;
+}
+
+export interface Bank {
+  readonly habits: Habits;
+  readonly accounts: readonly string[];
+  readonly rng: Rng;
+  /** A timestamp at which the bank was open. */
+  readonly past: () => number;
+  readonly tell: (breach: Breach) => void;
+}
+
+/** The client is idle for this long. */
+interface Thinking {
+  readonly type: 'think';
+  readonly ms: number;
+}
+
+export type Ask = ClientRequest | Thinking;
+type Asking<T> = Generator<Ask, T, ClientOutcome>;
+export type Counter = Asking<never>;
+
+export function* counter(bank: Bank): Counter {
+  const { rng, accounts } = bank;
+  const { collects, adds, looksBack, modes = MODES } = bank.habits;
+  for (;;) {
+    let drawn = below(rng, 100);
+    if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
+    else if ((drawn -= adds) < 0) yield* addUp(bank, {});
+    else if ((drawn -= looksBack) < 0) {
+      const at = bank.past();
+      if (luck(rng, 500_000)) yield* addUp(bank, { at });
+      else {
+        const outcome = yield { type: 'read', keys: accounts, at };
+        if (outcome.status === 'ok') report(bank, outcome);
+      }
+    } else if (luck(rng, 500_000)) yield* pay(bank, pick(rng, modes));
+    else {
+      const [from, to] = twoOf(bank);
+      yield { type: 'move', amount: between(rng, 1, 20), from, to, ...pick(rng, modes) };
+    }
+  }
+}
+
+function* addUp(bank: Bank, mode: TxnMode): Asking<void> {
+  if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
+  const outcome = yield* read(bank, { ...SCAN, type: 'scan' });
+  if (outcome.status === 'ok') report(bank, outcome);
+  yield* think(bank);
+  const again = yield SCAN;
+  if (again.status === 'ok') report(bank, again);
+  yield ROLLBACK;
+}
+
+function report({ accounts, tell }: Bank, outcome: ClientOutcome): void {
+  const wrong = totalProblem(accounts, outcome);
+  if (wrong !== null) tell(wrong);
+}
+
+/** What is wrong with a read of all accounts. */
+export function totalProblem(
+  accounts: readonly string[],
+  outcome: ClientOutcome | null,
+): Breach | null {
+  if (outcome?.status !== 'ok' || !('pairs' in outcome.result))
+    return `the accounts cannot be read: ${JSON.stringify(outcome)}`;
+  const pairs = outcome.result.pairs.filter(([key]) => key !== NOTE);
+  const sum = pairs.reduce((all, [, amount]) => all + Number(amount), 0);
+  const total = accounts.length * EACH;
+  return sum === total && pairs.length === accounts.length
+    ? null
+    : `a transaction reads ${sum} in ${pairs.length} accounts: ${total} was paid in`;
+}
+
+function* pay(bank: Bank, mode: TxnMode): Asking<void> {
+  const { rng } = bank;
+  if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
+  const keys = twoOf(bank);
+  const held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
+  if (held === null) {
+    yield ROLLBACK;
+    return;
+  }
+  const [from, to] = keys;
+  const [has, gets] = held;
+  const paid = Math.min(has, between(rng, 1, 20));
+  yield* think(bank);
+  yield { type: 'txn-put', key: from, value: String(has - paid) };
+  yield { type: 'txn-put', key: to, value: String(gets + paid) };
+  if (bank.habits.notes === true && mode.pessimistic === true)
+    yield { type: 'txn-put', key: NOTE, value: from };
+  yield COMMIT;
+}
+
+type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
+
+/** A read of the open transaction, at the leader or at a replica. */
+function* read({ rng, habits: { replicas } }: Bank, request: Read): Asking<ClientOutcome> {
+  if (replicas !== undefined && luck(rng, 500_000)) {
+    const path: ReadPath = { type: 'replica', store: between(rng, 1, replicas) };
+    return yield { ...request, read: path };
+  }
+  return yield request.type === 'get' ? { type: 'txn-get', key: request.key } : SCAN;
+}
+
+type Two<T> = readonly [T, T];
+
+function twoOf({ accounts, rng, habits }: Bank): Two<string> {
+  const last = accounts.length - 1;
+  if (below(rng, 100) < habits.shops)
+    return [accounts[below(rng, last)] ?? '', accounts[last] ?? ''];
+  const first = below(rng, accounts.length);
+  const second = (first + between(rng, 1, accounts.length - 1)) % accounts.length;
+  return [accounts[first] ?? '', accounts[second] ?? ''];
+}
+
+/** Now and then for longer than a lock lives without heartbeats. */
+function* think({ rng, habits }: Bank): Asking<void> {
+  if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
+}
+
+function* readAll(bank: Bank, keys: Two<string>): Asking<Two<number> | null> {
+  const held: number[] = [];
+  for (const key of keys) {
+    const outcome = yield* read(bank, { type: 'get', key });
+    if (outcome.status !== 'ok' || outcome.result.type !== 'get') return null;
+    held.push(Number(outcome.result.value));
+  }
+  return held as unknown as Two<number>;
+}
+
+/** In one statement, or in two: then two payments in opposite directions may wait for each other. */
+function* lockAll(rng: Rng, keys: Two<string>): Asking<Two<number> | null> {
+  const held = new Map<string, number>();
+  const wait = pick(rng, [null, null, 300]);
+  for (const own of luck(rng, 500_000) ? [keys] : keys.map((key) => [key])) {
+    const outcome = yield { type: 'lock', keys: own, wait };
+    if (outcome.status !== 'ok' || outcome.result.type !== 'lock') return null;
+    for (const [key, value] of outcome.result.values) held.set(key, Number(value));
+  }
+  return [held.get(keys[0]) ?? 0, held.get(keys[1]) ?? 0];
+}

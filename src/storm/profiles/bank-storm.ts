@@ -1,0 +1,170 @@
+// Bank storms: clients move money between accounts in Regions that split and move, while clients, stores and PD lose
+// power at every step.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { must } from '../../base/assert.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import { Tellers } from './bank-tellers.ts';
+import { aimOf, type Profile } from './profiles.ts';
+import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
+import { Strikes } from '../run/strikes.ts';
+import { fault, newNemesis, type Nemesis } from './nemesis.ts';
+
+/** The steps of a transaction, and of what it depends on, at which a node may be struck. */
+export const TXN_STEPS = [
+  'client/txn-begun',
+  'mvcc/key-read',
+  'txn/keys-locked',
+  'txn/lock-wait-started',
+  'txn/ttl-extended',
+  'client/txn-prewriting',
+  'client/txn-fell-back',
+  'mvcc/lock-written',
+  'txn/prewritten',
+  'client/txn-committing',
+  'mvcc/write-written',
+  'txn/committed',
+  'client/txn-ended',
+  'client/txn-cleaning',
+  'client/lock-met',
+  'txn/status-checked',
+  'txn/secondaries-checked',
+  'txn/locks-resolved',
+  'pd/safe-point-moved',
+  'txn/versions-collected',
+  'raftstore/region-split',
+] as const;
+
+/** Calls that may come too late when they are held. */
+export const HELD_CALLS = [
+  'kv-prewrite',
+  'kv-commit',
+  'kv-check-txn-status',
+  'kv-rollback',
+  'kv-acquire-pessimistic-lock',
+];
+
+interface Plan {
+  readonly seed: number;
+  readonly profile: Profile;
+  readonly seconds: number;
+}
+
+export class BankStorm implements StormKind {
+  readonly cluster: ClusterConfig;
+  readonly #of: Plan;
+  readonly #nemesis: Nemesis;
+  readonly #rng: Rng;
+  readonly #tellers: Tellers;
+  readonly #strikes = new Strikes();
+
+  /** Only every fourth is replayed. */
+  readonly isRunOnce: boolean;
+
+  constructor(of: Plan, cluster: ClusterConfig) {
+    this.#of = of;
+    this.isRunOnce = of.seed % 4 !== 0;
+    this.#nemesis = newNemesis(of.seed, of.profile);
+    this.#rng = newRng(of.seed, `${of.profile} storm`);
+    const accounts = this.#nemesis.keys;
+    this.cluster = { ...cluster, accounts };
+    const habits = must(aimOf(of.profile).habits, 'what clients do');
+    this.#tellers = new Tellers({ seed: of.seed, accounts, habits, clients: cluster.clients });
+  }
+
+  readonly watch = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      this.#strikes.note(record);
+      this.#tellers.note(record);
+    }
+  };
+
+  isOver({ conductor }: Storm): boolean {
+    return conductor.now >= this.#of.seconds * 1_000_000;
+  }
+
+  async act(storm: Storm): Promise<void> {
+    const { conductor, world } = storm;
+    const rng = this.#rng;
+    const tellers = this.#tellers;
+    const strikes = this.#strikes;
+    if (tellers.clients.length === 0) await tellers.open(storm);
+    await tellers.work(storm);
+    const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));
+    if (reached !== null) await this.#strike(storm, reached.id.node);
+    // The wanted step changes often, because some steps are not taken for a long time.
+    if (luck(rng, 60_000)) strikes.wanted = [pick(rng, TXN_STEPS)];
+    if (below(rng, 100) < aimOf(this.#of.profile).faults)
+      await conductor.give(fault(this.#nemesis, world));
+    for (const { id, status } of Object.values(world.nodes))
+      if (status === 'down' && !strikes.isStruck(id))
+        this.#relieve(conductor.now, id, { type: 'restart', node: id });
+    await strikes.endDue(conductor);
+    storm.breaches.push(...tellers.wrong.splice(0));
+  }
+
+  readonly finish = (storm: Storm): Promise<void> => this.#tellers.finish(storm);
+
+  afterwards(storm: Storm): Promise<readonly Breach[]> {
+    return this.#tellers.afterwards(storm);
+  }
+
+  /**
+   * Kills or pauses the node that took the step, or one that it needs. A client, or its calls, may be stopped for longer than
+   * a lock lives. Half of the stores stay up.
+   */
+  async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
+    const rng = this.#rng;
+    const stores = storesOf(world);
+    const node = luck(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
+    const still = stores.filter((id) => world.nodes[id]?.status !== 'up');
+    if (stores.includes(node) && (still.length + 1) * 2 > stores.length) return;
+    const [begin, end] = pick(rng, this.#waysToStrike(node, stores));
+    if (begin.type === 'kill-at') this.#tellers.trapped.add(begin.node);
+    if ((await conductor.give(begin)).ok && end !== null) this.#relieve(conductor.now, node, end);
+  }
+
+  #waysToStrike(node: NodeId, stores: readonly NodeId[]): readonly Strike[] {
+    const rng = this.#rng;
+    const isLate = this.#of.profile === 'late';
+    const kind = pick(rng, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
+    const to = pick(rng, stores);
+    const hold = (from: NodeId | null, only: NodeId | null): Strike => [
+      { type: 'hold-kind', kind, from, to: only },
+      { type: 'release-kind', kind, from, to: only },
+    ];
+    // Other stores hear how it goes on.
+    if (isLate) return [hold(null, to)];
+    const anyone: readonly Strike[] = [
+      [{ type: 'kill', node }, null],
+      [
+        { type: 'pause', node },
+        { type: 'resume', node },
+      ],
+    ];
+    // What a client has sent by now is under way: only its own traps stop it in the middle of a step.
+    const trap = (client: NodeId): Strike => [
+      { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
+      null,
+    ];
+    if (this.#of.profile === 'garbage') return [trap(pick(rng, this.#tellers.clients))];
+    if (!isClient(node)) return anyone;
+    return [...anyone, hold(node, luck(rng, 500_000) ? null : to), trap(node)];
+  }
+
+  #relieve(now: Micros, node: NodeId, command: Command): void {
+    const at = now + between(this.#rng, 1, isClient(node) ? 120 : 40) * 100_000;
+    this.#strikes.endAt(at, node, command);
+  }
+}
+
+/** The commands that begin and end a strike. Without the second, the node comes back by itself. */
+type Strike = readonly [Command, Command | null];
+
+const isClient = (node: NodeId): boolean => node.startsWith('c');

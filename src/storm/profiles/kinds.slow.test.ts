@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { runStorm } from './kinds.ts';
+
+// A few of the sixty-four settings; `npm run storm -- --profile generic` tries them all.
+test.each([0, 63])('clients read what they were told is written: seed %d', async (seed) => {
+  const { breaches, counts } = await runStorm({ seed, profile: 'generic', seconds: 8 });
+  expect(breaches).toEqual([]);
+  expect(counts.ok).toBeGreaterThan(5);
+});
+
+test('a store that forgets what it acknowledged is found out', async () => {
+  const plan = { seed: 8, profile: 'generic', seconds: 8, broken: ['mut:M05'] } as const;
+  expect((await runStorm(plan)).breaches.length).toBeGreaterThan(0);
+});
+
+test('a cluster that splits under faults ends even, with all that was acknowledged', async () => {
+  // `npm run storm -- --profile splits` goes on to fifty splits, seed after seed.
+  const { breaches, counts } = await runStorm({ seed: 5, profile: 'splits', seconds: 15 });
+  expect(breaches).toEqual([]);
+  expect(counts).toMatchObject({ undecided: 0 });
+  expect(counts.ok).toBeGreaterThan(50);
+  expect(counts.regions).toBeGreaterThan(15);
+  expect(Math.min(counts.kills, counts.leaderMoves, counts.regionMoves)).toBeGreaterThan(0);
+});

@@ -1,0 +1,233 @@
+// The kinds of storms, and what must hold after each.
+//
+// Most kinds are profiles of the nemesis: clients compete for a few keys, and every key must be readable in the end.
+//
+// splits: a cluster grows under faults until it has split fifty times, while PD spreads the Regions. In the end the
+// Regions tile the key space, both in PD and on the stores, and the stores are as balanced as the schedulers promise.
+//
+// generic: the property of TinyKV's GenericTest (kv/test_raftstore/test_test.go), that a scan reads exactly the
+// acknowledged writes. One bit of the seed each turns on a second writer, lost and reordered messages, partitions,
+// crashes, membership changes and splits.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { BankStorm } from './bank-storm.ts';
+import { evennessProblems, ownersProblems, weighedBy } from './balance-invariants.ts';
+import { NO_SPLITS, QUIET_PD } from '../run/quiet-pd.ts';
+import { readerStorm } from './reader-storm.ts';
+import { aimOf, isBank, type Profile } from './profiles.ts';
+import {
+  playStorm,
+  playToBreach,
+  type Breach,
+  type Storm,
+  type StormKind,
+  type StormResult,
+} from '../run/storm-run.ts';
+import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemesis.ts';
+
+export interface StormPlan {
+  readonly seed: number;
+  readonly profile: Profile | 'generic' | 'splits' | 'readers';
+  /** Virtual seconds of faults, before the calm. */
+  readonly seconds: number;
+  readonly stores?: number;
+  readonly clients?: number;
+  /** Rules broken on purpose. */
+  readonly broken?: readonly string[];
+}
+
+export const runStorm = (plan: StormPlan): Promise<StormResult> =>
+  playStorm(plan.seed, kindOf(plan));
+
+export const runToBreach = (plan: StormPlan): Promise<StormResult> =>
+  playToBreach(plan.seed, kindOf(plan));
+
+export const breachOf = async (plan: StormPlan): Promise<Breach | null> =>
+  (await runToBreach(plan)).breaches[0] ?? null;
+
+export function kindOf(plan: StormPlan): StormKind {
+  const { profile } = plan;
+  if (profile === 'splits') return splits(plan);
+  if (profile === 'generic') return generic(plan);
+  if (profile === 'readers') return readerStorm(plan.seed, plan.seconds, plan.broken);
+  if (!isBank(profile)) return nemesis(plan, profile);
+  return new BankStorm({ ...plan, profile }, clusterOf(plan, aimOf(profile).settings ?? {}));
+}
+
+const clusterOf = (
+  { stores = 3, clients = 3, broken = [] }: StormPlan,
+  settings: SettingChanges,
+): ClusterConfig => ({ stores, clients, settings, ...(broken.length === 0 ? {} : { broken }) });
+
+const isPast = ({ seconds }: StormPlan, { conductor }: Storm): boolean =>
+  conductor.now >= seconds * 1_000_000;
+
+function nemesis(plan: StormPlan, profile: Profile): StormKind {
+  const drawn = newNemesis(plan.seed, profile);
+  const settings = {
+    ...aimOf(profile).settings,
+    // Without check-quorum, a leader keeps sending to silent peers, so snapshots reach a store whose disk is busy.
+    ...(profile === 'members' ? { 'raftstore.check-quorum': plan.seed % 3 === 0 } : {}),
+  };
+  return {
+    cluster: clusterOf(plan, settings),
+    isOver: (storm) => isPast(plan, storm),
+    async act({ conductor, world }) {
+      await conductor.advance(conductor.now + pauseBetween(drawn));
+      const command = nextAction(drawn, world);
+      if (command !== null) await conductor.give(command);
+    },
+    afterwards: (storm) => unreadable(storm, drawn.keys),
+  };
+}
+
+/** Writers: one appends on its own, one puts and deletes at random. The third client reads. */
+const APPENDER = 'c1';
+const WRITER = 'c2';
+const READER = 'c3';
+
+/** Under these faults a writer and a reader are busy; in the end everything is read at once. */
+function remembered(
+  plan: StormPlan,
+  settings: SettingChanges,
+  faults: (world: World) => readonly Command[],
+  appends = true,
+): Omit<StormKind, 'isOver'> {
+  const rng = newRng(plan.seed, 'splits storm');
+  const roughness = between(rng, 80_000, 250_000);
+  const load = { kind: 'append', rate: between(rng, 15, 30), duration: null } as const;
+  let values = 0;
+  return {
+    cluster: clusterOf({ ...plan, stores: 5, clients: 3 }, settings),
+    async act(storm) {
+      const { conductor, world } = storm;
+      if (values === 0) {
+        await conductor.advance(2_000_000);
+        if (appends) await conductor.give({ type: 'load', client: APPENDER, load });
+      }
+      await conductor.advance(conductor.now + between(rng, 1, 200_000));
+      values += 1;
+      const isFree = (id: NodeId) => openOperations(world).every(({ client }) => client !== id);
+      const ask = (client: NodeId, request: ClientRequest) =>
+        conductor.give({ type: 'request', client, request });
+      if (isFree(WRITER)) await ask(WRITER, write(rng, values));
+      const from = pick(rng, ['key', 'log', keyOf(rng)]);
+      if (luck(rng, 200_000) && isFree(READER))
+        await ask(READER, { type: 'scan', from, to: '', limit: 30 });
+      if (luck(rng, roughness)) for (const command of faults(world)) await conductor.give(command);
+    },
+    /** The operation history is judged with this scan: it reads each key, and so it has to find what was acknowledged. */
+    async afterwards(storm) {
+      const outcome = await storm.ask(READER, [{ type: 'scan', from: '', to: '', limit: 10_000 }]);
+      if (outcome?.status !== 'ok' || outcome.result.type !== 'scan')
+        return [`the last scan ends with ${JSON.stringify(outcome)}`];
+      const keys = outcome.result.pairs.map(([key]) => key);
+      return new Set(keys).size === keys.length ? [] : ['the last scan reads a key twice'];
+    },
+  };
+}
+
+const keyOf = (rng: Rng): string => `key${String(below(rng, 400)).padStart(3, '0')}`;
+
+const write = (rng: Rng, n: number): ClientRequest =>
+  luck(rng, 800_000)
+    ? { type: 'put', key: keyOf(rng), value: `v${n}` }
+    : { type: 'delete', key: keyOf(rng) };
+
+/** PD rests when it has wanted nothing for so long: longer than its schedulers wait, and than a Region's heartbeat. */
+const REST = 6_000_000;
+const SPLITS = 50;
+
+/**
+ * A few keys fill a Region, and PD does several things at a time. One seed of two lets idle Regions sleep, one of three
+ * answers reads from leases. The seconds are the most that it may take.
+ */
+function splits(plan: StormPlan): StormKind {
+  const drawn = newNemesis(plan.seed, 'splits');
+  const settings = {
+    'replication.max-replicas': 3,
+    'coprocessor.region-split-keys': 4,
+    'coprocessor.region-max-keys': 6,
+    'schedule.leader-schedule-limit': 4,
+    'schedule.region-schedule-limit': 8,
+    'schedule.max-snapshot-count': 8,
+    'raftstore.hibernate-regions': plan.seed % 2 === 1,
+    'client.lease-reads': plan.seed % 3 === 0,
+  };
+  const writing = remembered(plan, settings, (world) => [fault(drawn, world)]);
+  // No Region ever goes, so that each but the first was split off.
+  const isSplit = ({ world }: Storm) => Object.keys(world.regions).length > SPLITS;
+  return {
+    ...writing,
+    isOver: (storm) => isSplit(storm) || isPast(plan, storm),
+    async afterwards(storm) {
+      const { world, conductor } = storm;
+      let since = conductor.now;
+      const rests = () => {
+        if (Object.keys(world.pd.operators).length > 0) since = conductor.now;
+        return conductor.now - since >= REST;
+      };
+      const found = [
+        await storm.settle('PD does not rest', rests),
+        await storm.settle('owners differ', () => ownersProblems(world).length === 0),
+      ];
+      return [
+        ...found.filter((problem) => problem !== null),
+        ...ownersProblems(world),
+        ...evennessProblems(
+          weighedBy(world),
+          Object.values(world.pd.stores).map(({ id }) => id),
+        ),
+        ...(await writing.afterwards(storm)),
+      ];
+    },
+  };
+}
+
+/** The faults that each bit of a seed switches on; the lowest one lets a second client write. */
+const SWITCHES: readonly (readonly string[])[] = [
+  [],
+  ['link'],
+  ['partition', 'isolate', 'cut', 'heal'],
+  ['kill', 'restart'],
+  ['change-peer', 'transfer-leader'],
+  ['split'],
+];
+
+function generic(plan: StormPlan): StormKind {
+  const { seed } = plan;
+  const isOn = (bit: number) => ((seed >> bit) & 1) === 1;
+  const on = SWITCHES.filter((_, bit) => isOn(bit)).flat();
+  const drawn = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
+  const rng = newRng(seed, 'generic storm');
+  const settings = {
+    ...QUIET_PD,
+    // Only explicit commands change the membership. Without them, every store has a replica.
+    'replication.max-replicas': on.includes('change-peer') ? 3 : 5,
+    ...(on.includes('split')
+      ? { 'coprocessor.region-split-keys': 20, 'coprocessor.region-max-keys': 30 }
+      : NO_SPLITS),
+  };
+  const faults = (world: World): Command[] => {
+    if (on.length === 0) return [];
+    // All stores at once, now and then.
+    if (on.includes('kill') && luck(rng, 30_000))
+      return storesOf(world).map((node) => ({ type: 'kill', node }));
+    for (;;) {
+      const command = fault(pick(rng, drawn), world);
+      const ofClient = 'node' in command && command.node?.startsWith('c');
+      const kind = command.type === 'admin' ? command.request.type : command.type;
+      if (on.includes(kind) && !ofClient) return [command];
+    }
+  };
+  const writing = remembered(plan, settings, faults, isOn(0));
+  return { ...writing, isOver: (storm) => isPast(plan, storm) };
+}

@@ -1,0 +1,391 @@
+// The nemesis draws a storm's faults and load from its seed. A profile aims it at one chapter of the engine, never at
+// one particular schedule.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
+import type { Command } from '../../sim/command.ts';
+import type { ReadPath } from '../../tikv/client/request.ts';
+import { PD_NODE, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { leaderOf, openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { linkKey, type World } from '../../projections/state/world.ts';
+import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { aimOf, isBank, type FaultKind, type Profile } from './profiles.ts';
+import type { Breach, Storm } from '../run/storm-run.ts';
+import { straggle } from './straggler.ts';
+
+export interface Nemesis {
+  readonly rng: Rng;
+  readonly profile: Profile;
+  /** Keys that the clients quarrel about. */
+  readonly keys: readonly string[];
+  writes: number;
+  destroyed: number;
+}
+
+/** Where Regions split, and come to be many. */
+const isSplitting = (profile: Profile): boolean =>
+  ['regions', 'routes'].includes(profile) || isBank(profile);
+
+export const newNemesis = (seed: number, profile: Profile): Nemesis => ({
+  rng: newRng(seed, `storm ${profile}`),
+  profile,
+  keys: (aimOf(profile).keys ?? 'abcde').split(''),
+  writes: 0,
+  destroyed: 0,
+});
+
+/** Microseconds until the next action. */
+export const pauseBetween = ({ rng, profile }: Nemesis): number =>
+  between(rng, 1, profile === 'leases' ? 60_000 : 250_000);
+
+/** Operations of all clients that may be open at once: an operation history with more has too many orders to check. */
+export const OPEN_MAX = 12;
+
+/** What is done next: a fault, a request, or nothing. The cluster may refuse it; then nothing happens. */
+export function nextAction(nemesis: Nemesis, world: World): Command | null {
+  const { rng, profile } = nemesis;
+  if (below(rng, 100) < aimOf(profile).faults) return fault(nemesis, world);
+  return openOperations(world).length < OPEN_MAX ? request(nemesis, world) : null;
+}
+
+/** A raw request by one of these clients. */
+export function request(
+  nemesis: Nemesis,
+  world: World,
+  clients: readonly NodeId[] = Object.keys(world.clients),
+): Command {
+  const { rng, keys } = nemesis;
+  const client = pick(rng, clients);
+  const key = pick(rng, keys);
+  // Reads renew a lease and leave the logs equal, so that another store can win.
+  if (nemesis.profile === 'leases' && luck(rng, 950_000))
+    return { type: 'request', client, request: { type: 'get', key } };
+  nemesis.writes += 1;
+  const value = `v${nemesis.writes}`;
+  switch (below(rng, 8)) {
+    case 0:
+    case 1:
+    case 2:
+      return { type: 'request', client, request: { type: 'put', key, value } };
+    case 3:
+      return { type: 'request', client, request: { type: 'delete', key } };
+    case 4: {
+      const previous = luck(rng, 300_000)
+        ? null
+        : `v${between(rng, Math.max(1, nemesis.writes - 20), nemesis.writes)}`;
+      return { type: 'request', client, request: { type: 'cas', key, previous, value } };
+    }
+    case 5:
+      return { type: 'request', client, request: { type: 'scan', from: 'a', to: '', limit: 10 } };
+    default:
+      return {
+        type: 'request',
+        client,
+        request: { type: 'get', key, ...readPath(nemesis, world) },
+      };
+  }
+}
+
+/**
+ * Reads each key after the faults have ended. These reads are part of the operation history, so they must find what was
+ * acknowledged.
+ */
+export async function unreadable(storm: Storm, keys: readonly string[]): Promise<Breach[]> {
+  const wrong: Breach[] = [];
+  for (const key of keys) {
+    const outcome = await storm.ask('c1', [{ type: 'get', key }]);
+    if (outcome?.status !== 'ok')
+      wrong.push(`a read in calm weather ends with ${JSON.stringify(outcome)}`);
+  }
+  return wrong;
+}
+
+/** Where leaders change often, replicas are asked too. */
+function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: ReadPath } {
+  if (profile !== 'elections' || luck(rng, 500_000)) return {};
+  const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
+  return { read: { type: 'replica', store: pick(rng, stores).number } };
+}
+
+export function fault(nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
+  const weights = Object.entries(aimOf(profile).kinds) as [FaultKind, number][];
+  let left = below(
+    rng,
+    weights.reduce((sum, [, weight]) => sum + weight, 0),
+  );
+  const kind = weights.find(([, weight]) => (left -= weight) < 0)?.[0] ?? 'power';
+  return faultOfKind(kind, nemesis, world);
+}
+
+export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
+  const stores = Object.values(world.nodes).filter((node) => node.kind === 'store');
+  const store = pick(rng, stores).id;
+  switch (kind) {
+    case 'power':
+      return power(nemesis, world);
+    case 'pause': {
+      const node = pick(rng, profile === 'splits' ? stores : Object.values(world.nodes));
+      return { type: node.status === 'paused' ? 'resume' : 'pause', node: node.id };
+    }
+    case 'cut':
+      return cut(nemesis, world);
+    case 'link':
+      return link(nemesis, world);
+    case 'heal':
+      return { type: 'heal', node: luck(rng, 700_000) ? null : store };
+    case 'disk':
+      return disk(nemesis, store);
+    case 'behind':
+      return fallBehind(nemesis, world);
+    case 'straggle':
+      return straggle(rng, world);
+    case 'message':
+      return message(nemesis, world);
+    case 'campaign':
+      return { type: 'campaign', node: store, region: someRegion(nemesis, world) };
+    case 'clock':
+      return {
+        type: 'skew',
+        node: store,
+        offset: between(rng, 0, 20) * 10_000,
+        ppm: between(rng, -50, 50),
+      };
+    case 'drift':
+      return { type: 'skew', node: store, offset: 0, ppm: between(rng, -50, 50) };
+    case 'admin':
+      return admin(nemesis, world);
+    case 'timer': {
+      const timeout = between(rng, 10, profile === 'leases' ? 10 : 20) * 100_000;
+      return { type: 'set-timer', region: someRegion(nemesis, world), timers: [[store, timeout]] };
+    }
+    case 'destroy':
+      return destroy(nemesis, stores.length, store);
+  }
+}
+
+/** Nodes that are down come back sooner than others go: a cluster that is always down shows nothing. */
+function power({ rng, profile }: Nemesis, world: World): Command {
+  const all = Object.values(world.nodes);
+  // The splits profile spares clients, because they must remember which writes were acknowledged.
+  const nodes = profile === 'splits' ? all.filter(({ kind }) => kind !== 'client') : all;
+  if (profile === 'leases') return restartFollower(world);
+  const down = nodes.filter((node) => node.status === 'down');
+  if (down.length > 0 && (down.length * 2 >= nodes.length || luck(rng, 600_000)))
+    return { type: 'restart', node: pick(rng, down).id };
+  const stores = nodes.filter((node) => node.kind === 'store');
+  return { type: 'kill', node: pick(rng, luck(rng, 800_000) ? stores : nodes).id };
+}
+
+function destroy(nemesis: Nemesis, stores: number, store: NodeId): Command {
+  if ((nemesis.destroyed + 1) * 2 >= stores) return { type: 'kill', node: store };
+  nemesis.destroyed += 1;
+  return { type: 'destroy', node: store };
+}
+
+/** The stores that follow, those first that still hear the leader. */
+function followersOf(world: World, leader: NodeId | undefined): NodeId[] {
+  const isCut = (id: NodeId) => world.links[linkKey(leader ?? '', id)]?.cut === true;
+  return storesOf(world)
+    .filter((id) => id !== leader)
+    .toSorted((a, b) => Number(isCut(a)) - Number(isCut(b)));
+}
+
+/** A store that hears the leader loses its power, and is back before a lease ends. */
+function restartFollower(world: World): Command {
+  const down = storesOf(world).find((id) => world.nodes[id]?.status === 'down');
+  if (down !== undefined) return { type: 'restart', node: down };
+  const [node = ''] = followersOf(world, leaderOf(world, 1)?.store);
+  return { type: 'kill', node };
+}
+
+function cut(nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
+  const nodes = Object.keys(world.nodes);
+  if (profile === 'routes') return cutFromStores(nemesis, world);
+  const leader = leaderOf(world, 1)?.store;
+  if (profile === 'leases' && leader !== undefined) {
+    // Always the same one: the others keep the lease alive.
+    const lost = followersOf(world, leader).at(-1) ?? '';
+    return { type: 'partition', groups: [[leader], [lost]], oneWay: false };
+  }
+  // A store that misses the leader asks for votes where the leader is still heard.
+  if (profile === 'elections' && luck(rng, 600_000)) {
+    const stores = storesOf(world);
+    const groups = [[leader ?? pick(rng, stores)], [pick(rng, stores)]];
+    return { type: 'partition', groups, oneWay: false };
+  }
+  if (luck(rng, 300_000)) return { type: 'isolate', node: pick(rng, nodes) };
+  if (luck(rng, 200_000)) return { type: 'cut', from: pick(rng, nodes), to: pick(rng, nodes) };
+  const groups: NodeId[][] = [[], []];
+  for (const node of nodes) groups[below(rng, 2)]?.push(node);
+  return { type: 'partition', groups, oneWay: luck(rng, 200_000) };
+}
+
+/** A leader loses the other stores; PD and clients hear it still. */
+function cutFromStores(nemesis: Nemesis, world: World): Command {
+  const { rng } = nemesis;
+  const stores = storesOf(world);
+  const leader = leaderOf(world, someRegion(nemesis, world))?.store ?? pick(rng, stores);
+  const others = stores.filter((id) => id !== leader);
+  return { type: 'partition', groups: [[leader], others], oneWay: false };
+}
+
+/** What a store tells PD is under way for up to three seconds. */
+function slowToPd(rng: Rng, from: NodeId): Command {
+  const latency = between(rng, 30, 3000) * 1000;
+  const faithful = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+  return { type: 'link', from, to: PD_NODE, latency, jitter: 10_000, ...faithful };
+}
+
+/** What one store tells another comes twice, and now and then a leadership late. */
+function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
+  const latency = between(rng, 2, luck(rng, 300_000) ? 2000 : 80) * 1000;
+  const duplicatePerMillion = between(rng, 0, 1_000_000);
+  const qualities = { latency, jitter: 1000, duplicatePerMillion, lossPerMillion: 0 };
+  const from = pick(rng, stores);
+  const to = pick(rng, stores);
+  return { type: 'link', from, to, ...qualities, reorderPerMillion: 100_000 };
+}
+
+function link({ rng, profile }: Nemesis, world: World): Command {
+  if (profile === 'routes') return slowToPd(rng, pick(rng, storesOf(world)));
+  if (profile === 'elections') return unfaithful(rng, storesOf(world));
+  const nodes = Object.keys(world.nodes);
+  const from = pick(rng, nodes);
+  const to = pick(rng, nodes);
+  const latency = between(rng, 2, 80) * 1000;
+  const jitter = between(rng, 0, Math.floor(latency / 1000) - 1) * 1000;
+  const share = () => (luck(rng, 500_000) ? 0 : between(rng, 0, 300_000));
+  return {
+    type: 'link',
+    from,
+    to,
+    latency,
+    jitter,
+    lossPerMillion: share(),
+    duplicatePerMillion: share(),
+    reorderPerMillion: share(),
+  };
+}
+
+/** A lying disk violates invariants by itself, so no other profile uses it. */
+function disk({ rng, profile }: Nemesis, node: NodeId): Command {
+  if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
+  const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;
+  return {
+    type: 'disk',
+    node,
+    fault: pick(rng, [{ type: 'none' } as const, slow, slow, { type: 'stuck' } as const]),
+  };
+}
+
+/** One store at a time has a disk that takes seconds. Now and then it is cut off, alone or with others, or wants to lead. */
+function fallBehind({ rng }: Nemesis, world: World): Command {
+  const stores = storesOf(world);
+  const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');
+  if (slow === undefined) {
+    const leader = leaderOf(world, 1)?.store;
+    const followers = stores.filter((id) => id !== leader);
+    const by = between(rng, 1, 40) * 100_000;
+    return { type: 'disk', node: pick(rng, followers), fault: { type: 'slow', by } };
+  }
+  if (luck(rng, 200_000)) return { type: 'disk', node: slow, fault: { type: 'none' } };
+  if (luck(rng, 100_000)) return { type: 'campaign', node: slow, region: 1 };
+  if (Object.values(world.links).some((link) => link.from === slow && link.cut))
+    return { type: 'heal', node: null };
+  const others = stores.filter((id) => id !== slow);
+  const near = others.filter(() => luck(rng, 250_000));
+  const far = others.filter((id) => !near.includes(id));
+  if (far.length === 0) return { type: 'isolate', node: slow };
+  return { type: 'partition', groups: [[slow, ...near], far], oneWay: false };
+}
+
+function message({ rng }: Nemesis, world: World): Command {
+  const { flights } = world;
+  if (flights.length === 0) return { type: 'release', message: null };
+  const { sent } = pick(rng, flights);
+  switch (below(rng, 8)) {
+    case 0:
+    case 1:
+      return { type: 'drop', message: sent };
+    case 2:
+      return { type: 'duplicate', message: sent };
+    case 3:
+      return { type: 'delay', message: sent, by: between(rng, 1, 600) * 1000 };
+    case 4:
+      return { type: 'deliver', message: sent };
+    case 5:
+      return { type: 'hold', message: sent };
+    default:
+      return { type: 'release', message: null };
+  }
+}
+
+/** Region 1, unless there are others. */
+function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
+  const known = Object.values(world.regions);
+  return isSplitting(profile) && known.length > 0 ? pick(rng, known).region.id : 1;
+}
+
+/** Something for the leader to do with its Region, sensible or not: it refuses what it must. */
+export function admin(
+  nemesis: Nemesis,
+  world: World,
+  region = someRegion(nemesis, world),
+): Command {
+  const { rng, profile, keys } = nemesis;
+  const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
+  const some = () => pick(rng, stores).number;
+  const node = leaderOf(world, region)?.store ?? pick(rng, stores).id;
+  const ask = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
+  const members = world.regions[region]?.region.peers ?? [];
+  const role = (store: number) => members.find(({ storeId }) => storeId === store)?.role;
+  const joint = members.some(({ role: is }) => is === 'IncomingVoter' || is === 'DemotingVoter');
+  if (joint && luck(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
+  const voters = members.filter(({ role: is }) => is === 'Voter').length;
+  const store = some();
+  if (isSplitting(profile) && luck(rng, 200_000)) {
+    const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(rng, keys))];
+    return ask(
+      luck(rng, 300_000)
+        ? { type: 'split', policy: 'scan', keys: [] }
+        : { type: 'split', policy: 'usekey', keys: bounds },
+    );
+  }
+  switch (below(rng, 8)) {
+    case 0:
+      return ask({ type: 'compact-log', index: null });
+    case 1:
+    case 2:
+      return ask({ type: 'transfer-leader', to: store });
+    case 3: {
+      const asking = { type: 'request-snapshot' } as const;
+      return { type: 'admin', node: pick(rng, stores).id, region, request: asking };
+    }
+    case 4: {
+      const other = some();
+      return ask({
+        type: 'change-peer',
+        changes: [
+          { do: 'join', store },
+          { do: voters > 2 && luck(rng, 700_000) ? 'demote' : 'join', store: other },
+        ],
+      });
+    }
+    default: {
+      const is = role(store);
+      const kinds: WantedChange['do'][] =
+        is === undefined
+          ? ['add-learner', 'add-learner', 'add-peer']
+          : is === 'Learner'
+            ? ['promote', 'remove-peer']
+            : voters > 2
+              ? ['remove-peer', 'demote']
+              : ['add-peer'];
+      return ask({ type: 'change-peer', changes: [{ do: pick(rng, kinds), store }] });
+    }
+  }
+}

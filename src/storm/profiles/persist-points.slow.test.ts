@@ -1,0 +1,81 @@
+// A power cut at every persist point: a storm is run once to learn when each disk write began and became durable, and then
+// again for each of these instants, with the power of that node cut there. Every judge watches each run.
+
+import { expect, test } from 'vitest';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { runStorm } from './kinds.ts';
+import { Storm, type Breach } from '../run/storm-run.ts';
+
+// The default tries a sample of the points. LOOM_POINTS=1 tries every point, and LOOM_SEEDS sets the number of seeds.
+const EVERY = Number(process.env['LOOM_POINTS'] ?? 12);
+const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => 11 + i);
+
+interface PersistPoint {
+  readonly node: NodeId;
+  /** The power goes after all inputs of this instant. */
+  readonly at: number;
+}
+
+/** Gives the commands of these instants as far as they fit: what a crash changed refuses some. */
+async function give(storm: Storm, { commands }: Recording, from: number, to: number) {
+  const { conductor } = storm;
+  for (const { at, command } of commands) {
+    if (at < from || at >= to) continue;
+    if (at > conductor.now) await conductor.advance(at);
+    await conductor.give(command);
+  }
+}
+
+/** After each start of a write of a store, one microsecond before each end, and after it. */
+async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
+  const points = new Map<string, PersistPoint>();
+  const note = (node: NodeId, at: number) => points.set(`${node} ${at}`, { node, at });
+  const watch = (records: readonly JournalRecord[]) => {
+    for (const { event, id, at } of records) {
+      if (event.type === 'disk/write-started') note(id.node, at);
+      if (event.type !== 'disk/durable') continue;
+      note(id.node, at - 1);
+      note(id.node, at);
+    }
+  };
+  const storm = await Storm.start(recording.seed, recording.cluster, watch);
+  await give(storm, recording, 0, Number.MAX_SAFE_INTEGER);
+  return [...points.values()].filter(({ node }) => node.startsWith('s'));
+}
+
+/** The recording with one more power cut; what it broke. */
+async function crashAt(
+  recording: Recording,
+  { node, at }: PersistPoint,
+): Promise<(Breach | null)[]> {
+  const storm = await Storm.start(recording.seed, recording.cluster);
+  const { conductor } = storm;
+  await give(storm, recording, 0, at + 1);
+  if (at > conductor.now) await conductor.advance(at);
+  await conductor.give({ type: 'kill', node });
+  await conductor.advance(at + 200_000);
+  await conductor.give({ type: 'restart', node });
+  await give(storm, recording, at + 1, Number.MAX_SAFE_INTEGER);
+  return [await storm.calm(), await storm.level(), ...storm.verdict()];
+}
+
+test.each(SEEDS)('a power cut at a persist point breaks nothing: seed %d', async (seed) => {
+  const { recording } = await runStorm({
+    seed,
+    stores: 3,
+    clients: 2,
+    profile: 'raft',
+    seconds: 6,
+  });
+  // A peer that waits for a snapshot that nobody can make stalls until it restarts (differences.md#stores-and-regions).
+  const commands = recording.commands.filter(
+    ({ command }) => !(command.type === 'admin' && command.request.type === 'request-snapshot'),
+  );
+  const calm = { ...recording, commands };
+  const points = await persistPoints(calm);
+  expect(points.length).toBeGreaterThan(60);
+  for (const point of points.filter((_, i) => i % EVERY === 0))
+    expect(await crashAt(calm, point), `${point.node} at ${point.at}`).toEqual([null, null]);
+});

@@ -1,0 +1,54 @@
+// Faults for one store whose disk is so slow that it still counts the voters of several changes ago. As soon as a
+// majority of those is only a minority of today's voters, the network is cut along that line, and the store is made to
+// campaign.
+
+import { between, luck, pick, type Rng } from '../../base/rng.ts';
+import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { storeNode, type NodeId } from '../../tikv/ids.ts';
+
+export function straggle(rng: Rng, world: World): Command {
+  const stores = storesOf(world);
+  const leader = leaderOf(world, 1)?.store;
+  const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');
+  if (slow === undefined) {
+    const by = between(rng, 5, 15) * 100_000;
+    return { type: 'disk', node: pick(rng, stores), fault: { type: 'slow', by } };
+  }
+  if (Object.values(world.links).some(({ cut }) => cut)) {
+    if (luck(rng, 60_000)) return { type: 'heal', node: null };
+    if (world.replicas[slow]?.[1]?.role === 'follower')
+      return { type: 'campaign', node: slow, region: 1 };
+    // It waits as long as it can for its votes.
+    return { type: 'set-timer', region: 1, timers: [[slow, 1_900_000]] };
+  }
+  const old = votersOn(world, slow);
+  if (leader === undefined || leader === slow || !old.includes(slow))
+    return { type: 'disk', node: slow, fault: { type: 'none' } };
+  const voters = votersOn(world, leader);
+  const near = [slow, ...old.filter((id) => id !== slow && id !== leader)].slice(
+    0,
+    majorityOf(old),
+  );
+  const far = stores.filter((id) => !near.includes(id));
+  if (
+    near.length === majorityOf(old) &&
+    far.filter((id) => voters.includes(id)).length >= majorityOf(voters)
+  )
+    return { type: 'partition', groups: [near, far], oneWay: false };
+  const other = pick(rng, stores);
+  const demotes = voters.includes(other) && voters.length > 3 && other !== slow;
+  const changes = [
+    { do: demotes ? 'demote' : 'promote', store: world.nodes[other]?.number ?? 0 },
+  ] as const;
+  return { type: 'admin', node: leader, region: 1, request: { type: 'change-peer', changes } };
+}
+
+const majorityOf = (voters: readonly NodeId[]): number => Math.floor(voters.length / 2) + 1;
+
+/** The voters of Region 1, as far as this store has applied their changes. */
+const votersOn = (world: World, store: NodeId): NodeId[] =>
+  (world.replicas[store]?.[1]?.described?.peers ?? [])
+    .filter(({ role }) => role === 'Voter')
+    .map(({ storeId }) => storeNode(storeId));

@@ -1,0 +1,310 @@
+// Holds the forecast of an unsafe recovery to its word. It compares what the disks hold afterward with what clients
+// were told, and demands that the difference is what the forecast named, no more and no less. It takes only types from
+// the forecast, so that the two cannot share a mistake.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { RecoveryForecast } from '../../projections/topics/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../../projections/topics/recovery/recovery-transactions.ts';
+import type { DiskImage } from '../../tikv/disk.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import type { AppliedWrite, LedgerTxn, RawWrite, RecoveryLedger } from './ledger.ts';
+import { rawPairsOn, tracesInLogs, tracesOn, type Trace } from './store-data.ts';
+import type { Breach } from '../run/storm-run.ts';
+
+/** A forecast, and the moment at which it was made. */
+export interface Promised {
+  readonly forecast: RecoveryForecast;
+  /** How many records the journal had. */
+  readonly place: number;
+  /** The disks of the stores that were not given up. */
+  readonly disks: ReadonlyMap<NodeId, DiskImage>;
+}
+
+/** What the cluster holds once it is at rest, and every prewritten lock is resolved. */
+export interface Remains {
+  readonly raw: ReadonlyMap<Bytes, Bytes>;
+  readonly traces: readonly Trace[];
+}
+
+/** Reads each Region from the disk of its leader. */
+export function remainsOn(
+  disks: ReadonlyMap<NodeId, DiskImage>,
+  leaders: readonly { readonly store: NodeId; readonly region: Region }[],
+): Remains {
+  const led = [...disks].flatMap(([node, disk]) => {
+    const regions = leaders.filter(({ store }) => store === node).map(({ region }) => region);
+    return regions.length === 0 ? [] : [{ disk, regions }];
+  });
+  return {
+    raw: new Map(led.flatMap(({ disk, regions }) => rawPairsOn(disk, regions))),
+    traces: led.flatMap(({ disk, regions }) => tracesOn(disk, regions)),
+  };
+}
+
+export interface Trial {
+  readonly ledger: RecoveryLedger;
+  readonly promised: Promised;
+  readonly remains: Remains;
+}
+
+export const forecastProblems = (trial: Trial): Breach[] =>
+  [
+    ...rangeProblems(trial),
+    ...[...rawKeysOf(trial)].flatMap((key) => rawProblem(trial, key) ?? []),
+    ...txnProblems(trial),
+  ].map((text) => `recovery:forecast: ${text}`);
+
+// ---- Regions -------------------------------------------------------------------------------------------------
+
+function rangeProblems({ ledger: { restarts }, promised: { forecast } }: Trial): string[] {
+  const problems = new Set<string>();
+  const bounds = [...restarts, ...forecast.regions].flatMap(({ region }) => [
+    region.startKey,
+    region.endKey,
+  ]);
+  for (const bound of bounds) {
+    const named = forecast.regions.find(({ region }) => regionHolds(region, bound));
+    const first = restarts.find(({ region }) => regionHolds(region, bound));
+    const last = restarts.findLast(({ region }) => regionHolds(region, bound));
+    if (last?.from === null && named?.survivor !== null)
+      problems.add(`Region ${last.region.id} was created empty, and the forecast did not say so`);
+    else if (named?.survivor === null && last?.from !== null)
+      problems.add('the forecast named an empty Region that was not created');
+    else if (
+      named !== undefined &&
+      first !== undefined &&
+      (first.region.id === named.region.id || named.isSalvaged)
+    )
+      if (first.from !== named.survivor)
+        problems.add(`Region ${first.region.id} went on from ${first.from}, not ${named.survivor}`);
+  }
+  return [...problems];
+}
+
+const restartOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Bytes) =>
+  restarts.find(({ region }) => regionHolds(region, boundOf(space, key)));
+
+// ---- raw keys ------------------------------------------------------------------------------------------------
+
+function rawKeysOf({ ledger, promised, remains }: Trial): Set<Bytes> {
+  const named = promised.forecast.regions.flatMap(({ lost, unconfirmed, reverts, appearing }) => [
+    ...lost.filter(({ space }) => space === 'raw').map(({ key }) => key),
+    ...[...unconfirmed, ...reverts, ...appearing].map(([key]) => key),
+  ]);
+  return new Set([...ledger.applied.keys(), ...remains.raw.keys(), ...named]);
+}
+
+const text = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
+
+function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | null {
+  const { forecast, place } = promised;
+  const valuesIn = (writes: readonly RawWrite[]) =>
+    writes.filter(([each]) => each === key).map(([, value]) => value);
+  const all = ledger.applied.get(key) ?? [];
+  const before = all.filter(({ applied }) => applied < place);
+  const after = all.filter(({ applied }) => applied >= place);
+  const now = remains.raw.get(key) ?? null;
+  const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
+  // In a Region that keeps its majority, a write that is under way is none of the recovery's doing.
+  const isConcerned = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
+    regionHolds(region, boundOf('raw', key)),
+  );
+  const appeared = after
+    .filter(({ logged }) => logged < place && isConcerned)
+    .map(({ value }) => value);
+  if (text(appeared) !== text(appearing))
+    return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;
+  const newest = after.at(-1);
+  // A later write hides which of the earlier ones had survived.
+  if (newest !== undefined)
+    return now === newest.value ? null : `${key} is ${now}, although ${newest.value} came last`;
+  const isConfirmed = ({ value, applied }: AppliedWrite): boolean =>
+    ledger.confirmed.some(
+      (write) =>
+        write.key === key &&
+        write.value === value &&
+        write.started < applied &&
+        applied < write.ended &&
+        write.ended < place,
+    );
+  const costOf = (gone: readonly AppliedWrite[]) => ({
+    lost: gone.filter(isConfirmed).map(({ value }) => value),
+    unconfirmed: gone.filter((write) => !isConfirmed(write)).map(({ value }) => value),
+    reverts: gone.length === 0 ? [] : [now],
+  });
+  const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
+    `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
+  const named = wordsOf({
+    lost: forecast.regions
+      .flatMap(({ lost }) => lost)
+      .filter((write) => write.space === 'raw' && write.key === key)
+      .map(({ value }) => value),
+    unconfirmed: valuesIn(forecast.regions.flatMap((region) => region.unconfirmed)),
+    reverts: valuesIn(forecast.regions.flatMap((region) => region.reverts)),
+  });
+  // Values are unique, but a key without one may have gone back to any of its deletes, or to before its first write.
+  const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
+    value === now ? [wordsOf(costOf(before.slice(kept)))] : [],
+  );
+  if (found.includes(named)) return null;
+  return `${key} has ${found.at(-1) ?? `the value ${now}, which nobody wrote`}; the forecast named ${named}`;
+}
+
+// ---- transactions --------------------------------------------------------------------------------------------
+
+/** The keys on which a transaction has taken effect, and those on which it has not. */
+function effectOf(
+  { startTs, written, traces }: LedgerTxn,
+  { collected }: RecoveryLedger,
+  remains: Remains,
+): { readonly stays: Bytes[]; readonly missing: Bytes[] } {
+  const commitsOn = (key: Bytes) =>
+    remains.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
+  const stays = [...written].filter((key) => commitsOn(key).some((c) => c.startTs === startTs));
+  // A version that was collected under a newer one is rightly absent.
+  const isCollected = (key: Bytes): boolean =>
+    traces.some(
+      (own) =>
+        own.key === key &&
+        own.kind === 'commit' &&
+        collected.has(`${key} ${own.commitTs}`) &&
+        commitsOn(key).some(({ commitTs }) => commitTs > own.commitTs),
+    );
+  const missing = [...written].filter((key) => !stays.includes(key) && !isCollected(key));
+  return { stays, missing };
+}
+
+/** Whether the transaction is not wholly there, although a client or a replica had it as committed. */
+export function isDamaged(txn: LedgerTxn, ledger: RecoveryLedger, remains: Remains): boolean {
+  const wasCommitted =
+    txn.isConfirmed || txn.isSeenCommitted || txn.traces.some(({ kind }) => kind === 'commit');
+  return wasCommitted && effectOf(txn, ledger, remains).missing.length > 0;
+}
+
+/** What the surviving stores held when the forecast was made. */
+interface Held {
+  readonly applied: ReadonlyMap<NodeId, readonly Trace[]>;
+  /** All that any of them had, applied or in a log. */
+  readonly anywhere: readonly Trace[];
+}
+
+const has = (traces: readonly Trace[], wanted: Omit<Trace, 'commitTs'>): boolean =>
+  traces.some(
+    ({ key, startTs, kind }) =>
+      key === wanted.key && startTs === wanted.startTs && kind === wanted.kind,
+  );
+
+function txnProblems(trial: Trial): string[] {
+  const { ledger, promised, remains } = trial;
+  const { forecast, disks } = promised;
+  const applied = new Map([...disks].map(([node, disk]) => [node, tracesOn(disk)]));
+  const anywhere = [...applied.values(), ...[...disks.values()].map(tracesInLogs)].flat();
+  const held = { applied, anywhere };
+  return [...ledger.txns.values()].flatMap((txn) => {
+    const named = forecast.transactions.find(({ startTs }) => startTs === txn.startTs);
+    const { stays, missing } = effectOf(txn, ledger, remains);
+    const problem =
+      listsProblem(promised, txn, named) ??
+      lockProblem(trial, held, txn, named) ??
+      (named === undefined
+        ? isDamaged(txn, ledger, remains) && 'is not named'
+        : (named.kept.some((key) => missing.includes(key)) && 'lacks a key that was to stay') ||
+          (named.lost.some((key) => stays.includes(key)) && 'has a key that was to be lost') ||
+          doubtProblem(trial, held, txn, named));
+    if (problem === false || problem === null) return [];
+    const said = named === undefined ? '' : `; the forecast was ${JSON.stringify(named)}`;
+    return `transaction ${txn.name} ${problem}: it is on ${text(stays)}, and not on ${text(missing)}${said}`;
+  });
+}
+
+/** The lists of lost writes and of torn transactions must say the same as the transaction's own entry. */
+function listsProblem(
+  { forecast, place }: Promised,
+  txn: LedgerTxn,
+  named: TxnForecast | undefined,
+): string | null {
+  const { kept = [], lost = [], undecided = [] } = named ?? {};
+  const whileOpen = txn.prewriting < place ? 'committing' : 'open';
+  const standing = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
+  if (named !== undefined && named.standing !== standing) return `was ${standing}`;
+  const covered = text([...kept, ...lost, ...undecided].toSorted());
+  if (named !== undefined && txn.prewriting < place)
+    if (covered !== text([...txn.written].toSorted())) return 'has keys without a forecast';
+  const isOwn = (each: { readonly txn: string | null; readonly client: NodeId }) =>
+    each.txn === txn.name && each.client === txn.client;
+  const listed = [...forecast.regions.flatMap((region) => region.lost), ...forecast.lostElsewhere]
+    .filter(isOwn)
+    .map(({ key }) => key);
+  if (text(listed.toSorted()) !== text(standing === 'confirmed' ? lost.toSorted() : []))
+    return `has ${text(listed)} among the lost writes`;
+  const isListedTorn = forecast.torn.some(({ name }) => name === txn.name);
+  return isListedTorn === (kept.length > 0 && lost.length > 0) ? null : 'is wrong in `torn`';
+}
+
+/** A lock that is named must be gone. A pessimistic lock that an open transaction holds, and no survivor has, must be named. */
+function lockProblem(
+  { ledger, promised: { place } }: Trial,
+  held: Held,
+  txn: LedgerTxn,
+  named: TxnForecast | undefined,
+): string | null {
+  const locks = txn.traces.filter(({ commitTs, applied }) => commitTs === 0 && applied < place);
+  const isKept = (key: Bytes): boolean => {
+    const lock = locks.findLast((each) => each.key === key);
+    if (lock === undefined) return true;
+    // If the key was unlocked and locked again, the survivor's lock may be the first one, which its log goes on to release.
+    const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
+    return has(
+      appliedWhereItWentOn(ledger, held, key).filter(
+        ({ forUpdateTs }) => !isSecond || forUpdateTs === lock.forUpdateTs,
+      ),
+      lock,
+    );
+  };
+  const kept = named?.lostLocks.find(isKept);
+  if (kept !== undefined) return `lost no lock on ${kept}`;
+  if (txn.ended < place || txn.prewriting < place) return null;
+  const unnamed = locks.find(
+    (lock) =>
+      (txn.unlocked.get(lock.key) ?? Infinity) >= place &&
+      restartOf(ledger, 'txn', lock.key) !== undefined &&
+      !has(held.anywhere, lock) &&
+      named?.lostLocks.includes(lock.key) !== true,
+  );
+  return unnamed === undefined ? null : `lost its lock on ${unnamed.key} without being named`;
+}
+
+/** What the store that a key went on from had applied. For a key that needed no recovery, what any survivor had. */
+function appliedWhereItWentOn(ledger: RecoveryLedger, held: Held, key: Bytes): readonly Trace[] {
+  const restart = restartOf(ledger, 'txn', key);
+  if (restart === undefined) return [...held.applied.values()].flat();
+  return held.applied.get(restart.from ?? '') ?? [];
+}
+
+/** The forecast may leave a key open only if the transaction lost something, and the disks do not decide the key. */
+function doubtProblem(
+  { ledger, promised: { place } }: Trial,
+  held: Held,
+  { startTs, primary, traces, ended, isSeenCommitted }: LedgerTxn,
+  { undecided }: TxnForecast,
+): string | null {
+  const isApplied = (wanted: Omit<Trace, 'commitTs'>): boolean =>
+    has(appliedWhereItWentOn(ledger, held, wanted.key), wanted);
+  const before = traces.filter(({ applied }) => applied < place);
+  const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
+  if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
+  const isCommitted = primary !== null && isApplied({ key: primary, startTs, kind: 'commit' });
+  // A reader may finish an async commit whose client is still prewriting, and that client may yet restore a lost lock.
+  const mayBeRelocked = (key: Bytes): boolean =>
+    isSeenCommitted && ended >= place && !has(held.anywhere, { key, startTs, kind: 'prewrite' });
+  const isDecided = (key: Bytes): boolean =>
+    (isCommitted && !mayBeRelocked(key)) ||
+    isApplied({ key, startTs, kind: 'commit' }) ||
+    isApplied({ key, startTs, kind: 'rollback' }) ||
+    (ended < place && !has(held.anywhere, { key, startTs, kind: 'prewrite' }));
+  const decided = undecided.find(isDecided);
+  return decided === undefined ? null : `was already decided on ${decided}`;
+}

@@ -1,0 +1,70 @@
+// Reads what the stores' disks hold, without asking a node or a projection.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { bytesOn, type DiskImage } from '../../tikv/disk.ts';
+import { eventsOfBatch, eventsOfDisk } from '../../tikv/mvcc/batch-events.ts';
+import type { MvccEvent } from '../../tikv/mvcc/event.ts';
+import type { Entry } from '../../tikv/raft/entry.ts';
+import { commandOf } from '../../tikv/raftstore/command.ts';
+import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { decodeRawKey, decodeRawValue } from '../../tikv/raftstore/raw-codec.ts';
+import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+
+/** A lock or a record that a transaction left on a key. */
+export interface Trace {
+  readonly key: Bytes;
+  readonly startTs: number;
+  readonly kind: 'pessimistic' | 'prewrite' | 'rollback' | 'commit';
+  /** 0 for a lock. */
+  readonly commitTs: number;
+  /** It is a lock that readers run into, and so resolve. */
+  readonly blocksReads?: boolean;
+  /** It tells a transaction's locks on one key apart. */
+  readonly forUpdateTs?: number;
+}
+
+/** A commit record can also hold the rollback of the transaction that began at its commit_ts. */
+export function tracesIn(event: MvccEvent): Trace[] {
+  if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') return [];
+  const { key } = event;
+  const startTs = Number(event.startTs);
+  if (event.type === 'mvcc/lock-written') {
+    const kind = event.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite';
+    const blocksReads = event.lockType === 'Put' || event.lockType === 'Delete';
+    const forUpdateTs = Number(event.forUpdateTs);
+    return [{ key, startTs, kind, commitTs: 0, blocksReads, forUpdateTs }];
+  }
+  const kind = event.writeType === 'Rollback' ? 'rollback' : 'commit';
+  const commitTs = Number(event.commitTs);
+  const traces: Trace[] = [{ key, startTs, kind, commitTs }];
+  if (event.overlappedRollback) traces.push({ key, startTs: commitTs, kind: 'rollback', commitTs });
+  return traces;
+}
+
+/** The Regions of which the disk has a replica. */
+export const replicasOn = (disk: DiskImage): Region[] =>
+  regionStatesOn(disk).flatMap(({ state, region }) => (state === 'Tombstone' ? [] : [region]));
+
+/** The locks and records that the disk has applied in these Regions. */
+export const tracesOn = (disk: DiskImage, regions = replicasOn(disk)): Trace[] =>
+  eventsOfDisk(disk)
+    .flatMap(tracesIn)
+    .filter(({ key }) => regions.some((region) => regionHolds(region, boundOf('txn', key))));
+
+/** The locks and records in the disk's logs, whether it has applied them or not. */
+export const tracesInLogs = (disk: DiskImage): Trace[] =>
+  (disk.raft_log ?? [])
+    .map(([, row]) => row as unknown as Entry)
+    .filter(({ data, entryType }) => data !== '' && entryType === 'EntryNormal')
+    .flatMap((entry) => eventsOfBatch(commandOf(entry).ops))
+    .flatMap(tracesIn);
+
+/** The raw keys that have a value in these Regions. */
+export const rawPairsOn = (disk: DiskImage, regions: readonly Region[]): [Bytes, Bytes][] =>
+  bytesOn(disk, 'cf_default').flatMap(([encoded, stored]): [Bytes, Bytes][] => {
+    const key = decodeRawKey(encoded);
+    const value = decodeRawValue(stored);
+    const isHeld = regions.some((region) => regionHolds(region, encoded));
+    return key === null || value === null || !isHeld ? [] : [[key, value]];
+  });

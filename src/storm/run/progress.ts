@@ -1,0 +1,166 @@
+// Judges of progress. Once the faults have ended, every operation ends, every Region gets a leader and the replicas
+// that its rules ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for
+// each thing that is stuck.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { leaderOf, openOperations } from '../../projections/topics/cluster/questions.ts';
+import type { OperatorState } from '../../projections/state/pd.ts';
+import type { World } from '../../projections/state/world.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import { isJoint } from '../../tikv/pd/operator.ts';
+import {
+  meetsLabels,
+  rulesOf,
+  type KeyRange,
+  type PlacementRule,
+} from '../../tikv/pd/placement-rules.ts';
+import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+
+/** Without faults, one step of an operator takes about a second, even if it sends a snapshot. */
+const STEP_WITHIN: Micros = 12_000_000;
+
+export const operationsLeft = (world: World): string[] =>
+  openOperations(world).map(
+    ({ op, client, request }) =>
+      `progress:operations: operation ${op} of ${client} (${request.type}) has not ended`,
+  );
+
+/** Everything that keeps the cluster from being at rest. */
+export const unfinished = (world: World): string[] => [
+  ...operationsLeft(world),
+  ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
+  ...replicasLeft(world),
+  ...Object.values(world.pd.operators).map((each) => `progress:operators: ${named(each)} is left`),
+  ...Object.values(world.pd.stores)
+    .filter(({ state }) => state === 'Offline')
+    .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
+];
+
+/** Replicas on running stores that are still frozen, or that no Region lists, even if they are empty. */
+const replicasLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
+  Object.values(replicas)
+    .flatMap((held) => Object.values(held))
+    .filter(({ store }) => nodes[store]?.status === 'up' && !isTombstone({ nodes, pd }, store))
+    .flatMap(({ store, region, peer, initialized, mergingInto }) => {
+      const name = store.toUpperCase();
+      if (regions[region]?.region.peers.some(({ id }) => id === peer) !== true)
+        return `progress:leftovers: ${name} still has ${initialized ? 'a' : 'an empty'} replica of Region ${region}`;
+      return mergingInto === undefined
+        ? []
+        : `progress:merges: ${name} has not finished the merge of Region ${region}`;
+    });
+
+/**
+ * Regions that cannot commit while the disk of `full` is almost full. If that store has missed the split that made a Region, it
+ * cannot help that Region, because only the old Region's entries would give it a replica.
+ */
+export const uncommitted = (world: World, full: NodeId): string[] =>
+  Object.values(world.regions).flatMap(({ region }) => {
+    const isMember = region.peers.some(({ storeId }) => storeNode(storeId) === full);
+    const overlapping = Object.values(world.replicas[full] ?? {}).some(
+      ({ described }) =>
+        described !== null && described.id !== region.id && regionsOverlap(described, region),
+    );
+    if (isMember && overlapping) return [];
+    const leader = leaderOf(world, region.id);
+    return leader !== null && leader.commit === leader.log.lastIndex
+      ? []
+      : `progress:commits: Region ${region.id} cannot commit while ${full.toUpperCase()} is almost full`;
+  });
+
+/** Repairs that need no new store: a replica on a tombstone store can go, and a learner can vote if stores are too few. */
+export function undoneRepairs(world: World): string[] {
+  const { rules, maxReplicas } = world.pd;
+  const serving = servingStores(world);
+  const lacksVoters = rules.length === 0 && serving.length < (maxReplicas ?? 0);
+  return Object.values(world.regions).flatMap(({ region: { id, peers } }) =>
+    peers.flatMap(({ storeId, role }) => {
+      if (isTombstone(world, storeNode(storeId)))
+        return `progress:repairs: Region ${id} still lists S${storeId}, which is a tombstone`;
+      return lacksVoters && role === 'Learner' && serving.includes(storeId)
+        ? `progress:repairs: Region ${id} has too few voters, and a learner on S${storeId}`
+        : [];
+    }),
+  );
+}
+
+/** Operators that make no progress although it has been calm since `calmSince`. A timeout would remove them, but far too late. */
+export const stalledOperators = (world: World, calmSince: Micros): string[] =>
+  Object.values(world.pd.operators)
+    .filter(
+      ({ createdAt, stepsAt }) =>
+        world.at - Math.max(calmSince, createdAt, ...stepsAt) > STEP_WITHIN,
+    )
+    .map(
+      (each) =>
+        `progress:operators: ${named(each)} has not moved for ${STEP_WITHIN / 1e6} s of calm`,
+    );
+
+function named({ plan, step, rejected }: OperatorState): string {
+  const why = rejected === null ? '' : `, refused: ${rejected.reason}`;
+  return `${plan.desc} on Region ${plan.regionId} (at ${plan.steps[step]?.type}${why})`;
+}
+
+function regionProblem(world: World, region: Region): string | null {
+  const { id, peers } = region;
+  const has = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
+  if (leaderOf(world, id) === null) return `progress:leaders: Region ${id} (${has}) has no leader`;
+  const wrong = (text: string) => `progress:replicas: Region ${id} (${has}) ${text}`;
+  if (isJoint(region)) return wrong('is still joint');
+  const serving = servingStores(world);
+  for (const { storeId, id: peer } of peers) {
+    if (!serving.includes(storeId))
+      return wrong(`still counts on S${storeId}, which is gone or deleted`);
+    const replica = world.replicas[storeNode(storeId)]?.[id];
+    if (replica?.peer !== peer || !replica.initialized) return wrong(`has no data on S${storeId}`);
+  }
+  const seats = seatsIn(world, region);
+  if (seats.length === 0) return wrong('is not split at the bounds of its placement rules');
+  const isLearner = (store: StoreId) =>
+    peers.some(({ storeId, role }) => storeId === store && role === 'Learner');
+  const fits = (rule: PlacementRule, store: StoreId) =>
+    isLearner(store) === (rule.role === 'learner') && allows(world, rule, store);
+  const stores = peers.map(({ storeId }) => storeId);
+  return seats.length === peers.length && canSeat(seats, stores, fits)
+    ? null
+    : wrong(`should have: ${seats.map(seatName).join(', ')}`);
+}
+
+const seatName = ({ role, constraints }: PlacementRule): string =>
+  [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
+
+/** PD does not let such a store start again, so what its disk holds stays as it is. */
+export const isTombstone = ({ nodes, pd }: Pick<World, 'nodes' | 'pd'>, store: NodeId): boolean =>
+  pd.stores[nodes[store]?.number ?? 0]?.state === 'Tombstone';
+
+/** The stores that exist and that PD may put replicas on. */
+export const servingStores = ({ nodes, pd }: World): StoreId[] =>
+  Object.values(nodes)
+    .filter(({ kind, status }) => kind === 'store' && status !== 'destroyed')
+    .map(({ number }) => number)
+    .filter((id) => pd.stores[id]?.state !== 'Offline' && pd.stores[id]?.state !== 'Tombstone');
+
+/** Whether the serving stores are enough for every rule that applies to this range. */
+export const canPlace = (world: World, range: KeyRange): boolean =>
+  canSeat(seatsIn(world, range), servingStores(world), (rule, store) => allows(world, rule, store));
+
+/** One entry for each replica that the rules ask for. */
+const seatsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
+  rulesOf(pd.rules, range, pd.maxReplicas ?? 0).flatMap((rule) =>
+    Array.from({ length: rule.count }, () => rule),
+  );
+
+const allows = ({ pd }: World, { constraints }: PlacementRule, store: StoreId): boolean =>
+  meetsLabels(pd.stores[store]?.labels ?? [], constraints);
+
+/** Whether each seat can get a store of its own. This does not use PD's own fit, which is one of the things on trial. */
+function canSeat(
+  [seat, ...others]: readonly PlacementRule[],
+  stores: readonly StoreId[],
+  fits: (seat: PlacementRule, store: StoreId) => boolean,
+): boolean {
+  if (seat === undefined) return true;
+  if (others.length >= stores.length) return false;
+  const without = (store: StoreId) => stores.filter((each) => each !== store);
+  return stores.some((store) => fits(seat, store) && canSeat(others, without(store), fits));
+}

@@ -1,0 +1,354 @@
+// Runs one storm: a cluster, its faults, the calm after them, the verdict, and a replay of the recording.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import { startInMemory } from '../../lab/in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import { OperationHistory } from '../../sim/judges/operation-history.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
+import { checkLinearizable } from '../../sim/judges/linearizable.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { sameId, type RecordId } from '../../sim/record-id.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
+import type { DiskImage } from '../../tikv/disk.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { isTombstone, operationsLeft } from './progress.ts';
+import { replayProblem } from './replays.ts';
+import { shortcutProblem } from './shortcuts.ts';
+
+/** A broken promise, in one sentence. */
+export type Breach = string;
+
+/**
+ * Two promises break in TiKV too: a late MsgTimeoutNow elects a leader while the old one holds its lease, and a pessimistic
+ * transaction loses an update to a key that it did not lock.
+ */
+export const KNOWN_CAUSES = ['lateTimeoutNow', 'missingLock'] as const;
+export type KnownCause = (typeof KNOWN_CAUSES)[number];
+
+export function knownCauseOf({ judge, facts }: Violation): KnownCause | null {
+  if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
+  // With equal commit timestamps, the lost update also overwrites the other version.
+  return (judge === 'inv:M7' || judge === 'inv:M8') && facts.missingLock === true
+    ? 'missingLock'
+    : null;
+}
+
+export interface StormKind {
+  readonly cluster: ClusterConfig;
+  /** Hears of every record. */
+  readonly watch?: (records: readonly JournalRecord[]) => void;
+  /** Lets a little time pass, and does something. */
+  act(storm: Storm): Promise<void>;
+  isOver(storm: Storm): boolean;
+  /** Its recording is not run again. */
+  readonly isRunOnce?: boolean;
+  /** The storm is cut off, and fails, at this many records. */
+  readonly recordsMax?: number;
+  /** A violation with a known cause is counted, and does not fail the storm. */
+  readonly knownCause?: (violation: Violation) => KnownCause | null;
+  /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
+  readonly clear?: (storm: Storm) => Promise<void>;
+  /** After the faults, ends anything that would otherwise stay open. */
+  readonly finish?: (storm: Storm) => Promise<void>;
+  /** Checks for this kind of storm after the faults, in addition to those for every storm. */
+  afterwards(storm: Storm): Promise<readonly Breach[]>;
+}
+
+export interface StormResult {
+  readonly breaches: readonly Breach[];
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly counts: StormCounts;
+}
+
+export class StormCounts {
+  records = 0;
+  /** Virtual microseconds. */
+  time = 0;
+  commands = 0;
+  regions = 0;
+  kills = 0;
+  elections = 0;
+  /** What PD has moved from store to store. */
+  leaderMoves = 0;
+  regionMoves = 0;
+  /** Operation histories with too many possible orders to try them all: neither right nor wrong. */
+  undecided = 0;
+  ok = 0;
+  failed = 0;
+  undetermined = 0;
+  lateTimeoutNow = 0;
+  missingLock = 0;
+  /** Stale reads that followers or learners served alone, that a leader did, and that needed a lease or a majority. */
+  staleAtFollowers = 0;
+  staleAtLeader = 0;
+  staleFellBack = 0;
+}
+
+/** How long the cluster may take to recover after the faults have ended. */
+const CALM = 120_000_000;
+/** Checking the shortcuts on every record would make a storm about a third slower. */
+const BATCHES_PER_SAMPLE = 11;
+
+/** Plays a storm to its end and judges it. */
+export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
+  const storm = await Storm.start(seed, kind.cluster, kind.watch);
+  storm.recordsMax = kind.recordsMax ?? Infinity;
+  if (kind.knownCause !== undefined) storm.knownCause = kind.knownCause;
+  while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
+  // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
+  if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
+  await kind.clear?.(storm);
+  if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
+  const stuck = await storm.calm(async () => kind.finish?.(storm));
+  const found = stuck === null ? await kind.afterwards(storm) : [stuck];
+  return storm.judged([...found, await storm.level()], kind.isRunOnce);
+}
+
+/** Runs only the faults, and stops at the first violation. */
+export async function playToBreach(seed: number, kind: StormKind): Promise<StormResult> {
+  const storm = await Storm.start(seed, kind.cluster, kind.watch);
+  while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
+  return storm.judged([], true);
+}
+
+/** A cluster with its judges. Everything that is checked is read from its journal. */
+export class Storm {
+  readonly counts = new StormCounts();
+  /** What every judge says, and bugs of ours. */
+  readonly breaches: Breach[] = [];
+  readonly #bench = new InvariantMonitor();
+  readonly #operationHistory = new OperationHistory();
+  /**
+   * Replicas that the storm told to request a snapshot, and that still wait for it. They acknowledge nothing meanwhile, so a
+   * leader that has restarted and needs them cannot make one. Only their restart ends that.
+   */
+  #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
+  /** The newest command, if it told a replica to request a snapshot. */
+  #order: RecordId | null = null;
+
+  recordsMax = Infinity;
+  knownCause: (violation: Violation) => KnownCause | null = () => null;
+
+  readonly #hosts = memoryHosts();
+  #lab!: Lab;
+  #batches = 0;
+
+  /** `watch` hears of every record too. */
+  static async start(
+    seed: number,
+    cluster: ClusterConfig,
+    watch: (records: readonly JournalRecord[]) => void = () => undefined,
+  ): Promise<Storm> {
+    const storm = new Storm();
+    const take = (records: readonly JournalRecord[]): void => {
+      storm.#take(records);
+      watch(records);
+    };
+    storm.#lab = await startInMemory({
+      seed,
+      cluster,
+      onRecords: take,
+      hosts: storm.#hosts,
+    });
+    return storm;
+  }
+
+  get conductor(): Conductor {
+    return this.#lab.conductor;
+  }
+
+  get world(): World {
+    return this.#lab.world;
+  }
+
+  /** What each node's disk holds now. A write that is not synced gets there half a second later. */
+  disks(): ReadonlyMap<NodeId, DiskImage> {
+    return new Map(this.#hosts.images());
+  }
+
+  /** A promise is broken, or stale reads are possible, so whatever follows proves nothing. */
+  get isSpoiled(): boolean {
+    return this.breaches.length > 0 || this.counts.lateTimeoutNow > 0;
+  }
+
+  get isCutOff(): boolean {
+    return this.conductor.records >= this.recordsMax;
+  }
+
+  #take(records: readonly JournalRecord[]): void {
+    this.#operationHistory.observe(records);
+    for (const violation of this.#bench.observe(records)) {
+      const { judge, record, text } = violation;
+      const cause = this.knownCause(violation);
+      if (cause === null) this.breaches.push(`${judge} at record ${record}: ${text}`);
+      else this.counts[cause] += 1;
+    }
+    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
+    if (lost !== null) this.breaches.push(lost);
+    const { counts } = this;
+    for (const record of records) {
+      const { n, event } = record;
+      this.#noteAsking(record);
+      if (event.type === 'node/panicked')
+        this.breaches.push(`record ${n}: ${event.node} stopped with a bug: ${event.message}`);
+      else if (event.type === 'node/killed') counts.kills += 1;
+      else if (event.type === 'raft/became-leader') counts.elections += 1;
+      else if (event.type === 'client/op-ended') counts[event.outcome.status] += 1;
+      else if (event.type === 'pd/operator-ended' && event.status === 'SUCCESS') {
+        if (event.desc === 'balance-leader-scheduler') counts.leaderMoves += 1;
+        if (event.desc === 'balance-region-scheduler') counts.regionMoves += 1;
+      }
+    }
+  }
+
+  #noteAsking({ event, id, cause }: JournalRecord): void {
+    if (event.type === 'command/given') {
+      const { command } = event;
+      const asks = command.type === 'admin' && command.request.type === 'request-snapshot';
+      this.#order = asks ? id : null;
+    } else if (event.type === 'raft/snapshot-requested') {
+      if (cause !== null && this.#order !== null && sameId(cause, this.#order))
+        this.#asking = [...this.#asking, { node: id.node, region: event.region }];
+    } else if (event.type === 'node/booted')
+      this.#asking = this.#asking.filter(({ node }) => node !== event.node);
+    else if (event.type === 'raft/snapshot-restored' || event.type === 'raftstore/peer-destroyed')
+      this.#asking = this.#asking.filter(
+        ({ node, region }) => node !== id.node || region !== event.region,
+      );
+  }
+
+  /** Ends all faults and waits for all operations to finish. Returns what went wrong, or null. */
+  async calm(finish?: () => Promise<void>): Promise<Breach | null> {
+    await this.mend();
+    const left = await this.settle('', () => operationsLeft(this.world).length === 0, finish);
+    return left === null ? null : `${operationsLeft(this.world).join('; ')}${left}`;
+  }
+
+  /** Undoes every fault and stops every load. The nodes in `leftDown` are not restarted. */
+  async mend(leftDown: readonly NodeId[] = []): Promise<void> {
+    const { conductor, world } = this;
+    for (const { node } of this.#asking) await conductor.give({ type: 'kill', node });
+    for (const { id, status } of Object.values(world.nodes)) {
+      await conductor.give({ type: 'disk', node: id, fault: { type: 'none' } });
+      if (status === 'paused') await conductor.give({ type: 'resume', node: id });
+      if (status === 'down' && !leftDown.includes(id))
+        await conductor.give({ type: 'restart', node: id });
+    }
+    await conductor.give({ type: 'heal', node: null });
+    await conductor.give({ type: 'release', message: null });
+    for (const { from, to, changed } of Object.values(world.links))
+      if (changed) await conductor.give(usualLink(from, to));
+    for (const [client, { load }] of Object.entries(world.clients))
+      if (load !== null) await conductor.give({ type: 'load-stop', client });
+  }
+
+  /** Moves time until the condition holds. Returns null, or a breach if that takes longer than the calm allows. */
+  async settle(
+    wrong: string,
+    isSo: () => boolean,
+    meanwhile?: () => Promise<void>,
+  ): Promise<Breach | null> {
+    const { conductor } = this;
+    const limit = conductor.now + CALM;
+    for (;;) {
+      await meanwhile?.();
+      if (isSo()) return null;
+      if (this.isCutOff) return `${wrong} when the storm was cut off`;
+      if (conductor.now >= limit) return `${wrong} after ${CALM / 1_000_000} s of calm`;
+      await conductor.advance(conductor.now + 100_000);
+    }
+  }
+
+  /** A client asks for one thing after the other, each when the one before it has ended. The last outcome; null: none came. */
+  async ask(client: NodeId, requests: readonly ClientRequest[]): Promise<ClientOutcome | null> {
+    let last: ClientOutcome | null = null;
+    for (const request of requests) {
+      const given = await this.conductor.give({ type: 'request', client, request });
+      const op = given.ok ? given.op : null;
+      const find = () => this.world.clients[client]?.ended.find((each) => each.op === op);
+      if ((await this.settle('it stays open', () => find() !== undefined)) !== null) return null;
+      last = find()?.outcome ?? null;
+    }
+    return last;
+  }
+
+  /** Until all replicas are equal and the Regions cover the key space, each key once. Null, or why they do not. */
+  async level(): Promise<Breach | null> {
+    const { world } = this;
+    const regions = () => Object.values(world.regions).map(({ region }) => region.id);
+    const isLevel = () => regions().every((region) => isRegionLevel(world, region));
+    const led = () => regions().flatMap((region) => leaderOf(world, region)?.described ?? []);
+    return (
+      (await this.settle('the replicas are not equal', isLevel)) ??
+      ((await this.settle('', () => tilingOf(led()) === null)) === null ? null : tilingOf(led()))
+    );
+  }
+
+  /** The violations so far, including an operation history that is not linearizable. */
+  verdict(): readonly Breach[] {
+    const order = checkLinearizable(this.#operationHistory.entries());
+    this.counts.undecided = Number(order.verdict === 'undecided');
+    return order.verdict === 'violated' ? [...this.breaches, order.text] : this.breaches;
+  }
+
+  async judged(found: readonly (Breach | null)[], isRunOnce = false): Promise<StormResult> {
+    const { conductor, counts } = this;
+    const verdict = this.verdict();
+    const recording = conductor.recording();
+    const hash = conductor.hash();
+    Object.assign(counts, {
+      commands: recording.commands.length,
+      regions: Object.keys(this.world.regions).length,
+      records: conductor.records,
+      time: conductor.now,
+    });
+    const again = isRunOnce ? null : await replayProblem(recording, hash);
+    const cutOff = this.isCutOff ? `the storm was cut off at ${this.recordsMax} records` : null;
+    const all = [...verdict, ...found, cutOff, again];
+    return { breaches: all.filter((breach) => breach !== null), recording, hash, counts };
+  }
+}
+
+export const usualLink = (from: string, to: string) =>
+  ({
+    type: 'link',
+    from,
+    to,
+    latency: 30_000,
+    jitter: 10_000,
+    lossPerMillion: 0,
+    duplicatePerMillion: 0,
+    reorderPerMillion: 0,
+  }) as const;
+
+/** Every replica on a store that lives has applied the leader's whole log. */
+function isRegionLevel(world: World, region: RegionId): boolean {
+  const leader = leaderOf(world, region);
+  if (leader === null) return false;
+  return replicasOf(world, region).every(
+    (replica) =>
+      world.nodes[replica.store]?.status !== 'up' ||
+      isTombstone(world, replica.store) ||
+      replica.applied === leader.log.lastIndex,
+  );
+}
+
+/** The first gap or overlap between these ranges, or null. */
+export function tilingOf(regions: readonly Region[]): Breach | null {
+  const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
+  let at: string | null = '';
+  for (const { id, startKey, endKey } of sorted) {
+    if (at !== startKey) return `Region ${id} begins where no other one ends`;
+    at = endKey === '' ? null : endKey;
+  }
+  return at === null ? null : 'nobody owns the end of the key space';
+}

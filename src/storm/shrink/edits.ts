@@ -1,0 +1,164 @@
+// The changes that the shrinker tries on a recording. Each returns candidates, which may or may not keep the harm.
+
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import { withoutKeys } from '../../sim/rebase.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+
+export const endOf = ({ end }: Recording): Micros => end?.at ?? 0;
+
+export const endingAt = (recording: Recording, at: Micros): Recording => ({
+  ...recording,
+  end: { at, after: null },
+});
+
+export const without = (
+  recording: Recording,
+  isGone: (timed: TimedCommand, index: number) => boolean,
+): Recording => ({
+  ...recording,
+  commands: recording.commands.filter((timed, index) => !isGone(timed, index)),
+});
+
+/** The time of the command at `index`. Before the first is the cluster's start, and after the last is the end. */
+export const timeOf = (recording: Recording, index: number): Micros =>
+  index < 0 ? (recording.cluster.begins ?? 0) : (recording.commands[index]?.at ?? endOf(recording));
+
+/** Gives each command, and the end, the time that `move` returns. The order stays. */
+export function retimed(
+  recording: Recording,
+  move: (at: Micros, index: number) => Micros,
+): Recording {
+  let last = timeOf(recording, -1);
+  const commands = recording.commands.map((timed, index): TimedCommand => {
+    last = Math.max(last, move(timed.at, index));
+    return last === timed.at
+      ? timed
+      : { at: last, after: null, command: withoutKeys(timed.command) };
+  });
+  const end = Math.max(last, move(endOf(recording), commands.length));
+  return endingAt({ ...recording, commands }, end);
+}
+
+/** Everything from the command at `from` on comes earlier. */
+export const hastened = (recording: Recording, from: number, by: Micros): Recording =>
+  retimed(recording, (at, index) => (index < from ? at : at - by));
+
+export const replaced = (recording: Recording, index: number, command: Command): Recording => ({
+  ...recording,
+  commands: recording.commands.map((timed, at) => (at === index ? { ...timed, command } : timed)),
+});
+
+export const changesRule = ({ type }: Command): boolean =>
+  type === 'mutate' || type === 'write-rule';
+
+/** The same recording with every rule on. */
+export function withAllRules(recording: Recording): Recording {
+  const { broken: _broken, ...cluster } = recording.cluster;
+  return without({ ...recording, cluster }, ({ command }) => changesRule(command));
+}
+
+/** The groups that a command belongs to. A fault and its end, or a client's transaction, can often only go together. */
+export function groupsOf(command: Command): string[] {
+  const groups: string[] = [command.type];
+  if ('request' in command) groups.push(`${command.type} ${command.request.type}`);
+  if ('client' in command) groups.push(command.client);
+  if ('node' in command && command.node !== null) groups.push(command.node);
+  if ('message' in command) groups.push('messages');
+  if (command.type === 'request' && 'key' in command.request)
+    groups.push(`key:${command.request.key}`);
+  return groups;
+}
+
+/** Plainer commands that may do as well. None of them leads back to this one. */
+export function plainer(command: Command): Command[] {
+  if (command.type === 'link') {
+    const shares = ['lossPerMillion', 'duplicatePerMillion', 'reorderPerMillion'] as const;
+    const round = Math.round(command.latency / 100_000) * 100_000;
+    return [
+      ...shares.filter((share) => command[share] > 0).map((share) => ({ ...command, [share]: 0 })),
+      ...shares
+        .filter((share) => command[share] % 1_000_000 > 0)
+        .map((share) => ({ ...command, [share]: 1_000_000 })),
+      ...(round === command.latency ? [] : [{ ...command, latency: round }]),
+    ];
+  }
+  if (command.type === 'partition') {
+    const { groups, oneWay } = command;
+    const alone = groups.flatMap((group) => (group.length === 1 ? group : []));
+    const fewer = groups.flatMap((group) => (group.length > 1 ? group : []));
+    return [
+      ...alone.map((node): Command => ({ type: 'isolate', node })),
+      ...(oneWay ? [{ ...command, oneWay: false }] : []),
+      ...fewer.map((node) => withoutNode(command, node)),
+    ];
+  }
+  if (command.type === 'load')
+    return [{ type: 'request', client: command.client, request: ONE_WRITE }];
+  if (command.type !== 'request') return [];
+  const { request } = command;
+  const asking = (other: typeof request): Command[] => [{ ...command, request: other }];
+  if (request.type === 'cas')
+    return asking({ type: 'put', key: request.key, value: request.value });
+  if (request.type === 'get' && request.read) return asking({ type: 'get', key: request.key });
+  if (request.type !== 'begin' && request.type !== 'move') return [];
+  return (['pessimistic', 'asyncCommit', 'onePc'] as const).flatMap((mode) => {
+    const { [mode]: isOn, ...rest } = request;
+    return isOn ? asking(rest) : [];
+  });
+}
+
+const ONE_WRITE = { type: 'put', key: 'a', value: '1' } as const;
+
+/** Other commands that name the node are left to the cluster, which refuses them once the node is gone. */
+function withoutNode(command: Command, node: NodeId): Command {
+  if (command.type !== 'partition') return command;
+  return { ...command, groups: command.groups.map((group) => group.filter((id) => id !== node)) };
+}
+
+/** Gives the commands of one client to another. */
+function handedOver(command: Command, from: NodeId, to: NodeId): Command {
+  if ('client' in command && command.client === from) return { ...command, client: to };
+  if ('node' in command && command.node === from) return { ...command, node: to };
+  return withoutNode(command, from);
+}
+
+/** Clusters with fewer stores, clients, settings or rules switched off. */
+export function smallerClusters(recording: Recording): Recording[] {
+  const { cluster, base } = recording;
+  const { stores, clients, settings, broken = [] } = cluster;
+  const on = (changed: ClusterConfig, change = (command: Command) => command): Recording => ({
+    ...recording,
+    cluster: changed,
+    commands: recording.commands.map((timed) => ({ ...timed, command: change(timed.command) })),
+  });
+  const found: Recording[] = [];
+  // Disks from an earlier history belong to its nodes.
+  if (base === undefined) {
+    // Fewer than three stores survive no failure, which makes for another harm.
+    for (let count = 3; count < stores; count++) {
+      const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
+      found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));
+    }
+    for (let heir = 1; heir < clients; heir++)
+      found.push(
+        on({ ...cluster, clients: clients - 1 }, (command) =>
+          handedOver(command, `c${clients}`, `c${heir}`),
+        ),
+      );
+  }
+  const entries = Object.entries(settings);
+  if (entries.length > 1) found.push(on({ ...cluster, settings: {} }));
+  for (const entry of entries) {
+    const others = entries.filter((other) => other !== entry);
+    found.push(on({ ...cluster, settings: Object.fromEntries(others) }));
+  }
+  const { broken: _broken, ...sound } = cluster;
+  for (const rule of broken) {
+    const others = broken.filter((other) => other !== rule);
+    found.push(on(others.length === 0 ? sound : { ...sound, broken: others }));
+  }
+  const { accounts, ...unwatched } = cluster;
+  return accounts === undefined ? found : [...found, on(unwatched)];
+}

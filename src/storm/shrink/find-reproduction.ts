@@ -1,0 +1,118 @@
+// Finds a short reproduction in which switching off one rule does harm: storms until one fails, then the shrinker. If that
+// reproduction stays long, other storms may give a shorter one, so the search goes on until its work is used up.
+
+import { firstHarm, type Reproduction } from './harm.ts';
+import { SHORT, shrink } from './shrink.ts';
+import { profileFor, stormWithout } from '../storm-rules.ts';
+import type { Breach, StormResult } from '../run/storm-run.ts';
+import { endOf } from './edits.ts';
+
+export interface Search {
+  /** The first seed. */
+  readonly from: number;
+  /** How many storms may pass before the search gives up. */
+  readonly seeds: number;
+  /** Virtual seconds of faults in each. */
+  readonly seconds: number;
+}
+
+export interface SearchProgress {
+  readonly storms: number;
+  /** Runs of the shrinker. */
+  readonly runs: number;
+  /** The length of the shortest reproduction so far; null while there is none. */
+  readonly commands: number | null;
+}
+
+export interface Found {
+  readonly storms: number;
+  /** The first storm that failed. */
+  readonly first: { readonly seed: number; readonly breach: Breach } | null;
+  /** Null if no storm failed, or if no judge can see the failure in a recording, as with a lack of progress. */
+  readonly reproduction: Reproduction | null;
+}
+
+/** These storms aim at no rule in particular, so they get at least `BROAD_SEEDS` seeds. */
+const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
+const BROAD_SEEDS = 300;
+/** The records of all storms and runs after the first failure. */
+const WORK = 5_000_000;
+/** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
+const WORK_TO_LOOK = 200_000;
+const WORK_TO_SHRINK = 2_500_000;
+
+type Listener = (progress: SearchProgress) => void | 'stop' | Promise<void | 'stop'>;
+
+/** The first storm that fails with the rule off. */
+export async function findFailure(
+  rule: string,
+  { from, seeds, seconds }: Search,
+  onStorm: (storms: number) => ReturnType<Listener> = () => undefined,
+): Promise<Found & { readonly failed: StormResult | null }> {
+  const tries = BROAD.includes(profileFor(rule)) ? Math.max(seeds, BROAD_SEEDS) : seeds;
+  let storms = 0;
+  while (storms < tries) {
+    const seed = from + storms++;
+    const failed = await stormWithout(rule, seed, seconds);
+    const [breach] = failed.breaches;
+    if (breach !== undefined)
+      return { storms, first: { seed, breach }, reproduction: null, failed };
+    if ((await onStorm(storms)) === 'stop') break;
+  }
+  return { storms, first: null, reproduction: null, failed: null };
+}
+
+const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
+  recording.commands.length;
+
+/** `onProgress` may yield the thread. Returning `stop` ends the search with what it has. */
+export async function findReproduction(
+  rule: string,
+  search: Search,
+  onProgress: Listener = () => undefined,
+): Promise<Found> {
+  const progress = { storms: 0, runs: 0, commands: null as number | null };
+  const state = { work: 0, isStopped: false };
+  const report = async (): Promise<void | 'stop'> => {
+    state.isStopped ||= (await onProgress({ ...progress })) === 'stop';
+    return state.isStopped ? 'stop' : undefined;
+  };
+  const { storms, first, failed } = await findFailure(rule, search, (count) => {
+    progress.storms = count;
+    return report();
+  });
+  progress.storms = storms;
+  if (failed === null) return { storms, first, reproduction: null };
+  const failures = [failed];
+  const isSpent = (until = WORK): boolean => state.isStopped || state.work >= until;
+  let best: Reproduction | null = null;
+  while (!isSpent() && (best === null || sizeOf(best) > SHORT)) {
+    const until = Math.min(WORK, state.work + WORK_TO_LOOK);
+    while (!isSpent(until) && !failures.some((each) => sizeOf(each) <= 2 * SHORT)) {
+      const ends = failures.map(({ recording }) => endOf(recording) / 1e6);
+      const seed = search.from + progress.storms++;
+      const result = await stormWithout(rule, seed, Math.min(search.seconds, ...ends));
+      state.work += result.counts.records;
+      if (result.breaches.length > 0) failures.push(result);
+      await report();
+    }
+    failures.sort((a, b) => a.counts.records - b.counts.records);
+    const next = failures.shift();
+    const reproduction = next === undefined ? null : await firstHarm(next.recording);
+    if (reproduction === null) {
+      if (best === null && failures.length === 0) break;
+      continue;
+    }
+    const shrunk = await shrink(reproduction, {
+      limit: { records: Math.min(WORK_TO_SHRINK, WORK - state.work) },
+      onProgress(shortest) {
+        progress.runs += 1;
+        progress.commands = Math.min(progress.commands ?? Infinity, sizeOf(shortest));
+        return report();
+      },
+    });
+    state.work += shrunk.records;
+    if (best === null || sizeOf(shrunk) < sizeOf(best)) best = shrunk;
+  }
+  return { storms: progress.storms, first, reproduction: best };
+}

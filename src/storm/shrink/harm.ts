@@ -1,0 +1,189 @@
+// What a reproduction must keep while it shrinks, and a run of a recording that stops as soon as it shows that.
+
+import { isTrue } from '../../base/expression-interpreter.ts';
+import { Lab } from '../../lab/lab.ts';
+import { t, worded } from '../../language/translate.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { OperationHistory } from '../../sim/judges/operation-history.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import { checkLinearizable } from '../../sim/judges/linearizable.ts';
+import { rebase } from '../../sim/rebase.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { knownCauseOf, type KnownCause } from '../run/storm-run.ts';
+
+export interface Harm {
+  /** A judge's id such as `inv:R1`, or `history`, `bug` or `condition`. */
+  readonly id: string;
+  readonly name: string;
+  readonly text: string;
+  readonly knownCause: KnownCause | null;
+}
+
+/** A recording that ends where its harm shows. It replays to `hash`. */
+export interface Reproduction {
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly harm: Harm;
+}
+
+/** Watches one run. */
+interface Watch {
+  take(records: readonly JournalRecord[]): void;
+  /** Asked after every window. A costly check may be left out, except at the end. */
+  look(conductor: Conductor, isEnd: boolean): Harm | null;
+}
+
+/** Makes the watch for a run of this recording. */
+export type Target = (recording: Recording) => Watch;
+
+const harmOf = (id: string, name: string, text: string): Harm => ({
+  id,
+  name,
+  text,
+  knownCause: null,
+});
+
+/** A violated invariant or a node that stops with a bug. */
+export const violation =
+  (isWanted: (harm: Harm) => boolean): Target =>
+  () => {
+    const monitor = new InvariantMonitor();
+    let found: Harm | null = null;
+    const offer = (harm: Harm): void => {
+      if (found === null && isWanted(harm)) found = harm;
+    };
+    return {
+      take(records) {
+        for (const each of monitor.observe(records))
+          offer({
+            ...harmOf(each.judge, each.name, worded(each.says)),
+            knownCause: knownCauseOf(each),
+          });
+        for (const { event } of records)
+          if (event.type === 'node/panicked')
+            offer(
+              harmOf(
+                'bug',
+                'no-bug',
+                t('{node} stopped with a bug: {message}', {
+                  node: event.node,
+                  message: event.message,
+                }),
+              ),
+            );
+      },
+      look: () => found,
+    };
+  };
+
+/** Answers to raw reads and writes that no order of them explains. */
+export const notLinearizable: Target = ({ base }) => {
+  const operationHistory = new OperationHistory();
+  let ended = 0;
+  let due = 1;
+  return {
+    take(records) {
+      operationHistory.observe(records);
+      for (const { event } of records) if (event.type === 'client/op-ended') ended += 1;
+    },
+    look(_conductor, isEnd) {
+      if (ended < due && !isEnd) return null;
+      // Each check reads the whole operation history, so a long one is checked less often.
+      due = ended + 1 + Math.floor(ended / 8);
+      const order = checkLinearizable(operationHistory.entries(), {
+        fromEmpty: base === undefined,
+      });
+      return order.verdict === 'violated'
+        ? harmOf('history', 'linearizability', worded(order.says))
+        : null;
+    },
+  };
+};
+
+const CONDITION_EVERY: Micros = 50_000;
+
+/** All of these conditions are true. One that cannot be evaluated, say for a store that is gone, is not. */
+export const conditions =
+  (expressions: readonly string[]): Target =>
+  ({ base }) => {
+    const lab = new Lab({ loom: 'shrink', build: '' });
+    if (base !== undefined) lab.begin(base);
+    const holds = (text: string): boolean => {
+      const found = lab.evaluate(text);
+      return found.ok && isTrue(found.value);
+    };
+    let due = 0;
+    return {
+      take: (records) => lab.take(records),
+      look(conductor, isEnd) {
+        if (conductor.now < due && !isEnd) return null;
+        due = conductor.now + CONDITION_EVERY;
+        lab.attach(conductor);
+        // Untranslated: only the command line shrinks toward conditions.
+        return expressions.every(holds)
+          ? harmOf('condition', 'condition', expressions.join(' and '))
+          : null;
+      },
+    };
+  };
+
+/** The same judge, for the same reason: a flaw that TiKV has too must not take the place of another one. */
+export const sameHarm = ({ id, knownCause }: Harm): Target =>
+  id === 'history'
+    ? notLinearizable
+    : violation((harm) => harm.id === id && harm.knownCause === knownCause);
+
+/** Ends a run early. */
+class Stopped extends Error {
+  override readonly name = 'Stopped';
+}
+
+export interface Trial {
+  /** Null if the run did not show the harm. */
+  readonly reproduction: Reproduction | null;
+  /** What the run cost. */
+  readonly records: number;
+}
+
+/** Gives the recording's commands at their times, until the target shows or the journal has `recordsMax` records. */
+export async function tryRecording(
+  recording: Recording,
+  target: Target,
+  recordsMax = Infinity,
+): Promise<Trial> {
+  const watch = target(recording);
+  let trial: Trial = { reproduction: null, records: 0 };
+  const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
+    const harm = watch.look(conductor, isEnd);
+    const { records } = conductor;
+    if (harm === null && !isEnd && records < recordsMax) return false;
+    const reproduction = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };
+    trial = { reproduction, records };
+    return true;
+  };
+  try {
+    const { conductor } = await rebase(recording, null, {
+      onRecords: (records) => watch.take(records),
+      betweenWindows(running) {
+        if (isOver(running, false)) throw new Stopped();
+        return null;
+      },
+    });
+    isOver(conductor, true);
+  } catch (error) {
+    if (!(error instanceof Stopped)) throw error;
+  }
+  return trial;
+}
+
+/** The recording up to its first harm, or null if it does none. A harm with a known cause counts only if there is no other. */
+export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
+  const unknown = violation(({ knownCause }) => knownCause === null);
+  for (const target of [unknown, violation(() => true), notLinearizable]) {
+    const { reproduction } = await tryRecording(recording, target);
+    if (reproduction !== null) return reproduction;
+  }
+  return null;
+}

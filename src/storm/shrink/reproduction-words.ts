@@ -1,0 +1,112 @@
+// A reproduction for people: as console lines with their times, and as plain sentences.
+
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { t } from '../../language/translate.ts';
+import { commandMark, commandText } from '../../projections/topics/commands/all.ts';
+import { givenIn } from '../../projections/topics/commands/given.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { capital, clock, nodeName, series } from '../../projections/state/format.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import { brokenWords } from '../../projections/topics/rules/broken-words.ts';
+import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
+import type { Voice } from '../../projections/topics/wording/voice.ts';
+import type { Command } from '../../sim/command.ts';
+import { rebase } from '../../sim/rebase.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Harm, Reproduction } from './harm.ts';
+import { endOf } from './edits.ts';
+
+export function clusterWords({ seed, cluster }: Recording): string {
+  const { stores, clients, settings, broken = [] } = cluster;
+  return series([
+    t('{stores, plural, one {# store} other {# stores}}', { stores }),
+    t('{clients, plural, one {# client} other {# clients}}', { clients }),
+    t('seed {seed}', { seed }),
+    ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`),
+    ...broken.map((rule) => t('{rule} broken', { rule: brokenName(rule) })),
+  ]);
+}
+
+/** The harm in a few words, for people who do not know the invariant's name. */
+export function harmHeadline({ id, name }: Harm): string {
+  if (id === 'history') return t('Clients got answers that contradict each other');
+  return id === 'bug'
+    ? t('A node reached a state that it cannot handle, and stopped')
+    : brokenWords(name);
+}
+
+// Untranslated: only the command line prints this.
+function harmLine({ id, name, text }: Harm): string {
+  if (id === 'condition') return `${text} is true`;
+  return id.startsWith('inv:') ? `${id} ${name} is broken: ${text}` : text;
+}
+
+export function reproductionText({ recording, harm }: Reproduction): string {
+  const line = (at: Micros, text: string) => `${clock(at).padStart(9)}  ${text}`;
+  return [
+    clusterWords(recording),
+    ...recording.commands.map(({ at, command }) => line(at, printCommand(command))),
+    line(endOf(recording), `# ${harmLine(harm)}`),
+  ].join('\n');
+}
+
+export interface ReproductionStep {
+  readonly at: Micros;
+  /** How many records the journal has with this step. */
+  readonly records: number;
+  readonly words: string;
+  /** The console line. Null for an election, which nobody commands but without which few reproductions make sense. */
+  readonly line: string | null;
+  readonly command: Command['type'] | null;
+}
+
+const STORM_VOICE: Voice = { actor: 'storm', isRuleSecret: false };
+
+function stepWords(command: Command, world: World): string {
+  if (command.type === 'request')
+    return t('{client} asked to {operation}', {
+      client: nodeName(command.client),
+      operation: requestWords(command.request),
+    });
+  return commandText(givenIn(world, command), STORM_VOICE) ?? capital(commandMark(command).text);
+}
+
+/** Runs the reproduction, because the words for a command depend on the cluster at its moment. */
+export async function reproductionSteps({
+  recording,
+}: Pick<Reproduction, 'recording'>): Promise<ReproductionStep[]> {
+  const world = newWorld();
+  const steps: ReproductionStep[] = [];
+  await rebase(recording, null, {
+    onRecords(records) {
+      for (const record of records) {
+        const { at, id, event } = record;
+        if (event.type === 'command/given')
+          steps.push({
+            at,
+            records: record.n + 1,
+            words: stepWords(event.command, world),
+            line: printCommand(event.command),
+            command: event.command.type,
+          });
+        else if (event.type === 'raft/became-leader') {
+          const store = nodeName(id.node);
+          const { region, term } = event;
+          const words =
+            Object.keys(world.regions).length > 1
+              ? t('{store} became the leader of Region {region} in term {term}', {
+                  store,
+                  region,
+                  term,
+                })
+              : t('{store} became the leader in term {term}', { store, term });
+          steps.push({ at, records: record.n + 1, words, line: null, command: null });
+        }
+        foldRecord(world, record);
+      }
+    },
+  });
+  return steps;
+}

@@ -1,0 +1,252 @@
+// Shrinks a reproduction: it tries one change after another, and keeps each one after which the harm still shows. The work is
+// counted in runs and records, never by the clock, so the result is the same on every machine.
+//
+// Any change shifts the random delays of all later messages. A removal that fails once may therefore work after another
+// change, so the passes repeat until a whole round finds nothing.
+
+import { below, between, luck, newRng } from '../../base/rng.ts';
+import { clusterProblem } from '../../lab/recording/recording-format.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { sameHarm, tryRecording, type Reproduction, type Target } from './harm.ts';
+import {
+  changesRule,
+  endingAt,
+  endOf,
+  groupsOf,
+  hastened,
+  plainer,
+  replaced,
+  retimed,
+  smallerClusters,
+  timeOf,
+  withAllRules,
+  without,
+} from './edits.ts';
+
+export interface Work {
+  readonly runs: number;
+  readonly records: number;
+}
+
+export interface ShrinkOptions {
+  /** What must stay true. The default is the reproduction's own harm. */
+  readonly target?: Target;
+  readonly limit?: Partial<Work>;
+  /** Called after each run. It may yield the thread. Returning `stop` ends the work with the best reproduction so far. */
+  readonly onProgress?: (best: Reproduction, done: Work) => void | 'stop' | Promise<void | 'stop'>;
+}
+
+export interface Shrunk extends Reproduction, Work {
+  /** False if the work ended before the shrinker had run out of changes to try. */
+  readonly isFinished: boolean;
+}
+
+export const SHRINK_LIMIT: Work = { runs: 2000, records: 20_000_000 };
+
+/** A reproduction of at most this many commands is short enough to follow. */
+export const SHORT = 12;
+
+/** After a change the harm may come later, for example by one more election. */
+const SLACK: Micros = 3_000_000;
+/** Every pair is tried only in a reproduction of at most this many commands. */
+const PAIRS_MAX = 16;
+/** How often a long reproduction is shaken in vain before the shrinker gives up, and how far commands move. */
+const SHAKES = 200;
+const NUDGE: Micros = 300_000;
+/** Times are rounded to the first of these that works. */
+const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
+/** A pause that few reproductions need in full. */
+const LONG_PAUSE: Micros = 30_000_000;
+const IDLE_MIN: Micros = 200_000;
+
+export const shrink = (reproduction: Reproduction, options: ShrinkOptions = {}): Promise<Shrunk> =>
+  new Shrinker(reproduction, options).run();
+
+class Shrinker {
+  #best: Reproduction;
+  readonly #target: Target;
+  readonly #limit: Work;
+  readonly #onProgress: ShrinkOptions['onProgress'];
+  readonly #done = { runs: 0, records: 0 };
+  #isStopped = false;
+  /** Whether the harm comes from a rule that is off. If so, it must go on doing so. */
+  #blamesRule = false;
+  /** The records of the best reproduction's run. */
+  #cost = Infinity;
+
+  constructor(
+    reproduction: Reproduction,
+    { target = sameHarm(reproduction.harm), limit, onProgress }: ShrinkOptions,
+  ) {
+    this.#best = reproduction;
+    this.#target = target;
+    this.#limit = { ...SHRINK_LIMIT, ...limit };
+    this.#onProgress = onProgress;
+  }
+
+  get #now(): Recording {
+    return this.#best.recording;
+  }
+
+  get #size(): number {
+    return this.#now.commands.length;
+  }
+
+  get #isSpent(): boolean {
+    const done = this.#done;
+    const limit = this.#limit;
+    return this.#isStopped || done.runs >= limit.runs || done.records >= limit.records;
+  }
+
+  async run(): Promise<Shrunk> {
+    const { cluster, commands } = this.#now;
+    const hasRuleOff = cluster.broken?.length || commands.some((c) => changesRule(c.command));
+    if (hasRuleOff && this.#best.harm.id !== 'condition')
+      this.#blamesRule = await this.#needsRuleOff(this.#now);
+    await this.#cutLongPauses();
+    for (let before = null; before !== this.#best && !this.#isSpent;) {
+      before = this.#best;
+      await this.#dropGroups();
+      await this.#dropChunks();
+      await this.#simplifyCluster();
+      await this.#shortenIdleTime();
+      await this.#simplifyCommands();
+      if (before === this.#best) await this.#dropPairs();
+      if (before === this.#best) await this.#shake();
+    }
+    const isFinished = !this.#isSpent;
+    await this.#roundTimes();
+    return { ...this.#best, ...this.#done, isFinished };
+  }
+
+  async #play(recording: Recording) {
+    // A change can set off a flood of messages, and such a run is no shorter reproduction.
+    const trial = await tryRecording(recording, this.#target, 2 * this.#cost + 50_000);
+    this.#done.runs += 1;
+    this.#done.records += trial.records;
+    if ((await this.#onProgress?.(this.#best, { ...this.#done })) === 'stop')
+      this.#isStopped = true;
+    return trial;
+  }
+
+  async #needsRuleOff(recording: Recording): Promise<boolean> {
+    const control = withAllRules(endingAt(recording, endOf(recording) + 1));
+    return (await this.#play(control)).reproduction === null;
+  }
+
+  /** Keeps the candidate if its harm shows before `until`. */
+  async #try(candidate: Recording, until = endOf(candidate) + SLACK): Promise<boolean> {
+    if (this.#isSpent) return false;
+    const last = candidate.commands.at(-1)?.at ?? 0;
+    const { reproduction, records } = await this.#play(endingAt(candidate, Math.max(last, until)));
+    if (reproduction === null) return false;
+    if (this.#blamesRule && !(await this.#needsRuleOff(reproduction.recording))) return false;
+    this.#best = reproduction;
+    this.#cost = records;
+    return true;
+  }
+
+  /** This comes first, because every later run would have to sit through them. */
+  async #cutLongPauses(): Promise<void> {
+    let brisk = this.#now;
+    for (let index = 0; index < this.#size; index++) {
+      const pause = timeOf(brisk, index) - timeOf(brisk, index - 1);
+      if (pause > LONG_PAUSE) brisk = hastened(brisk, index, pause - LONG_PAUSE / 3);
+    }
+    if (brisk !== this.#now) await this.#try(brisk);
+  }
+
+  /** All commands of one kind, node or key at once, the largest group first. */
+  async #dropGroups(): Promise<void> {
+    const sizes = new Map<string, number>();
+    for (const { command } of this.#now.commands)
+      for (const group of groupsOf(command)) sizes.set(group, (sizes.get(group) ?? 0) + 1);
+    for (const [group] of [...sizes].toSorted(([, a], [, b]) => b - a)) {
+      if (this.#isSpent) return;
+      const rest = without(this.#now, ({ command }) => groupsOf(command).includes(group));
+      if (rest.commands.length < this.#size - 1) await this.#try(rest);
+    }
+  }
+
+  /** Halves, then quarters, and so on down to single commands. A chunk first goes together with the time that it took. */
+  async #dropChunks(): Promise<void> {
+    for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
+      // Going backward leaves the history before each change as it was.
+      for (let to = this.#size; to > 0 && !this.#isSpent; to = Math.min(to - size, this.#size)) {
+        const from = Math.max(0, to - size);
+        const rest = without(this.#now, (_, index) => index >= from && index < to);
+        const took = timeOf(this.#now, to) - timeOf(this.#now, from);
+        const isLong = size > 1 && took >= 1_000_000;
+        if (!isLong || !(await this.#try(hastened(rest, from, took)))) await this.#try(rest);
+      }
+    }
+  }
+
+  async #dropPairs(): Promise<void> {
+    if (this.#size > PAIRS_MAX) return;
+    for (let gap = 1; gap < this.#size; gap++)
+      for (let first = 0; first + gap < this.#size; first++)
+        if (await this.#try(without(this.#now, (_, i) => i === first || i === first + gap))) return;
+  }
+
+  /** Many commands stay only because they shift the timing. Moving others a little may do the same without them. */
+  async #shake(): Promise<void> {
+    const rng = newRng(this.#done.runs, 'shake');
+    for (let left = SHAKES; left > 0 && this.#size > SHORT && !this.#isSpent; left--) {
+      const gone = below(rng, this.#size);
+      const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
+      const by = between(rng, 0, 2 * NUDGE) - NUDGE;
+      const last = luck(rng, 500_000) ? moved : Infinity;
+      const rest = without(this.#now, (_, index) => index === gone);
+      const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
+      if (await this.#try(shaken)) left = SHAKES;
+    }
+  }
+
+  async #simplifyCluster(): Promise<void> {
+    for (let tried = 0; !this.#isSpent;) {
+      const candidate = smallerClusters(this.#now)[tried];
+      if (candidate === undefined) return;
+      if (clusterProblem(candidate.cluster) !== null || !(await this.#try(candidate))) tried += 1;
+    }
+  }
+
+  async #simplifyCommands(): Promise<void> {
+    for (let index = 0, tried = 0; !this.#isSpent;) {
+      const timed = this.#now.commands[index];
+      if (timed === undefined) return;
+      const command = plainer(timed.command)[tried];
+      if (command === undefined) {
+        index = index + 1;
+        tried = 0;
+      } else if (!(await this.#try(replaced(this.#now, index, command)))) tried += 1;
+    }
+  }
+
+  /** Shortens the pause before each command, by most of it if that works. */
+  async #shortenIdleTime(): Promise<void> {
+    for (let index = 0; index < this.#size && !this.#isSpent; index++) {
+      const pause = timeOf(this.#now, index) - timeOf(this.#now, index - 1);
+      const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
+      for (const left of kept.toSorted((a, b) => a - b)) {
+        const sooner = hastened(this.#now, index, Math.floor(pause - left));
+        // The reproduction as a whole must get shorter, or the rounds would never end.
+        if (await this.#try(sooner, Math.min(endOf(sooner) + SLACK, endOf(this.#now) - 1))) break;
+      }
+    }
+  }
+
+  /** `2.500` is easier to read and to type than `2.473`. */
+  async #roundTimes(): Promise<void> {
+    for (let index = 0; index < this.#size && !this.#isSpent; index++) {
+      const at = timeOf(this.#now, index);
+      for (const grain of GRAINS) {
+        const round = Math.round(at / grain) * grain;
+        if (round === at) break;
+        if (round < timeOf(this.#now, index - 1)) continue;
+        if (await this.#try(retimed(this.#now, (own, i) => (i === index ? round : own)))) break;
+      }
+    }
+  }
+}

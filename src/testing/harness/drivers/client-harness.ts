@@ -1,0 +1,371 @@
+// Whole clients against real transaction commands, without Raft, nodes or a simulator: quick enough for a test of each rule.
+// Every call is written down, and a test may answer it itself, lose it or keep it back.
+
+import { must } from '../../../base/assert.ts';
+import { newRng } from '../../../base/rng.ts';
+import { Client } from '../../../tikv/client/client.ts';
+import type { ClientEvent } from '../../../tikv/client/event.ts';
+import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
+import { settingsFrom, type SettingChanges } from '../../../tikv/config.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { decodeKey, encodeKey, TXN_RANGE } from '../../../tikv/mvcc/key.ts';
+import { composeTs } from '../../../tikv/mvcc/timestamp.ts';
+import { GcState } from '../../../tikv/pd/gc-state.ts';
+import type { PdAnswer, PdCall, PdRequest } from '../../../tikv/pd/message.ts';
+import type { KvRequest, RegionError } from '../../../tikv/raftstore/message.ts';
+import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
+import type { TxnAnswer, TxnKvRequest } from '../../../tikv/txn/message.ts';
+import { plainOf } from '../../../tikv/txn/error.ts';
+import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
+import { schedulerDue } from '../../../tikv/txn/scheduler.ts';
+import { ScheduledStore } from '../../model/scheduled-store.ts';
+
+const LATENCY: Micros = 1000;
+
+export interface Call {
+  readonly client: number;
+  readonly request: TxnRequest;
+  readonly region: Region;
+  /** The store that is asked. */
+  readonly to: NodeId;
+  readonly at: Micros;
+}
+
+/** What a test does to a call: an answer of its own, or the call or its answer never arrive, or it waits for `letGo`. */
+type Meddling =
+  | { readonly refuse: RegionError }
+  | { readonly answer: TxnAnswer }
+  | 'lose'
+  | 'mute'
+  | 'hold'
+  | 'unreachable'
+  | null;
+
+/** Meddles with calls of one type that carry a key (null: any). */
+export const meddling =
+  (type: TxnRequest['type'], key: string | null, how: Meddling) =>
+  ({ request }: Call): Meddling =>
+    request.type === type && (key === null || keysOf(request).includes(key)) ? how : null;
+
+export const begin = (mode: TxnMode = {}): ClientRequest => ({
+  type: 'begin',
+  name: null,
+  ...mode,
+});
+export const put = (key: string, value = '1'): ClientRequest => ({ type: 'txn-put', key, value });
+export const get = (key: string): ClientRequest => ({ type: 'txn-get', key });
+export const del = (key: string): ClientRequest => ({ type: 'txn-delete', key });
+export const insert = (key: string, value = '1'): ClientRequest => ({ type: 'insert', key, value });
+export const lock = (...keys: string[]): ClientRequest => ({ type: 'lock', keys, wait: null });
+export const commit: ClientRequest = { type: 'commit', name: null };
+export const rollback: ClientRequest = { type: 'rollback', name: null };
+
+export class ClientHarness {
+  readonly store = new ScheduledStore();
+  readonly calls: Call[] = [];
+  readonly events: { readonly client: number; readonly event: ClientEvent }[] = [];
+  readonly pdCalls: PdCall[] = [];
+  readonly clients: Client[] = [];
+  regions: Region[] = [];
+  meddle: (call: Call) => Meddling = () => null;
+  now: Micros = 1_000_000;
+  /** Rules that the clients do not follow from now on. */
+  readonly broken = { rules: [] as readonly string[] };
+  readonly #gc = new GcState();
+  readonly #outcomes = new Map<number, ClientOutcome>();
+  readonly #timers = new Map<string, Micros>();
+  readonly #waiting = new Map<number, (answer: TxnAnswer) => void>();
+  #queue: { readonly at: Micros; readonly n: number; readonly run: () => void }[] = [];
+  #held: (() => void)[] = [];
+  #n = 0;
+  #op = 0;
+  #logical = 0;
+  #regionId = 1;
+
+  /** Regions are cut at these keys. */
+  constructor(cuts: readonly string[] = [], settings: SettingChanges = {}, clients = 4) {
+    this.#gc.start(new Map(), -60_000_000);
+    const bounds = ['', ...cuts.map(encodeKey), ''];
+    for (let i = 0; i + 1 < bounds.length; i++)
+      this.regions.push(this.#region(bounds[i] as string, bounds[i + 1] as string, 1));
+    for (let i = 1; i <= clients; i++) this.#addClient(i, settings);
+  }
+
+  #region(startKey: string, endKey: string, version: number): Region {
+    const id = this.#regionId++;
+    const peers = [1, 2, 3].map((storeId) => ({
+      id: id * 10 + storeId,
+      storeId,
+      role: 'Voter' as const,
+    }));
+    return { id, startKey, endKey, epoch: { confVer: 1, version }, peers };
+  }
+
+  #addClient(client: number, settings: SettingChanges): void {
+    const now = () => this.now;
+    const sink = {
+      get now() {
+        return now();
+      },
+      emit: (event: ClientEvent) => this.#hear(client, event),
+      send: (to: NodeId, message: KvRequest | TxnKvRequest | PdRequest) =>
+        this.#send(client, to, message),
+      write: () => 0,
+      timer: (name: string, at: Micros | null) => this.#setTimer(client, name, at),
+      cutPower: () => undefined,
+    };
+    const rng = newRng(client, 'bench');
+    const { broken } = this;
+    const options = { sink, settings: settingsFrom(settings), rng, firstCall: 1, broken };
+    this.clients[client] = new Client(options);
+  }
+
+  /** The right part keeps the id. */
+  split(key: string): void {
+    const at = this.regions.findIndex((region) => regionHolds(region, encodeKey(key)));
+    const parent = must(this.regions[at], 'a Region');
+    const version = parent.epoch.version + 1;
+    const left = this.#region(parent.startKey, encodeKey(key), version);
+    const right = { ...parent, startKey: encodeKey(key), epoch: { ...parent.epoch, version } };
+    this.regions.splice(at, 1, left, right);
+  }
+
+  // ---- time ------------------------------------------------------------------------------------------------
+
+  #at(at: Micros, run: () => void): void {
+    this.#queue.push({ at, n: this.#n++, run });
+    this.#queue.sort((a, b) => a.at - b.at || a.n - b.n);
+  }
+
+  #setTimer(client: number, name: string, at: Micros | null): void {
+    const timer = `${client} ${name}`;
+    if (at === null) return void this.#timers.delete(timer);
+    this.#timers.set(timer, at);
+    this.#at(at, () => {
+      if (this.#timers.get(timer) !== at) return;
+      this.#timers.delete(timer);
+      this.#client(client).onTimer(name);
+    });
+  }
+
+  #client(client: number): Client {
+    return must(this.clients[client], `client ${client}`);
+  }
+
+  /** False if nothing happens any more until then. */
+  #step(until: Micros): boolean {
+    const next = this.#queue[0];
+    const due = schedulerDue(this.store.scheduler);
+    const at = Math.min(next?.at ?? Infinity, due === null ? Infinity : Math.max(due, this.now));
+    if (at > until) return false;
+    this.store.passTime(at - this.store.now);
+    this.now = at;
+    if (next !== undefined && next.at <= at) {
+      this.#queue.shift();
+      next.run();
+    }
+    this.#answerAll();
+    return true;
+  }
+
+  /** Milliseconds. */
+  run(ms: number): void {
+    const until = this.now + ms * 1000;
+    while (this.#step(until));
+    this.store.passTime(until - this.store.now);
+    this.now = until;
+  }
+
+  // ---- requests --------------------------------------------------------------------------------------------
+
+  #hear(client: number, event: ClientEvent): void {
+    this.events.push({ client, event });
+    if (event.type === 'client/op-ended') this.#outcomes.set(event.op, event.outcome);
+  }
+
+  begin(client: number, request: ClientRequest): number {
+    const op = ++this.#op;
+    this.#client(client).request(op, request);
+    this.#answerAll();
+    return op;
+  }
+
+  outcome = (op: number): ClientOutcome | null => this.#outcomes.get(op) ?? null;
+
+  /** The end of an operation; throws if it does not come within an hour. */
+  end(op: number): ClientOutcome {
+    const until = this.now + 3_600_000_000;
+    while (!this.#outcomes.has(op) && this.#step(until));
+    return must(this.outcome(op), `the end of operation ${op}`);
+  }
+
+  /** Writes values in a transaction of their own. */
+  write(values: Readonly<Record<string, string>>, client = 4): void {
+    const puts = Object.entries(values).map(([key, value]) => put(key, value));
+    const { status } = this.do(client, begin(), ...puts, commit);
+    if (status !== 'ok') throw new Error(`the values are not written: ${status}`);
+    this.run(50);
+  }
+
+  /** One after the other; the end of the last. */
+  do(client: number, ...requests: readonly ClientRequest[]): ClientOutcome {
+    const ops = requests.map((request) => this.begin(client, request));
+    return this.end(must(ops.at(-1), 'a request'));
+  }
+
+  // ---- messages --------------------------------------------------------------------------------------------
+
+  #send(client: number, to: NodeId, message: KvRequest | TxnKvRequest | PdRequest): void {
+    const { id } = message;
+    if (message.type === 'pd-request') {
+      this.pdCalls.push(message.call);
+      this.#at(this.now + LATENCY, () => {
+        const answer = this.#askPd(message.call);
+        this.#back(() =>
+          this.#client(client).onPdResponse('pd1', { type: 'pd-response', id, answer }),
+        );
+      });
+    } else if (message.type === 'txn-request') {
+      const { request, context } = message;
+      const region = this.regions.find((each) => each.id === context.regionId);
+      const asked = { ...must(region, 'a Region'), epoch: context.regionEpoch };
+      const call: Call = { client, request, region: asked, to, at: this.now };
+      this.calls.push(call);
+      this.#meddle(call, id);
+    }
+  }
+
+  #back(run: () => void): void {
+    this.#at(this.now + LATENCY, run);
+  }
+
+  #meddle(call: Call, id: number): void {
+    const meddling = this.meddle(call);
+    const client = this.#client(call.client);
+    const arrive = () => this.#arrive(call, id, meddling === 'mute');
+    if (meddling === 'lose') return;
+    if (meddling === 'hold') this.#held.push(arrive);
+    else if (meddling === 'unreachable') this.#back(() => client.onSendFailed(id));
+    else if (meddling === null || meddling === 'mute') this.#at(this.now + LATENCY, arrive);
+    else if ('refuse' in meddling)
+      this.#at(this.now + LATENCY, () => this.#refuse(call, id, meddling.refuse));
+    else {
+      const result = { ok: true, response: meddling.answer } as const;
+      const regionId = call.region.id;
+      this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
+    }
+  }
+
+  /** What was kept back arrives now. */
+  letGo(): void {
+    this.meddle = () => null;
+    for (const arrive of this.#held.splice(0)) this.#at(this.now, arrive);
+  }
+
+  #refuse(call: Call, id: number, error: RegionError): void {
+    const result = { ok: false, error } as const;
+    const regionId = call.region.id;
+    const client = this.#client(call.client);
+    this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
+  }
+
+  #arrive(call: Call, id: number, isMuted: boolean): void {
+    const { region } = call;
+    const now = must(
+      this.regions.find((each) => each.id === region.id),
+      'a Region',
+    );
+    if (now.epoch.version !== region.epoch.version) {
+      const currentRegions = this.regions.filter((each) => regionsOverlap(each, region));
+      return isMuted
+        ? undefined
+        : this.#refuse(call, id, { type: 'EpochNotMatch', currentRegions });
+    }
+    const cookie = must(this.store.submit(clipped(call.request, now)), 'room for a command');
+    this.#waiting.set(cookie, (response) => {
+      if (isMuted) return;
+      const result = { ok: true, response } as const;
+      const client = this.#client(call.client);
+      this.#back(() =>
+        client.onKvResponse({ type: 'txn-response', id, regionId: region.id, result }),
+      );
+    });
+  }
+
+  #answerAll(): void {
+    this.store.applyAll();
+    for (const [cookie, answer] of this.#waiting) {
+      const response = this.store.answers.get(cookie);
+      if (response === undefined) continue;
+      this.#waiting.delete(cookie);
+      answer(plainOf(response) as TxnAnswer);
+    }
+  }
+
+  #askPd(call: PdCall): PdAnswer {
+    switch (call.type) {
+      case 'tso':
+        return {
+          type: 'tso',
+          timestamp: composeTs(Math.floor(this.now / 1000), ++this.#logical),
+          count: 1,
+        };
+      case 'get-region': {
+        const region = must(
+          this.regions.find((each) => regionHolds(each, call.key)),
+          'a Region',
+        );
+        return { type: 'get-region', region, leader: region.peers[0] ?? null };
+      }
+      case 'get-gc-state':
+        return this.#gc.answer;
+      case 'advance-txn-safe-point':
+      case 'advance-gc-safe-point':
+        this.#gc.advance(call, this.now);
+        return this.#gc.answer;
+      case 'report-min-start-ts':
+        this.#gc.report('c1', call, this.now);
+        return this.#gc.answer;
+      default:
+        throw new Error(`nobody here answers ${call.type}`);
+    }
+  }
+
+  // ---- what a test looks at --------------------------------------------------------------------------------
+
+  /** Calls of one type, in short: `prewrite a b`. */
+  get log(): string[] {
+    return this.calls.map(({ request }) => [request.type, ...keysOf(request)].join(' '));
+  }
+
+  callsOf<T extends TxnRequest['type']>(type: T): Extract<TxnRequest, { type: T }>[] {
+    return this.calls
+      .filter(({ request }) => request.type === type)
+      .map(({ request }) => request as Extract<TxnRequest, { type: T }>);
+  }
+
+  /** Keys that are locked now, with the primary that their locks name. */
+  locks(): Record<string, string> {
+    const all = { type: 'scan-lock', maxTs: 'max', startKey: '', endKey: null, limit: 0 } as const;
+    const response = this.store.ask(all);
+    if (response.type !== 'scan-lock') throw new Error('a scan of locks was refused');
+    return Object.fromEntries(response.locks.map(({ key, primary }) => [key, primary]));
+  }
+
+  /** The newest committed value. */
+  value(key: string): string | null {
+    const at = { version: 'max', isolation: 'RC', isReplicaRead: false } as const;
+    const request = { type: 'get', key, ...at, resolvedLocks: [], committedLocks: [] } as const;
+    const response = this.store.ask(request);
+    if (response.type !== 'get') throw new Error('a read was refused');
+    return response.value;
+  }
+}
+
+/** A walk ends with its Region. */
+function clipped(request: TxnRequest, { endKey }: Region): TxnRequest {
+  if (request.type !== 'scan' && request.type !== 'scan-lock') return request;
+  if (endKey === '' || endKey >= TXN_RANGE.to) return request;
+  const end = decodeKey(endKey, 'write');
+  return request.endKey !== null && request.endKey < end ? request : { ...request, endKey: end };
+}

@@ -1,0 +1,143 @@
+// Every run in which a built-in lesson shows a figure: after each of its steps, and with each handle in each position.
+
+import { must } from '../../../base/assert.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import { problemWords } from '../../../lab/syntax/field-path.ts';
+import { SCRIPTED } from '../../../lessons/catalogue.ts';
+import type { FigureAsk } from '../../../projections/pictures/figures/kit/figure.ts';
+import { isDrawnFrom, type FigureRun } from '../../../projections/pictures/figures/kit/run.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import { type SceneSource, type Scene, type Try } from '../../../scenes/scene-format.ts';
+import { askOf, partsOf, pictureOf } from '../../../scenes/scene-picture.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { withMove, withRecordsBefore, type Move } from '../../../scenes/scene-try.ts';
+import { startTry, type TryPlayer } from '../../../scenes/try-player.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { replay } from '../../../sim/replay.ts';
+import { figureOf, type FigureName } from '../../../projections/pictures/views/names.ts';
+import { newRng, pick } from '../../../base/rng.ts';
+import { isWholeMatrix } from '../whole-matrix.ts';
+
+export interface Shown {
+  /** For a test's message, such as `split-vote/elected $s1=1.2`. */
+  readonly where: string;
+  readonly run: FigureRun;
+  readonly ask: FigureAsk;
+  /** The whole journal. An oracle reads nothing else. */
+  readonly journal: readonly JournalRecord[];
+  readonly lab: Lab;
+}
+
+export function sceneOf(source: unknown): Scene {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(problemWords(read.problem, source));
+  return read.scene;
+}
+
+/** The built-in scenes that show this figure in at least one step. */
+export const scenesWith = (name: FigureName): Scene[] =>
+  SCRIPTED.filter(({ picture, script }) =>
+    script.some((step) => figureOf(step.picture ?? picture ?? null) === name),
+  ).map(sceneOf);
+
+/** Calls `look` after each step that shows the figure. It must not move the lab. */
+export async function atEachStep(
+  scene: Scene,
+  name: FigureName,
+  look: (shown: Shown) => void,
+): Promise<void> {
+  const journal: JournalRecord[] = [];
+  let current: Lab | null = null;
+  await playScene(scene, {
+    onRecord(lab, record) {
+      current = lab;
+      journal.push(record);
+    },
+    told(done) {
+      const step = scene.script.find(({ id }) => id === done.id);
+      if (!done.ok || figureOf(pictureOf(scene, step)) !== name) return;
+      const lab = must(current, 'a lab');
+      const run = {
+        world: lab.world,
+        records: journal.filter(isDrawnFrom),
+        now: lab.conductor.now,
+      };
+      const ask = askOf(partsOf(scene, step), done.highlight, 1);
+      look({ where: `${scene.id}/${done.id}`, run, ask, journal, lab });
+    },
+  });
+}
+
+async function playFrom(player: TryPlayer, moves: readonly Move[]) {
+  const { lab, tried } = await player.play(moves);
+  return { lab, tried: withRecordsBefore(player.before, tried) };
+}
+
+/** One position of the try of a step, which counts from 0. */
+export const playTry = async (scene: Scene, step: number, moves: readonly Move[]) =>
+  playFrom(await startTry(scene, step), moves);
+
+/** A try with more combinations than this is played with one or two handles moved, in every position of both. */
+const COMBINATIONS_MAX = 150;
+
+/** Every combination of positions, as far as `COMBINATIONS_MAX` allows. Moves that add up come alone and in every pair. */
+export function movesOf(tried: Try): Move[][] {
+  const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
+  const single = each.flat();
+  const pairs = single.flatMap((first) => single.map((second) => [first, second]));
+  const all = each.reduce<Move[][]>(
+    (lists, moves) => lists.flatMap((list) => moves.map((move) => [...list, move])),
+    [[]],
+  );
+  const isFew = tried.from !== undefined && all.length <= COMBINATIONS_MAX;
+  const lists = (isFew ? all : [...single.map((move) => [move]), ...pairs]).map((list) =>
+    list.reduce<Move[]>((moves, move) => withMove(tried, moves, move), []),
+  );
+  return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
+}
+
+/** Up to this many positions of each try are also replayed from the start, and compared by hash. */
+const REPLAYED = 3;
+
+/** Calls `look` for each position of the figure's handles. */
+export async function atEachMove(
+  scene: Scene,
+  name: FigureName,
+  look: (shown: Shown & { moves: readonly Move[]; refused: string | null }) => Promise<void> | void,
+  positions: (tried: Try) => Move[][] = movesOf,
+): Promise<void> {
+  const { steps } = await playScene(scene);
+  for (const [i, step] of scene.script.entries()) {
+    if (step.try === undefined || pictureOf(scene, step) !== name) continue;
+    const done = steps[i];
+    const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
+    const player = await startTry(scene, i, () => true);
+    const all = positions(step.try);
+    const rng = newRng(i, scene.id);
+    const sample = Array.from({ length: REPLAYED }, () => pick(rng, all));
+    for (const moves of all) {
+      const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
+      const { lab, tried } = await playFrom(player, moves);
+      if (isWholeMatrix || sample.includes(moves)) {
+        const again = await replay(lab.conductor.recording(), { hosts: memoryHosts() });
+        if (again.hash() !== tried.hash) throw new Error(`${where} does not replay to its hash.`);
+      }
+      const journal = tried.run.records;
+      const run = { ...tried.run, records: journal.filter(isDrawnFrom) };
+      await look({ where, run, ask, journal, lab, moves, refused: tried.refused });
+    }
+  }
+}
+
+/** Plays a scene, and returns a function that gives what `draw` made of each step. */
+export async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
+  const scene = sceneOf(source);
+  const drawn = new Map<string | null, T>();
+  let lab: Lab | null = null;
+  await playScene(scene, {
+    onRecord: (each) => void (lab = each),
+    told: ({ id }) => void (lab && drawn.set(id, draw(lab, scene))),
+  });
+  return (step: string) => drawn.get(step) as T;
+}

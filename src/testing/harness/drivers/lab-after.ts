@@ -1,0 +1,45 @@
+// A lab after a short script, for tests that compare a run with the same run without a rule.
+
+import type { Lab } from '../../../lab/lab.ts';
+import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
+import { labOf, runAll } from './lab-of.ts';
+import type { SettingChanges } from '../../../tikv/config.ts';
+
+export type { Lab };
+
+/** A console line, or a wait in seconds. */
+export type ScriptStep = string | number;
+
+/** Runs the steps in a cluster that S1 leads, and in which PD balances nothing. */
+export async function labAfter(
+  steps: readonly ScriptStep[],
+  broken: readonly string[],
+  { stores = 3, ...more }: SettingChanges & { readonly stores?: number } = {},
+): Promise<Lab> {
+  const settings = {
+    'schedule.leader-schedule-limit': 0,
+    'schedule.region-schedule-limit': 0,
+    'raftstore.raft-heartbeat-ticks': 4,
+    'client.max-backoff': 3000,
+    ...more,
+  };
+  const lab = await labOf(1, { stores, settings, broken });
+  // A group has to elect its leader before the first Region can exist.
+  const startup =
+    (more['pd.members'] ?? 1) > 1 ? "wait until {count('raftstore/peer-started') >= 3}" : 0.2;
+  for (const step of [startup, 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 2.5, ...steps])
+    if (typeof step === 'string') await runAll(lab, [step]);
+    else await lab.pass(step * 1_000_000);
+  return lab;
+}
+
+/** The Region's members in the order of their stores, such as `1V 2V 4L`. */
+export const membersOf = ({ world }: Lab, region = 1): string =>
+  (world.regions[region]?.region.peers ?? [])
+    .map(({ storeId, role }) => `${storeId}${role[0]}`)
+    .toSorted()
+    .join(' ');
+
+/** The names of the invariants that the run has broken. */
+export const problemsOf = (lab: Lab): string[] =>
+  new InvariantMonitor().observe(lab.journal.since(0)).map(({ name }) => name);

@@ -1,0 +1,49 @@
+// `startInMemory` with the defaults that most tests want, and ways to run lines on it.
+
+import { replayedLab } from '../../../lab/histories-in-memory.ts';
+import { startInMemory, type InMemory } from '../../../lab/in-memory.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import type { ClusterConfig } from '../../../sim/cluster-config.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+
+export const labOf = (
+  seed = 7,
+  cluster: Partial<ClusterConfig> = {},
+  onRecords: InMemory['onRecords'] = () => undefined,
+): Promise<Lab> =>
+  startInMemory({
+    seed,
+    cluster: { clients: 2, ...cluster },
+    onRecords,
+    lab: { loom: 'test', build: 'test', paced: true },
+  });
+
+/** Runs these lines, and throws if one is refused. */
+export async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {
+  for (const line of lines) {
+    const answer = await lab.run(line);
+    if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
+  }
+}
+
+/** The journal of a cluster that runs these lines. A number lets time pass up to that second. */
+export async function recorded(
+  seed: number,
+  cluster: Partial<ClusterConfig>,
+  steps: readonly (string | number)[],
+): Promise<JournalRecord[]> {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(seed, cluster, (more) => void records.push(...more));
+  for (const step of steps)
+    if (typeof step === 'string') await runAll(lab, [step]);
+    else await lab.pass(step * 1_000_000 - lab.conductor.now);
+  return records;
+}
+
+/** Replays the text of a recording to its end. */
+export async function labOfRecording(text: string): Promise<Lab> {
+  const read = readRecording(text);
+  if (!read.ok) throw new Error(read.reason);
+  return replayedLab(read.recording, { loom: 'test', build: 'test' });
+}

@@ -1,0 +1,21 @@
+// The starting point of most tests of a whole store.
+
+import { NO_SPLITS, QUIET_PD } from '../../../storm/run/quiet-pd.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { TestCluster, type ClusterOptions } from './test-cluster.ts';
+
+export const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
+
+/** S1 leads, these keys are written, and nothing splits or moves unless the test asks for it. */
+export async function ledCluster(
+  { settings = {}, ...options }: ClusterOptions = {},
+  keys: readonly string[] = [],
+): Promise<TestCluster> {
+  const world = await TestCluster.start({
+    ...options,
+    settings: { ...QUIET_PD, ...NO_SPLITS, ...settings },
+  });
+  await world.lead('s1');
+  for (const key of keys) await world.do(put(key));
+  return world;
+}

@@ -1,0 +1,113 @@
+// The starting point of the tests of merges: two Regions on the same stores, with every judge watching.
+
+import { must } from '../../../base/assert.ts';
+import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
+import { bytesOn } from '../../../tikv/disk.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import type { AdminRequest } from '../../../tikv/raftstore/admin-command.ts';
+import { regionStatesOn } from '../../../tikv/raftstore/engines.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { decodeRawKey } from '../../../tikv/raftstore/raw-codec.ts';
+import { peerOn, type Region } from '../../../tikv/raftstore/region.ts';
+import { ledCluster } from './led-cluster.ts';
+import type { ClusterOptions, TestCluster } from './test-cluster.ts';
+
+/** The source holds the keys below `m`, and the target the rest. */
+export const SOURCE = 1001;
+export const TARGET = 1;
+
+export const splitAt = (key: string, space: 'raw' | 'txn' = 'raw'): AdminRequest => ({
+  type: 'split',
+  policy: 'usekey',
+  keys: [boundOf(space, key)],
+});
+
+export const isOf = (region: RegionId, message: Message): boolean =>
+  message.type === 'raft' && message.regionId === region;
+
+export class MergeCluster {
+  /** The names of the invariants that were violated. */
+  readonly violated: string[];
+  readonly w: TestCluster;
+
+  private constructor(w: TestCluster, violated: string[]) {
+    this.w = w;
+    this.violated = violated;
+  }
+
+  /** S1 leads both Regions, which hold `a` and `z`. No log is compacted unless a test asks for it. */
+  static async start(
+    options: ClusterOptions = {},
+    space: 'raw' | 'txn' = 'raw',
+  ): Promise<MergeCluster> {
+    const monitor = new InvariantMonitor();
+    const violated = [] as string[];
+    const settings = { 'raftstore.raft-log-gc-tick-interval': 3_600_000, ...options.settings };
+    const onRecords: ClusterOptions['onRecords'] = (records) =>
+      void violated.push(...monitor.observe(records).map(({ name }) => name));
+    const w = await ledCluster({ ...options, settings, onRecords }, ['a', 'z']);
+    await w.admin('s1', splitAt('m', space));
+    await w.run(700);
+    return new MergeCluster(w, violated);
+  }
+
+  /** What the store's disk says. */
+  state(store: NodeId, id: RegionId) {
+    return regionStatesOn(this.w.disk(store)).find(({ region }) => region.id === id);
+  }
+
+  region(store: NodeId, id: RegionId): Region {
+    return must(this.state(store, id), `Region ${id} on ${store}`).region;
+  }
+
+  keys(store: NodeId): string {
+    return bytesOn(this.w.disk(store), 'cf_default')
+      .flatMap(([key]) => decodeRawKey(key) ?? [])
+      .join(' ');
+  }
+
+  async hand(region: RegionId, to: number): Promise<void> {
+    await this.w.admin('s1', { type: 'transfer-leader', to }, region);
+    await this.w.run(400);
+  }
+
+  /** Hands the store PD's order, whatever PD would think of it. Returns why the store refused it, or null. */
+  async order(source = SOURCE, target = TARGET, store: NodeId = 's1'): Promise<string | null> {
+    const region = this.region(store, source);
+    const message = {
+      type: 'pd-order',
+      regionId: source,
+      regionEpoch: region.epoch,
+      targetPeer: must(peerOn(region, Number(store.slice(1))), 'the leader'),
+      order: { type: 'Merge', target: this.region('s1', target) },
+    } as const;
+    await this.w.inject(store, { type: 'message', now: this.w.now, from: 'pd1', message });
+    return must(this.w.eventsOf(store, 'raftstore/order-received').at(-1), 'an answer').refused;
+  }
+
+  /** Until these stores have stored the end of the source. */
+  async merged(stores: readonly NodeId[] = ['s1', 's2', 's3'], source = SOURCE): Promise<void> {
+    const isGone = (store: NodeId) => this.state(store, source)?.state === 'Tombstone';
+    for (let waited = 0; waited < 30_000 && !stores.every(isGone); waited += 100)
+      await this.w.run(100);
+    must(stores.every(isGone) || null, `the end of Region ${source} on ${stores.join(', ')}`);
+    await this.w.run(100);
+  }
+
+  /** Freezes the source on S1 and S2. The target's leader, S3, does not hear of it, so nobody proposes CommitMerge. */
+  async freeze(): Promise<void> {
+    await this.hand(TARGET, 3);
+    this.w.lose = (_from, to, message) => to === 's3' && isOf(SOURCE, message);
+    await this.order();
+    await this.w.run(300);
+  }
+
+  isolate(store: NodeId): void {
+    this.w.lose = (from, to) => from === store || to === store;
+  }
+
+  heal(): void {
+    this.w.lose = () => false;
+  }
+}

@@ -1,0 +1,265 @@
+// A cluster in memory, for tests of its nodes. It is the real simulator, with what no command can do: messages are lost by
+// any rule, a disk is wiped, and a node gets an input that a test has made.
+
+import { refusalWords } from '../../../projections/topics/commands/refusal-words.ts';
+import { Conductor } from '../../../sim/conductor.ts';
+import type { DiskFault } from '../../../sim/disk.ts';
+import type { Command } from '../../../sim/command.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { RecordId } from '../../../sim/record-id.ts';
+import type { SettingChanges } from '../../../tikv/config.ts';
+import type { ClientOutcome, ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { createNode, type NodeOptions } from '../../../tikv/node/create-node.ts';
+import type { TikvEvent } from '../../../tikv/node/event.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import type { DiskImage, Node, NodeInput } from '../../../tikv/node/node.ts';
+import type { PdCommand } from '../../../tikv/pd/command.ts';
+import type { AdminRequest } from '../../../tikv/raftstore/admin-command.ts';
+import { withSaves } from '../../../storm/run/replays.ts';
+
+export interface ClusterOptions {
+  readonly stores?: number;
+  readonly clients?: number;
+  readonly seed?: number;
+  readonly settings?: SettingChanges;
+  /** Rules that are switched off. */
+  readonly broken?: readonly string[];
+  /** Sees the whole journal. */
+  readonly onRecords?: (records: readonly JournalRecord[]) => void;
+}
+
+/** Every message takes the same time, and every fsync too. */
+const EVEN = {
+  'network.latency': 10,
+  'network.jitter': 0,
+  'disk.fsync': 5,
+  'disk.fsync-jitter': 0,
+} as const;
+
+export class TestCluster {
+  readonly told: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
+  /** Messages for which this holds are lost. */
+  lose: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
+  /** Messages that match are held until they are released. */
+  holdBack: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
+  /** Hears of every event of a node. */
+  listen: (node: NodeId, event: TikvEvent) => void = () => undefined;
+  /** Looks at every message that is sent. */
+  watch: (from: NodeId, to: NodeId, message: Message) => void = () => undefined;
+  readonly #hosts = memoryHosts({ create: (options) => this.#create(options) });
+  #conductor!: Conductor;
+  #doomed: RecordId[] = [];
+  #toHold: RecordId[] = [];
+  #held: RecordId[] = [];
+  /** The next step of any node gets this input in place of its own. */
+  #instead: NodeInput | null = null;
+
+  static async start(options: ClusterOptions = {}): Promise<TestCluster> {
+    const made = new TestCluster();
+    const { seed = 1, stores = 3, clients = 1, broken = [] } = options;
+    made.#conductor = await Conductor.start({
+      seed,
+      cluster: {
+        stores,
+        clients,
+        settings: { ...EVEN, ...options.settings },
+        ...(broken.length > 0 && { broken }),
+      },
+      hosts: made.#hosts,
+      onRecords: (records) => {
+        options.onRecords?.(records);
+        made.#hear(records);
+      },
+    });
+    return made;
+  }
+
+  #create(options: NodeOptions): Node {
+    const node = createNode(options);
+    const step = (input: NodeInput) => {
+      const given = this.#instead ?? input;
+      this.#instead = null;
+      return node.step(given);
+    };
+    return { id: node.id, step, save: () => node.save() };
+  }
+
+  #hear(records: readonly JournalRecord[]): void {
+    for (const { id, event } of records) {
+      if (event.type === 'network/sent') {
+        const { from, to, message } = event;
+        this.watch(from, to, message);
+        if (this.lose(from, to, message)) this.#doomed.push(id);
+        else if (this.holdBack(from, to, message)) this.#toHold.push(id);
+      } else if (id.node !== 'world') {
+        this.told.push({ node: id.node, event: event as TikvEvent });
+        this.listen(id.node, event as TikvEvent);
+      }
+    }
+  }
+
+  get now(): Micros {
+    return this.#conductor.now;
+  }
+
+  /** What has been done so far, done again: the whole cluster is saved and loaded every few milliseconds. */
+  async isSameWhenSaved(): Promise<boolean> {
+    const hash = await withSaves(this.#conductor.recording(), 1, { every: 70_000 });
+    return hash === this.#conductor.hash();
+  }
+
+  async give(command: Command): Promise<number | null> {
+    const given = await this.#conductor.give(command);
+    if (!given.ok) throw new Error(refusalWords(given.refusal));
+    return given.op;
+  }
+
+  /** Power loss. */
+  async kill(...nodes: NodeId[]): Promise<void> {
+    for (const node of nodes) await this.give({ type: 'kill', node });
+  }
+
+  async writeRule(rule: string, text: string): Promise<void> {
+    await this.give({ type: 'write-rule', rule, text });
+  }
+
+  async restart(...nodes: NodeId[]): Promise<void> {
+    for (const node of nodes) await this.give({ type: 'restart', node });
+  }
+
+  /** The disk takes writes and makes none of them durable, until it is let go. */
+  async hold(node: NodeId, held = true): Promise<void> {
+    await this.fault(node, { type: held ? 'stuck' : 'none' });
+  }
+
+  /** From now on the disk has this fault. */
+  async fault(node: NodeId, fault: DiskFault): Promise<void> {
+    await this.give({ type: 'disk', node, fault });
+  }
+
+  /** The node's disk is gone; it has to be down. */
+  async wipe(node: NodeId): Promise<void> {
+    await this.#hosts.wipe(node, 0);
+  }
+
+  disk(id: NodeId): DiskImage {
+    return new Map(this.#hosts.images()).get(id) ?? {};
+  }
+
+  /** Starts an operation. Its outcome arrives later. */
+  async request(request: ClientRequest, client: NodeId = 'c1'): Promise<number> {
+    return (await this.give({ type: 'request', client, request })) ?? 0;
+  }
+
+  async campaign(node: NodeId): Promise<void> {
+    await this.give({ type: 'campaign', node, region: 1 });
+  }
+
+  /** What is asked of the peer of a Region on a store. */
+  async admin(node: NodeId, request: AdminRequest, region = 1): Promise<void> {
+    await this.give({ type: 'admin', node, region, request });
+  }
+
+  /** What is asked of PD. */
+  async askPd(request: PdCommand): Promise<void> {
+    await this.give({ type: 'pd', request });
+  }
+
+  /** Gives a store an input that no cluster made. */
+  async inject(store: NodeId, input: NodeInput): Promise<void> {
+    this.#instead = input;
+    await this.campaign(store);
+  }
+
+  /** Runs an operation to its end. */
+  async do(request: ClientRequest, client: NodeId = 'c1'): Promise<ClientOutcome> {
+    const op = await this.request(request, client);
+    await this.until(() => this.outcome(op) !== null, 120_000);
+    return this.outcome(op) as ClientOutcome;
+  }
+
+  outcome(op: number): ClientOutcome | null {
+    const ended = this.eventsOf(null, 'client/op-ended').find((event) => event.op === op);
+    return ended?.outcome ?? null;
+  }
+
+  /** Milliseconds. */
+  async run(ms: number): Promise<void> {
+    await this.#advance(this.now + ms * 1000, () => false);
+  }
+
+  /** Runs input by input until the condition holds. Throws after so many milliseconds. */
+  async until(condition: () => boolean, withinMs = 10_000): Promise<void> {
+    await this.#advance(this.now + withinMs * 1000, condition);
+    if (!condition()) throw new Error(`not within ${withinMs} ms`);
+  }
+
+  async #advance(to: Micros, done: () => boolean): Promise<void> {
+    while (!done()) {
+      await this.#disturb();
+      const isDisturbed = () => this.#doomed.length + this.#toHold.length > 0;
+      if (!(await this.#conductor.advance(to, () => isDisturbed() || done()))) return;
+    }
+    await this.#disturb();
+  }
+
+  async #disturb(): Promise<void> {
+    for (const message of this.#doomed.splice(0)) await this.give({ type: 'drop', message });
+    for (const message of this.#toHold.splice(0)) {
+      await this.give({ type: 'hold', message });
+      this.#held.push(message);
+    }
+  }
+
+  /** What was held back of a node's messages arrives now, or is lost. */
+  async release(node: NodeId, how: 'deliver' | 'drop'): Promise<void> {
+    await this.#disturb();
+    const own = this.#held.filter((message) => message.node === node);
+    this.#held = this.#held.filter((message) => message.node !== node);
+    for (const message of own)
+      if (this.#conductor.check({ type: how, message }) === null)
+        await this.give({ type: how, message });
+  }
+
+  /** The store that leads in the newest term, of those that are up. */
+  leader(): NodeId | null {
+    const terms = new Map<NodeId, number>();
+    for (const { node, event } of this.told) {
+      if (event.type === 'raft/became-leader') terms.set(node, event.term);
+      if (event.type === 'raft/became-follower') terms.delete(node);
+    }
+    const up = [...terms].filter(([node]) => this.#conductor.nodes.get(node) === 'up');
+    return up.toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? null;
+  }
+
+  /** Makes this store lead the first Region. */
+  async lead(store: NodeId): Promise<void> {
+    const leader = await this.untilLeader();
+    await this.run(500);
+    if (leader === store) return;
+    await this.admin(leader, { type: 'transfer-leader', to: Number(store.slice(1)) });
+    await this.until(() => this.leader() === store);
+    await this.run(500);
+  }
+
+  /** Waits for a leader that has applied an entry of its own term. */
+  async untilLeader(withinMs = 10_000): Promise<NodeId> {
+    await this.until(() => {
+      const leader = this.leader();
+      const became = this.eventsOf(leader, 'raft/became-leader').at(-1);
+      return this.eventsOf(leader, 'raftstore/applied').some(({ term }) => term === became?.term);
+    }, withinMs);
+    return this.leader() as NodeId;
+  }
+
+  eventsOf<T extends TikvEvent['type']>(
+    node: NodeId | null,
+    type: T,
+  ): Extract<TikvEvent, { type: T }>[] {
+    return this.told
+      .filter((told) => (node === null || told.node === node) && told.event.type === type)
+      .map((told) => told.event as Extract<TikvEvent, { type: T }>);
+  }
+}

@@ -1,0 +1,41 @@
+// A first visit without a page: the cluster that a newcomer finds, and the tour's button.
+
+import { must } from '../../../base/assert.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import { firstWrites } from '../../../lab/first-writes.ts';
+import { startInMemory, type InMemory } from '../../../lab/in-memory.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import { Histories } from '../../../lab/histories/histories.ts';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { type Tour, tourOf } from '../../../projections/explanations/actions/tour.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
+import { replayOn } from '../../../sim/replay.ts';
+import { PAGE_SETTINGS } from '../../../tikv/config.ts';
+
+export async function firstVisit(
+  seed: number,
+  onRecords: InMemory['onRecords'] = () => undefined,
+): Promise<Lab> {
+  const lab = await startInMemory({ seed, cluster: { settings: PAGE_SETTINGS }, onRecords });
+  await replayOn(lab.conductor, await firstWrites(lab.conductor.recording()), {});
+  return lab;
+}
+
+export const tourNow = ({ world, conductor }: Lab): Tour =>
+  tourOf(world, narrate(world, conductor.now).pace === 'rest');
+
+/** Presses the tour's button. The answer is null if that gives no command. */
+export async function pressNext(lab: Lab): Promise<RunAnswer | null> {
+  const { step } = tourNow(lab);
+  if (step.type === 'command') return lab.give(step.command);
+  return step.type === 'wish' ? lab.run(printWish(step.wish)) : null;
+}
+
+/** The page's Undo, which takes the newest action out of the history. */
+export const undoNewest = ({ histories }: Lab): ReturnType<Histories['undo']> =>
+  must(histories instanceof Histories ? histories : null, 'histories').undo();
+
+/** The keys in the order in which the picture draws them, including those that only a dead store has. */
+export const drawnKeys = ({ world }: Lab): string[] =>
+  keysIn(world, { startKey: '', endKey: '' }).map(({ key }) => key);

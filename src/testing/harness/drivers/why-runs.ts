@@ -1,0 +1,340 @@
+// Seeded runs with every kind of request, for questions to Why. An even seed has no fault, and an odd one has several.
+
+import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { EventOf } from '../oracles/journal-facts.ts';
+import { labOf } from './lab-of.ts';
+
+/** `eve` exists in both key spaces. */
+const RAW_KEYS = ['ann', 'bob', 'eve', 'kim', 'zed'];
+const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
+const ROUNDS = 12;
+/** From this seed on, runs have stale reads, and two in three have zones. */
+export const FIRST_STALE_SEED = 100_000;
+
+/** Each function draws anew. */
+interface Draw {
+  readonly of: <T>(...choices: T[]) => T;
+  readonly raw: () => string;
+  readonly txn: () => string;
+  readonly value: () => number;
+  readonly store: () => string;
+  readonly region: () => string;
+  readonly wait: (from: number, to: number) => string;
+}
+
+/** Three different clients, two different transactional keys, and the leader and another store of one Region. */
+type Cast = Readonly<Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third', string>>;
+type Lines = (draw: Draw, cast: Cast) => string[];
+
+const by = (client: string, ...lines: string[]): string[] =>
+  lines.map((line) => (line.startsWith('wait ') ? line : `${client}: ${line}`));
+const path = ({ of, store }: Draw): string =>
+  of('', '--path lease', '--path read-index', `--path replica --store ${store()}`);
+const protocol = ({ of }: Draw): string => of('', '', 'async', '1pc', 'async 1pc');
+const mode = (draw: Draw): string => `${draw.of('', 'pessimistic')} ${protocol(draw)}`;
+
+const rawRequest = (draw: Draw, { of, raw, value } = draw): string =>
+  of(
+    `put ${raw()} ${value()}`,
+    `put ${raw()} ${value()}`,
+    `get ${raw()} ${path(draw)}`,
+    `delete ${raw()}`,
+    `scan a ${of('l', 'zz')} ${of(path(draw), '--reverse', '--keys-only', 'limit 2')}`,
+    `batch-put ann ${value()} ${of('bob', 'kim', 'zed')} ${value()}`,
+    `batch-get ${raw()} ${raw()}`,
+    `batch-delete ${raw()} ${raw()}`,
+    `delete-range ${of('a c', 'b f', 'j zz')}`,
+    `cas ${raw()} ${of('--absent', `${value()}`)} ${value()}`,
+  );
+
+const statement = (draw: Draw, { of, txn, value } = draw): string =>
+  of(
+    `put ${txn()} ${value()}0`,
+    `put ${txn()} ${value()}0`,
+    `get ${txn()} ${path(draw)}`,
+    `delete ${of('eve', 'new')}`,
+    `insert ${of('eve', 'new')} ${value()}0`,
+    `lock ${txn()} ${of('', '--nowait', '--wait 500ms', '--if-exists')}`,
+    `scan a z ${path(draw)}`,
+    `read ${txn()} ${txn()}`,
+  );
+
+const REQUESTS: readonly Lines[] = [
+  (draw, { a }) => by(a, rawRequest(draw), draw.wait(0, 300), rawRequest(draw)),
+  (draw, { a, b, c }) => [a, b, c].flatMap((client) => by(client, rawRequest(draw))),
+  ({ raw, wait }, { a, b }, key = raw()) => [
+    ...by(a, `put ${key} 1`, wait(0, 400), `cas ${key} 1 2`),
+    ...by(b, `cas ${key} 1 3`),
+  ],
+  // The statements queue behind `begin`, and so does whatever follows the commit.
+  (draw, { a }) =>
+    by(a, `begin ${mode(draw)}`, statement(draw), statement(draw), 'commit', rawRequest(draw)),
+  (draw, { a, x }) => [
+    ...by(a, `begin ${mode(draw)}`, draw.wait(100, 300), `put ${x} 70`, statement(draw)),
+    ...by(a, draw.wait(100, 600), draw.of('commit', 'commit', 'rollback')),
+  ],
+  (draw, { a, x, y }) => by(a, `move ${draw.of(1, 5, 5000)} ${x} ${y} ${mode(draw)}`),
+  // Two transfers and a reader meet on the same accounts.
+  (draw, { a, b, c, x, y }) => [
+    ...by(a, `move 1 ${x} ${y} ${mode(draw)}`, draw.wait(0, 200)),
+    ...by(b, `move 2 ${y} ${x} ${mode(draw)}`, draw.wait(100, 500)),
+    ...by(c, `read ${x} ${y}`),
+  ],
+  // Two transactions write one key, and the second commit conflicts.
+  (draw, { a, b, x }) => [
+    ...by(a, `begin ${protocol(draw)}`, `put ${x} 40`),
+    ...by(b, `begin ${protocol(draw)}`, `put ${x} 60`, 'commit', draw.wait(100, 700)),
+    ...by(a, 'commit'),
+  ],
+  // A lock is held while others ask for it.
+  (draw, { a, b, c, x, y }) => [
+    ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 80`, draw.wait(350, 600)),
+    ...by(b, 'begin pessimistic', `lock ${draw.of(x, `${y} ${x}`, `${x} --wait 700ms`)}`, 'commit'),
+    ...by(c, draw.of(`move 1 ${x} ${y} ${mode(draw)}`, `read ${x}`), draw.wait(400, 2200)),
+    ...by(a, draw.of('commit', 'rollback')),
+  ],
+  // Two transactions deadlock.
+  ({ wait }, { a, b, x, y }) => [
+    ...by(a, 'begin pessimistic', `lock ${x}`),
+    ...by(b, 'begin pessimistic', `lock ${y}`, wait(400, 600), `lock ${x}`, 'commit'),
+    ...by(a, wait(0, 300), `lock ${y}`, 'commit'),
+  ],
+  ({ of }, { a, x, y }) => by(a, of('gc', `read ${x} ${y}`, 'delete-range e f --txn')),
+  ({ of }, { a }) => by(a, `load ${of('uniform', 'hot', 'append', 'names')} 5/s for 1s`),
+  (_, { a }) => by(a, 'load names 3/s for 2s --txn'),
+];
+
+/** These change the cluster without being faults. */
+const CHANGES: readonly Lines[] = [
+  ({ raw }) => [`split ${raw()}`],
+  ({ txn }) => [`split ${txn()} --txn`],
+  ({ region }) => [`merge ${region()} ${region()}`],
+  ({ region, store }) => [`transfer-leader ${region()} ${store()}`],
+  ({ region, store }) => [`operator add transfer-leader ${region()} ${store()}`],
+  ({ region, store }) => [`operator add transfer-peer ${region()} ${store()} ${store()}`],
+  ({ of, store }) => [of('member leader resign', `scheduler add evict-leader ${store()}`)],
+  ({ store }) => [
+    `store label ${store()} zone=a`,
+    'config placement-rules set g leader=1 zone=a',
+    'config placement-rules set h voter=2',
+  ],
+  ({ of, region }) => [of('join s6', `compact ${region()}`)],
+];
+
+/** The last line repairs the fault, a few rounds later or never. */
+const FAULTS: readonly Lines[] = [
+  ({ of }, { leader, other }, node = of(leader, leader, other)) => [
+    `kill ${node}`,
+    `restart ${node}`,
+  ],
+  (_, { other, third }) => [`kill ${other}`, `kill ${third}`, `restart ${other}`],
+  ({ of }, { leader, other }) => [`destroy ${of(leader, other)}`, 'join s7'],
+  ({ of }, { a, leader, other }, node = of(a, leader, other, 'pd1')) => [
+    `pause ${node}`,
+    `resume ${node}`,
+  ],
+  ({ of }, { a, leader, other }) => [`isolate ${of(a, leader, other, 'pd1')}`, 'heal'],
+  ({ of }, { a, leader, other, third }) => [
+    `partition ${leader},${a}|${other},${third} ${of('', '--oneway')}`,
+    'heal',
+  ],
+  (
+    { of },
+    { a, leader, other },
+    link = of(`${leader} ${a}`, `${a} ${leader}`, `${leader} ${other}`),
+  ) => [`cut ${link}`, `mend ${link}`],
+  ({ of }, { a, leader }, node = of(a, leader)) => [
+    `lag ${node} ${of(150, 600)}ms`,
+    `lag ${node} 30ms`,
+  ],
+  ({ of }, { a, leader, other }, link = `${leader} ${of(a, other)}`) => [
+    of(`latency ${link} 400ms`, `loss ${link} 50%`, `link ${link} 40ms duplicate 30% reorder 30%`),
+    `link ${link} 30ms`,
+  ],
+  ({ of }, { leader, other }, node = of(leader, leader, other)) => [
+    `disk ${node} ${of('slow 300ms', 'stuck', 'full', 'almost-full', 'lying')}`,
+    `disk ${node} ok`,
+  ],
+  ({ of }, { leader }) => [`skew ${leader} ${of('2s', '-2s')}`, `skew ${leader} 0s`],
+  ({ of }, { leader }) => [
+    `hold ${of(`all from ${leader}`, 'MsgAppend', 'kv-commit', 'kv-prewrite', 'txn-response', 'tso')}`,
+    of('release all', 'release all', 'discard all'),
+  ],
+  // The only follower that runs needs a snapshot, which is held.
+  ({ wait }, { a, other, third }) => [
+    `kill ${other}`,
+    ...by(a, 'load uniform 20/s for 2s', wait(2500, 3500)),
+    'hold snapshot-chunk',
+    `restart ${other}`,
+    `kill ${third}`,
+    'release all',
+  ],
+  (draw, { a, x, y }) => [
+    `kill ${a} at ${draw.of('between-locks', 'before-primary-commit', 'before-answer', 'before-secondary-commit')}`,
+    `${a}: move 1 ${x} ${y} ${mode(draw)}`,
+    `restart ${a}`,
+  ],
+  ({ wait }, { a, x }) => [
+    ...by(a, 'begin pessimistic', `lock ${x}`, wait(300, 600)),
+    `kill ${a}`,
+    `restart ${a}`,
+  ],
+  // A lock expires while its client is paused, and another transaction takes the key.
+  ({ of, wait }, { a, b, x }) => [
+    ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 90`, wait(400, 600)),
+    `pause ${a}`,
+    ...by(b, wait(4000, 6000), 'begin pessimistic', `lock ${x}`, wait(1500, 2500)),
+    ...by(b, of(`put ${x} 30`, `get ${x}`), of('commit', 'rollback', `get ${x}`), wait(0, 600)),
+    `resume ${a}`,
+    `${a}: commit`,
+  ],
+  () => ['kill pd1', 'restart pd1'],
+  ({ region }, { other }) => [`campaign ${other} ${region()}`, `snapshot ${other} ${region()}`],
+];
+
+const staleRead: Lines = ({ of, store }, { a, x, y }) => [
+  `${a}: read ${of(x, `${x} ${y}`)} ${of('--stale', '--stale', '--max-stale')} ${of('0s', '1500ms', '3s', '3s')} ${of('', `--store ${store()}`)}`,
+];
+
+const staleFault: Lines = ({ of }, { leader, other }) =>
+  of(
+    [
+      `hold ${of(`check-leader to ${other}`, 'check-leader-response', `MsgAppend to ${other}`)}`,
+      'release all',
+    ],
+    [`cut pd1 ${leader}`, 'heal'],
+    ['latency zone=west zone=east 110ms', 'latency zone=west zone=east 50ms'],
+    ['config set resolved-ts.enable false', 'config set resolved-ts.enable true'],
+  );
+
+function shuffled(rng: Rng, list: readonly string[]): string[] {
+  const rest = [...list];
+  return list.flatMap(() => rest.splice(below(rng, rest.length), 1));
+}
+
+const valueOf = (lab: Lab, expression: string): unknown =>
+  (lab.evaluate(expression) as { value?: unknown }).value;
+
+interface WhyRun {
+  readonly lab: Lab;
+  /** The complete journal so far. */
+  readonly records: readonly JournalRecord[];
+  /** The lines that were accepted so far, as a script. */
+  readonly script: readonly string[];
+  readonly isOver: boolean;
+}
+
+/** Plays a run, and stops at a few moments while operations are open, and at its end. */
+export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
+  const rng = newRng(seed, 'why-run');
+  const count = pick(rng, [3, 3, 4, 5]);
+  const pds = pick(rng, [1, 1, 3]);
+  const records: JournalRecord[] = [];
+  const isStale = seed >= FIRST_STALE_SEED;
+  const hasZones = isStale && seed % 3 > 0;
+  const cluster = {
+    stores: count,
+    clients: 3,
+    pds,
+    ...(hasZones && { settings: { 'network.zones': 3 } }),
+  };
+  const lab = await labOf(seed, cluster, (more) => void records.push(...more));
+  const script = [`seed ${seed}`, `stores ${count}`, 'clients 3', `pds ${pds}`];
+  if (hasZones) script.push('set network.zones 3');
+  const stores = Array.from({ length: count }, (_, i) => `s${i + 1}`);
+  const draw: Draw = {
+    of: (...choices) => pick(rng, choices),
+    raw: () => pick(rng, RAW_KEYS),
+    txn: () => pick(rng, TXN_KEYS),
+    value: () => between(rng, 1, 3),
+    store: () => pick(rng, stores),
+    region: () => `r${pick(rng, Object.keys(lab.world.regions))}`,
+    wait: (from, to) => `wait ${between(rng, from + 1, to)}ms`,
+  };
+  const cast = (): Cast => {
+    const [a = '', b = '', c = ''] = shuffled(rng, ['c1', 'c2', 'c3']);
+    const [x = '', y = ''] = shuffled(rng, TXN_KEYS);
+    const led = valueOf(lab, `leader('${draw.region()}')`);
+    const leader = typeof led === 'string' ? led : draw.store();
+    const [other = '', third = ''] = shuffled(rng, stores).filter((each) => each !== leader);
+    return { a, b, c, x, y, leader, other, third };
+  };
+  // A random line may be refused, as a merge of two Regions that are no neighbors is.
+  const give = async (lines: readonly string[]): Promise<void> => {
+    for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
+  };
+
+  if (isStale) await give(['config set resolved-ts.enable true']);
+  await give([draw.of('wait 1s', 'wait 4s', 'wait 4s')]);
+  await give([`config set client.lease-reads ${draw.of(true, false, false)}`]);
+  await give(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
+  await give(['wait until {ops().every(o => o.ended)}', draw.of('split max --txn', 'split kim')]);
+  const repairs = new Map<number, string[]>();
+  for (let round = 0; round < ROUNDS; round++) {
+    await give(repairs.get(round) ?? []);
+    if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, cast()), draw.wait(0, 300)]);
+    const isStruck = seed % 2 === 1 && round % 4 === 1;
+    const faults = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
+    const fault = isStruck ? pick(rng, faults)(draw, cast()) : [];
+    const due = round + between(rng, 1, 5);
+    repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
+    const requests = [...pick(rng, REQUESTS)(draw, cast()), draw.wait(0, 300)];
+    if (isStale) await give([...staleRead(draw, cast()), ...staleRead(draw, cast())]);
+    await give(draw.of([...fault, ...requests], [...requests, ...fault]));
+    if (round % 4 === 2) yield { lab, records, script, isOver: false };
+    await give([draw.wait(200, 1500)]);
+  }
+  await give([draw.of('wait 1s', 'wait 5s')]);
+  yield { lab, records, script, isOver: true };
+}
+
+/** Every key, Region and node, the newest entries and votes, and the operations and transactions that had not ended by `since`, each with its console line. */
+export function subjectsOf({ journal, world }: Lab, since: number): [string, WhySubject][] {
+  const all = <Type extends LoomEvent['type']>(type: Type, until = Infinity) =>
+    journal.ofType(type).flatMap(({ at, event }) => (at < until ? [event as EventOf<Type>] : []));
+  const endedOps = new Set(all('client/op-ended', since).map(({ op }) => op));
+  const endedTxns = new Set(all('client/txn-ended', since).map(({ startTs }) => startTs));
+  const ops = all('client/op-started').filter(({ op }) => !endedOps.has(op));
+  const txns = all('client/txn-begun').filter(({ startTs }) => !endedTxns.has(startTs));
+  const entries = all('raftstore/proposed').slice(-3);
+  const votes = journal
+    .ofType('raft/voted')
+    .slice(-2)
+    .map(({ id, event }) => ({ ...(event as EventOf<'raft/voted'>), id }));
+  const each = <T>(list: readonly T[], ask: (one: T) => [string, WhySubject]) => list.map(ask);
+  const regions = Object.keys(world.regions).map(Number);
+  const nodes = (kind: string) => Object.keys(world.nodes).filter((id) => id.startsWith(kind));
+  return [
+    ...each(ops, ({ op }) => [`why op ${op}`, { type: 'operation', op }]),
+    ...each(txns, ({ name }) => [`why txn ${name}`, { type: 'transaction', name }]),
+    ...each(RAW_KEYS, (key) => [`why key ${key} (raw)`, { type: 'key', key, space: 'raw' }]),
+    ...each([...TXN_KEYS, 'new'], (key) => [`why key ${key}`, { type: 'key', key }]),
+    ...each(nodes('c'), (client) => [`why ${client}`, { type: 'client', client }]),
+    ...each(regions, (region) => [`why r${region}`, { type: 'region', region }]),
+    ...each(regions, (region) => [`why pd r${region}`, { type: 'route', region }]),
+    ...each(entries, ({ region, index }) => [
+      `why entry ${index} r${region}`,
+      { type: 'entry', region, index },
+    ]),
+    ...each(votes, ({ id: { node: store }, region }) => [
+      `why vote ${store} r${region}`,
+      { type: 'vote', store, region },
+    ]),
+    ...each(nodes('pd').length > 1 ? nodes('pd') : [], (member) => [
+      `why ${member}`,
+      { type: 'member', member },
+    ]),
+    ...(world.settings['resolved-ts.enable'] ? regions : []).flatMap((region) =>
+      each(nodes('s'), (store) => [
+        `why safe-ts ${store} r${region}`,
+        { type: 'safe-ts', store, region },
+      ]),
+    ),
+    ...regions.flatMap((region) =>
+      each(nodes('s'), (store) => [`why ${store} r${region}`, { type: 'store', store, region }]),
+    ),
+  ];
+}

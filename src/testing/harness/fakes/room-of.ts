@@ -1,0 +1,39 @@
+// A room for clusters without a page: its databases are the test's, its nodes run in the test's thread.
+
+import { RunningCluster, type EngineOptions } from '../../../browser/worker/running-cluster.ts';
+import type { News } from '../../../browser/protocol/protocol.ts';
+import { noLocks } from '../../../browser/storage/locks.ts';
+
+/** `news`: all that the page would hear, cloned as it is posted. */
+export function roomOf(options: Partial<EngineOptions> = {}): {
+  readonly room: RunningCluster;
+  readonly news: News[];
+} {
+  const news: News[] = [];
+  const room = new RunningCluster({
+    post: (each) => void news.push(structuredClone(each)),
+    locks: noLocks,
+    loom: '0',
+    build: 'same',
+    engine: 'same',
+    wallMs: () => 0,
+    checkpointEvery: Infinity,
+    ...options,
+  });
+  return { room, news };
+}
+
+/** A room whose visitor skips the replay of a stored history as soon as that is offered. */
+export function skippingRoom(): ReturnType<typeof roomOf> {
+  let ms = 0;
+  const news: News[] = [];
+  const { room } = roomOf({
+    wallMs: () => (ms += 100),
+    post: (each) => {
+      news.push(structuredClone(each));
+      const phase = each.news === 'state' ? each.state.phase : null;
+      if (phase?.name === 'rerunning' && phase.whose === 'own') room.endRerun('disks');
+    },
+  });
+  return { room, news };
+}

@@ -1,0 +1,273 @@
+// Checks the lines of "What happened" against the journal: each has to be true at exactly the time that it shows.
+
+import type { Command } from '../../../sim/command.ts';
+import {
+  asks,
+  count,
+  node,
+  nodes,
+  plain,
+  storesIn,
+  verdict,
+  type Check,
+  type Claims,
+} from './guide-oracle.ts';
+import { isOfLoad, type JournalFacts, type Seen } from './journal-facts.ts';
+
+/** True if some event at this instant is the newest of its chapter, and the chapter's events pass. */
+function merged<T extends Seen<unknown>>(
+  events: readonly T[],
+  at: number,
+  pass: (all: T[]) => boolean,
+): boolean {
+  return events.some((last) => {
+    if (last.at !== at) return false;
+    const all = events.filter(({ chapter }) => chapter === last.chapter);
+    return all.at(-1) === last && pass(all);
+  });
+}
+
+const given = (facts: JournalFacts, at: number, is: (command: Command) => boolean): boolean =>
+  facts.all('command/given').some((each) => each.at === at && is(each.event.command));
+
+const VERBS: Readonly<Record<string, string>> = {
+  killed: 'kill',
+  paused: 'pause',
+  resumed: 'resume',
+  restarted: 'restart',
+  added: 'join',
+  cut: 'isolate',
+  'healed the links of': 'heal',
+};
+
+const toPd =
+  (type: string): Check =>
+  (f, [who], at) =>
+    given(
+      f,
+      at,
+      (c) =>
+        c.type === 'pd' &&
+        c.request.type === type &&
+        (!('store' in c.request) || `s${c.request.store}` === node(who)),
+    );
+
+const ended =
+  (status: string): Check =>
+  (f, [who, what = ''], at) =>
+    f.all('client/op-ended').some(({ event: { op, outcome }, ...each }) => {
+      if (each.at !== at || each.node !== who || outcome.status !== status) return false;
+      const result = outcome.status === 'ok' ? outcome.result : null;
+      if (
+        result?.type === 'get' &&
+        !what.includes(result.value === null ? 'not found' : `= ${result.value}`)
+      )
+        return false;
+      if (result?.type === 'gc' && !what.includes(` ${result.deleted} `)) return false;
+      if (
+        result?.type === 'move' &&
+        !result.balances.every(([key, value]) => what.includes(`${key} = ${value}`))
+      )
+        return false;
+      return asks(f.requests.get(op), what);
+    });
+
+const winsUntil = (facts: JournalFacts, at: number) => {
+  const all = facts.all('raft/became-leader');
+  const chapter = all.findLast((each) => each.at === at)?.chapter;
+  return all.filter((each) => each.chapter === chapter && each.at <= at);
+};
+
+const movesOf = (facts: JournalFacts, replicas: boolean) =>
+  facts.moves.filter(({ plan }) => {
+    const copies = storesIn(plan, 'AddLearner').length + storesIn(plan, 'RemovePeer').length > 0;
+    return replicas ? copies : !copies && storesIn(plan, 'TransferLeader').length > 0;
+  });
+
+const moved =
+  (id = '', from = '', to = ''): Check =>
+  (f, _, at) =>
+    merged(
+      movesOf(f, true),
+      at,
+      ([only, more]) =>
+        more === undefined &&
+        only?.plan.regionId === count(id) &&
+        `${storesIn(only.plan, 'RemovePeer').join()} ${storesIn(only.plan, 'AddLearner').join()}` ===
+          `${nodes(from).join()} ${nodes(to).join()}`,
+    );
+
+const became =
+  (state: string): Check =>
+  (f, [who], at) =>
+    f
+      .all('pd/store-changed')
+      .some(
+        ({ event: { store }, ...each }) =>
+          each.at === at && store.node === node(who) && store.state === state,
+      );
+
+const PAST: Claims = [
+  [
+    /^You set (\S+) to (true|false)\.$/,
+    (f, [name, value], at) =>
+      given(f, at, (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value),
+  ],
+  [
+    /^You (killed|paused|resumed|restarted|added|cut(?! the link between)|healed the links of) (\w+)/,
+    (f, [verb = '', who], at) =>
+      given(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
+  ],
+  [
+    /^You healed the network/,
+    (f, _, at) => given(f, at, (c) => c.type === 'heal' && c.node === null),
+  ],
+  [
+    /^You (?:partitioned the network:|cut the link between) (.+)/,
+    (f, [who], at) =>
+      given(f, at, (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join()),
+  ],
+  [
+    /^You restored the link (.+)/,
+    (f, [who], at) =>
+      given(f, at, (c) => c.type === 'mend' && `${c.from},${c.to}` === nodes(who).join()),
+  ],
+  [
+    /^You started a load on (c\d)/,
+    (f, [who], at) => given(f, at, (c) => c.type === 'load' && c.client === who),
+  ],
+  [
+    /^You stopped the load on (c\d)/,
+    (f, [who], at) => given(f, at, (c) => c.type === 'load-stop' && c.client === who),
+  ],
+  [
+    /^(PD\d) became PD’s leader\.$/,
+    (f, [who], at) =>
+      f.all('pd/became-leader').some((each) => each.at === at && each.node === node(who)),
+  ],
+  [/^You asked PD to retire (S\d+)/, toPd('delete-store')],
+  [/^You asked PD to keep (S\d+)/, toPd('cancel-delete-store')],
+  [/^You asked PD to merge /, toPd('merge-region')],
+  [/^You asked PD to split /, toPd('split-region')],
+  [
+    /^PD refused\. (.+)\.$/,
+    (f, [why = ''], at) =>
+      f
+        .all('pd/command-refused')
+        .some((each) => each.at === at && each.event.reason.startsWith(why)),
+  ],
+  [/^PD marked (S\d+) as down\.$/, became('Down')],
+  [/^(S\d+) is empty and has left/, became('Tombstone')],
+  [
+    /^(c\d) made ([\d,]+) requests?(?:, and ([\d,]+) did not succeed)?\.$/,
+    (f, [who, all, failed = '0'], at) =>
+      merged(
+        f.all('client/op-ended').filter((each) => each.node === who && isOfLoad(each.event.op)),
+        at,
+        (ops) =>
+          ops.length === count(all) &&
+          ops.filter(({ event }) => event.outcome.status !== 'ok').length === count(failed),
+      ),
+  ],
+  [/^(c\d) could not (.+?): /, ended('failed')],
+  [/^Outcome unknown: (c\d) tried to (.+?), but /, ended('undetermined')],
+  [/^(c\d) ((?:wrote|read|moved|collected) .+?)\.(?: |$)/, ended('ok')],
+  [
+    /^(S\d+) was elected leader in term (\d+)\.$/,
+    (f, [who, term], at) =>
+      winsUntil(f, at).some(
+        (won) => won.at === at && won.node === node(who) && won.event.term === count(term),
+      ),
+  ],
+  [
+    /^(S\d+) took over Region (\d+)\.$/,
+    (f, [who, id], at) =>
+      winsUntil(f, at).some(
+        (won) => won.at === at && won.node === node(who) && won.event.region === count(id),
+      ),
+  ],
+  [
+    /^(.+) took over (\d+) Regions\.$/,
+    (f, [who, many], at) => {
+      const wins = winsUntil(f, at).filter((won) => nodes(who).includes(won.node));
+      return (
+        new Set(wins.map((won) => won.node)).size === nodes(who).length &&
+        new Set(wins.map(({ event }) => event.region)).size >= count(many)
+      );
+    },
+  ],
+  [
+    /^Region (\d+) elected a leader (\d+) times, most recently (S\d+)\.$/,
+    (f, [id, times, who], at) => {
+      const wins = winsUntil(f, at).filter(({ event }) => event.region === count(id));
+      return wins.length >= count(times) && wins.at(-1)?.node === node(who);
+    },
+  ],
+  [
+    /^Region (\d+) split at /,
+    (f, [id], at) =>
+      merged(f.splits, at, (all) => all.length === 1 && all[0]?.region === count(id)),
+  ],
+  [
+    /^(?:Writes split|Splits took the cluster from) (\d+) Regions? (?:into|to) (\d+)\.$/,
+    (f, [before, after], at) =>
+      merged(
+        f.splits,
+        at,
+        (all) => all[0]?.before === count(before) && all.at(-1)?.after === count(after),
+      ),
+  ],
+  [
+    /^(?:(\d+) merges left (\d+) Regions?\. The last was )?Region (\d+) (?:merged )?into Region (\d+)\.$/,
+    (f, [many = '1', left, source, target], at) =>
+      merged(f.merges, at, (all) => {
+        const newest = all.at(-1);
+        const isLeft = left === undefined || newest?.after === count(left);
+        const isNamed = newest?.source === count(source) && newest.region === count(target);
+        return all.length === count(many) && isLeft && isNamed;
+      }),
+  ],
+  [
+    /^The merge was rolled back\. Region (\d+) is serving again\.$/,
+    (f, [id], at) =>
+      f
+        .all('raftstore/merge-rolled-back')
+        .some((each) => each.at === at && each.event.region === count(id)),
+  ],
+  [
+    /^PD moved Region (\d+) from (.+) to (.+)\.$/,
+    (f, [id, from, to], at) => moved(id, from, to)(f, [], at),
+  ],
+  [/^PD copied Region (\d+) to (.+)\.$/, (f, [id, to], at) => moved(id, '', to)(f, [], at)],
+  [/^PD removed Region (\d+) from (.+)\.$/, (f, [id, from], at) => moved(id, from)(f, [], at)],
+  [
+    /^PD made (\d+) changes to replicas\.$/,
+    (f, [many], at) => merged(movesOf(f, true), at, (all) => all.length === count(many)),
+  ],
+  [
+    /^PD evened out the stores: (\d+) replicas? each\.$/,
+    (f, [each], at) =>
+      merged(
+        movesOf(f, true),
+        at,
+        (all) => all.at(-1)?.counts.every((held) => held === count(each)) === true,
+      ),
+  ],
+  [
+    /^PD moved (\d+) leaders\.$/,
+    (f, [many], at) => merged(movesOf(f, false), at, (all) => all.length === count(many)),
+  ],
+  [
+    /^PD gave Region (\d+) a new leader\.$/,
+    (f, [id], at) =>
+      merged(
+        movesOf(f, false),
+        at,
+        (all) => all.length === 1 && all[0]?.plan.regionId === count(id),
+      ),
+  ],
+];
+
+/** Whether a line of "What happened" is true, at the time that it shows. */
+export const isTrueLine = (facts: JournalFacts, text: string, at: number): boolean =>
+  verdict(PAST, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;

@@ -1,0 +1,234 @@
+// Checks the narrator's sentences about lasting troubles and PD's plans against the journal. A sentence that no pattern here knows counts as wrong.
+
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
+import type { JournalFacts } from './journal-facts.ts';
+
+/** `at`: the present for a claim of "Now", the time shown for a line of the activity. */
+export type Check = (facts: JournalFacts, found: string[], at: number) => boolean;
+export type Claims = readonly (readonly [RegExp, Check])[];
+
+const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+export const count = (word = ''): number =>
+  /^\d/.test(word) ? Number(word.replaceAll(',', '')) : WORDS.indexOf(word.toLowerCase());
+export const nodes = (names = ''): string[] =>
+  (names.match(/S\d+|PD\d?|c\d/g) ?? []).map((name) =>
+    name === 'PD' ? 'pd1' : name.toLowerCase(),
+  );
+export const node = (name = ''): string => nodes(name)[0] ?? '';
+
+/** `Region 5` or `Four Regions` names exactly these. */
+const names = (subject = '', ids: readonly number[]): boolean =>
+  subject.startsWith('Region ')
+    ? ids.length === 1 && subject === `Region ${ids[0]}`
+    : ids.length > 1 && count(subject.split(' ')[0]) === ids.length;
+
+/** `S4 and S5 are down and S2 is cut off`: all true, and no voter of these Regions that is out goes unnamed. */
+function troubles(facts: JournalFacts, words = '', regions: readonly number[]): boolean {
+  const parts = [...words.matchAll(/(.+?) (?:is|are) (down|paused|cut off)/g)];
+  const voters = regions.flatMap((id) => facts.holders(id, 'Learner'));
+  const isUp = (store: string) => facts.status.get(store) === 'up';
+  const holds = (store: string, state = '') =>
+    state === 'cut off'
+      ? isUp(store) && voters.some((other) => isUp(other) && !facts.talk(store, other))
+      : facts.status.get(store) === state;
+  return (
+    parts.length > 0 &&
+    parts.every(([, who, state]) => nodes(who).every((store) => holds(store, state))) &&
+    voters.every((store) => isUp(store) || nodes(words).includes(store))
+  );
+}
+
+export function asks(request: ClientRequest | undefined, words = ''): boolean {
+  if (request?.type === 'put') return words.endsWith(` ${request.key} = ${request.value}`);
+  if (request?.type === 'get') return words.startsWith(`read ${request.key}`);
+  if (request?.type === 'move') return new RegExp(`^moved? ${request.amount}\\b`).test(words);
+  return request?.type === 'gc' && words.startsWith('collect');
+}
+
+export const storesIn = ({ steps }: OperatorPlan, type: string): string[] =>
+  steps.flatMap((step) => {
+    if (step.type !== type) return [];
+    return `s${'toStore' in step ? step.toStore : 'fromStore' in step ? step.fromStore : 0}`;
+  });
+
+const hasRoom = (facts: JournalFacts): boolean =>
+  facts
+    .noSpare()
+    .some((id) =>
+      [...facts.storeStates].some(
+        ([store, state]) =>
+          state === 'Up' &&
+          facts.talk(facts.pd() ?? '', store) &&
+          !facts.holders(id).includes(store),
+      ),
+    );
+
+const membersOfPd = (facts: JournalFacts): string[] =>
+  [...facts.status.keys()].filter((each) => each.startsWith('pd'));
+
+function canElectPd(facts: JournalFacts): boolean {
+  const all = membersOfPd(facts);
+  const up = all.filter((each) => facts.status.get(each) === 'up');
+  return up.some((a) => up.filter((b) => a === b || facts.talk(a, b)).length > all.length / 2);
+}
+
+const hasRole = (facts: JournalFacts, store: string, role: string, term?: number): boolean =>
+  facts.leaderless().some((id) => {
+    const known = facts.roles.get(`${node(store)} ${id}`);
+    return known?.role === role && (term === undefined || known.term === term);
+  });
+
+const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
+const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
+
+const NOW: Claims = [
+  [
+    /^(\w+) of \w+ (?:is|are) down\.$/,
+    (f, [down]) =>
+      f
+        .stopped()
+        .some(
+          (id) =>
+            f.holders(id, 'Learner').filter((store) => f.status.get(store) === 'down').length ===
+            count(down),
+        ),
+  ],
+  [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (f, [who]) => names(who, f.stopped())],
+  [
+    RegExp(`^${TROUBLE}, so (?:the Region has|these Regions have) no majority\\.$`),
+    (f, [why]) => troubles(f, why, f.stopped()),
+  ],
+  [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
+  [
+    RegExp(`^${TROUBLE}, so ${SUBJECT} ha(?:s|ve) (\\d) of (?:its|their) (\\d) replicas\\.$`),
+    (f, [why, who, left, of]) =>
+      troubles(f, why, f.noSpare()) &&
+      names(who, f.noSpare()) &&
+      f
+        .noSpare()
+        .every(
+          (id) =>
+            f.mostReached(id) === count(left) && f.holders(id, 'Learner').length === count(of),
+        ),
+  ],
+  [/^One more failure (stops it|can stop them)\.$/, (f) => f.noSpare().length > 0],
+  [RegExp(`^${SUBJECT} needs? a leader\\.$`), (f, [who]) => names(who, f.leaderless())],
+  [
+    /^(S\d+) asks the others whether it could win/,
+    (f, [who = '']) => hasRole(f, who, 'pre-candidate'),
+  ],
+  [
+    /^(S\d+) asks for votes in term (\d+)\.$/,
+    (f, [who = '', term]) => hasRole(f, who, 'candidate', count(term)),
+  ],
+  [
+    /^It needs (\w+) of (\w+) votes\.$/,
+    (f, [needed, of]) =>
+      count(needed) === (count(of) >> 1) + 1 &&
+      f.leaderless().some((id) => f.holders(id, 'Learner').length === count(of)),
+  ],
+  [
+    /^It needs .* old and .* new/,
+    (f) => f.leaderless().some((id) => f.holders(id, 'Learner', 'Voter').length > 0),
+  ],
+  [
+    /^(S\d+) (?:still thinks it is|is still) the leader/,
+    (f, [who = '']) => hasRole(f, who, 'leader'),
+  ],
+  [
+    /^There has been no leader for /,
+    (f) => f.leaderless().some((id) => f.leader(id) === undefined),
+  ],
+  [
+    /^Entry \d+ is on \w+ disks, but not committed: (S\d+) /,
+    (f, [who]) =>
+      f
+        .leaderless()
+        .some(
+          (id) =>
+            f.all('raft/became-leader').findLast(({ event }) => event.region === id)?.node ===
+            node(who),
+        ),
+  ],
+  [
+    /^PD is replacing the missing/,
+    (f) =>
+      [...f.operators.values()].some(
+        ({ reason, regionId }) => reason.type === 'store-down' && f.noSpare().includes(regionId),
+      ),
+  ],
+  [
+    /^If (S\d+) stays silent, PD will replace/,
+    (f, [who]) => hasRoom(f) && f.status.get(node(who)) !== 'up',
+  ],
+  [
+    /^In about (\d+) s, PD starts replacing/,
+    (f, [seconds], at) =>
+      hasRoom(f) &&
+      [...f.all('node/killed'), ...f.all('node/paused')].some(
+        (out) => Math.abs(out.at + 15e6 - at - count(seconds) * 1e6) <= 5e5,
+      ),
+  ],
+  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (f) => f.pd() === null],
+  [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
+  [
+    /^It needs (\d) of its (\d) members, running and connected/,
+    (f, [needed, of]) =>
+      !canElectPd(f) &&
+      count(of) === membersOfPd(f).length &&
+      count(needed) === (count(of) >> 1) + 1,
+  ],
+  [
+    /^(PD\d) won the election, and waits until the lease of (PD\d|the old leader) /,
+    (f, [who]) => f.pd() === null && f.all('pd/lease-awaited').at(-1)?.node === node(who),
+  ],
+  [/^PD is (down|paused)\.$/, (f, [state]) => f.status.get('pd1') === state],
+  [
+    RegExp(`^(S[S\\d, and]+ (?:is|are) .*(?:down|paused|cut off))\\.$`),
+    (f, [why]) => troubles(f, why, f.ids()),
+  ],
+  [
+    /^PD is changing (Region \d+|\d+ Regions)\.$/,
+    (f, [who]) =>
+      names(who, [...new Set([...f.operators.values()].map(({ regionId }) => regionId))]),
+  ],
+  [
+    /^It wants to (.*Region (\d+).*?), because /,
+    (f, [what, id]) =>
+      [...f.operators.values()].some(
+        ({ regionId, steps }) =>
+          regionId === count(id) &&
+          nodes(what).every((store) =>
+            RegExp(`Store\\w*":\\[?${store.slice(1)}\\b|storeId":${store.slice(1)}\\b`).test(
+              JSON.stringify(steps),
+            ),
+          ),
+      ),
+  ],
+];
+
+/** How Raft and TiKV work: these claim nothing about this cluster. */
+const EXPLANATIONS = /^(Each store |This pre-vote|The first store whose|Nothing can be read)/;
+
+export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
+
+/** Null: no pattern knows the sentence. */
+export function verdict(
+  claims: Claims,
+  facts: JournalFacts,
+  text: string,
+  at: number,
+): boolean | null {
+  for (const [pattern, check] of claims) {
+    const found = pattern.exec(text);
+    if (found !== null) return check(facts, found.slice(1), at);
+  }
+  return null;
+}
+
+/** The sentences of a part of "Now" that are not true. */
+export const wrongSentences = (facts: JournalFacts, text: string, at: number): string[] =>
+  plain(text)
+    .split(/(?<=\.) /)
+    .filter((sentence) => !(verdict(NOW, facts, sentence, at) ?? EXPLANATIONS.test(sentence)));

@@ -1,0 +1,113 @@
+// Proofreads lessons: their claims against the cluster that is on the screen beside them, and the senses of their linked terms.
+
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { isAlive, leadersOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { newestValue } from '../../../projections/state/mvcc.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { termsIn } from '../../../projections/topics/wording/terms.ts';
+import { mainText } from '../../../language/authored.ts';
+
+type Claim = readonly [RegExp, (world: World, ...parts: string[]) => boolean];
+
+const COUNTS: Readonly<Record<string, number>> = { one: 1, two: 2, three: 3, four: 4, five: 5 };
+const count = (word: string): number => COUNTS[word.toLowerCase()] ?? Number(word);
+
+const replicasOn = (world: World, store: string): Replica[] =>
+  Object.values(world.replicas[store.toLowerCase()] ?? {});
+
+const hasWrite = ({ log }: Replica, key: string): boolean =>
+  log.entries.some(({ content }) => content.type === 'put' && content.key === key);
+
+const disksWith = (world: World, index: string): number =>
+  replicasOf(world, 1).filter(({ persistedIndex }) => persistedIndex >= Number(index)).length;
+
+const hasLocks = (world: World): boolean => versionsNow(world).some(({ lock }) => lock !== null);
+
+const CLAIMS: readonly Claim[] = [
+  [
+    /(S\d) is (?:still )?the (?:new )?leader(?: again, now)? in term (\d+)/g,
+    (world, store, term) =>
+      leadersOf(world, 1).some((each) => each.store === store.toLowerCase() && each.term === +term),
+  ],
+  [
+    /(?:^|[.,;] |Now )(S\d) is (?:still )?the (?:new )?leader/g,
+    (world, store) => replicasOn(world, store).some(({ role }) => role === 'leader'),
+  ],
+  [
+    /(?:^|\. )(S\d) (?:is down|loses power|has lost power)/g,
+    (world, store) => !isAlive(world, store.toLowerCase()),
+  ],
+  [/(S\d) has none\b/g, (world, store) => replicasOn(world, store).length === 0],
+  [
+    /(S\d) is empty/g,
+    (world, store) => replicasOn(world, store).every(({ applied }) => applied === 0),
+  ],
+  [
+    /entry after (\d+)\W+(?:but )?no (?:log|store) has it/gi,
+    (world, index) =>
+      replicasOf(world, 1).every(
+        ({ log }) => log.firstIndex > +index + 1 || log.lastIndex <= +index,
+      ),
+  ],
+  [
+    /entry (\d+) is on (?:all )?(two|three|four|five) /gi,
+    (world, index, disks) => disksWith(world, index) >= count(disks),
+  ],
+  [
+    /entry (\d+) is on every disk/gi,
+    (world, index) => disksWith(world, index) === replicasOf(world, 1).length,
+  ],
+  [
+    /the others’ is from term (\d+)/g,
+    (world, term) =>
+      replicasOf(world, 1).filter(({ log }) => log.entries.at(-1)?.term !== +term).length === 1,
+  ],
+  [
+    /(S\d) (?:gets|has) (ann|bob|joe)\b/g,
+    (world, store, key) => replicasOn(world, store).some((each) => hasWrite(each, key)),
+  ],
+  [
+    /(?:There are|now has) (two|three|four) Regions/g,
+    (world, regions) => Object.keys(world.regions).length === count(regions),
+  ],
+  [/Nothing is committed/g, ({ transactions }) => transactions.list.at(-1)?.committedAt === null],
+  [/the transfer is done/g, (world) => !hasLocks(world)],
+  [
+    /[Bb]oth accounts are locked/g,
+    (world) => versionsNow(world).every(({ lock }) => lock !== null),
+  ],
+  [
+    /(ann|bob) (?:still )?has (\d+)/g,
+    (world, key, value) =>
+      versionsNow(world).some((each) => each.key === key && newestValue(each) === value),
+  ],
+];
+
+/** The claims of a text that are false in this world. It knows only the phrases above; the rest need an `expect`. */
+export const falseClaims = (world: World, text: string): string[] =>
+  CLAIMS.flatMap(([phrase, holds]) =>
+    [...text.matchAll(phrase)].flatMap(([claim, ...parts]) =>
+      holds(world, ...parts) ? [] : [claim],
+    ),
+  );
+
+/** Linked words whose tooltip cannot be what the lesson means, such as a key's version in a lesson without transactions. */
+export function misreadTerms({ id, script }: Scene): string[] {
+  const hasVersions = script.some((step) => step.do.some((line) => /\bbegin\b/.test(line)));
+  const texts = script.flatMap(({ say, ask }) => [
+    say,
+    ask?.rule ?? '',
+    ...(ask?.options.map(({ why }) => why ?? '') ?? []),
+  ]);
+  return texts.map(mainText).flatMap((text) =>
+    termsIn(text).flatMap(({ text: word, term }) => {
+      const isWrong =
+        (term === 'version' && (!hasVersions || /of its Region/.test(text))) ||
+        (term === 'heartbeat' && /\bPD\b/.test(text)) ||
+        (term === 'vote' && word.startsWith('voter'));
+      return isWrong ? [`${id}: ${word} in “${text}”`] : [];
+    }),
+  );
+}

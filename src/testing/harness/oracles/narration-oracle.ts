@@ -1,0 +1,272 @@
+// Confirms the narrator's claims from the journal's records. It takes only types from `projections`.
+
+import type { Claim, KeyStage, Told } from '../../../projections/explanations/narrator/told.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { encodeKey } from '../../../tikv/mvcc/key.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import { JournalFacts } from './journal-facts.ts';
+
+type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
+
+const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type']>> = {
+  command: 'command/given',
+  setup: 'command/given',
+  operation: 'client/op-ended',
+  load: 'client/op-ended',
+  'client-died': 'client/trap-met',
+  elections: 'raft/became-leader',
+  splits: 'raftstore/region-split',
+  merges: 'raftstore/region-merged',
+  'merge-rolled-back': 'raftstore/merge-rolled-back',
+  'replica-moves': 'pd/operator-ended',
+  'leader-moves': 'pd/operator-ended',
+  'pd-leader': 'pd/became-leader',
+  'pd-refused': 'pd/command-refused',
+  'store-down': 'pd/store-changed',
+  'store-empty': 'pd/store-changed',
+};
+
+/** Adds how far each log and each lock has come. */
+class Evidence extends JournalFacts {
+  /** The highest index so far, by `saved s1 5`, `committed s1 5` or `logged 5`. */
+  readonly #highest = new Map<string, number>();
+  /** The transaction that has the lock, by store and key. */
+  readonly #locks = new Map<string, unknown>();
+  #previous: LoomEvent['type'] | null = null;
+  /** By transaction and key. */
+  readonly stages = new Map<string, KeyStage>();
+  /** By transaction, key and the transaction that was in its way. */
+  readonly meetings = new Set<string>();
+
+  highest = (...name: (string | number)[]): number => this.#highest.get(name.join(' ')) ?? 0;
+
+  #raise(index: number, ...name: (string | number)[]): void {
+    this.#highest.set(name.join(' '), Math.max(index, this.highest(...name)));
+  }
+
+  override take(record: JournalRecord): void {
+    super.take(record);
+    const { event, id } = record;
+    this.#takeLogs(id.node, event);
+    this.#takeLocks(id.node, event);
+    this.#previous = event.type;
+  }
+
+  #takeLogs(store: string, event: LoomEvent): void {
+    if (event.type === 'raftstore/persisted' || event.type === 'raftstore/snapshot-installed')
+      this.#raise(event.index, 'saved', store, event.region);
+    if (event.type === 'raftstore/peer-started')
+      this.#raise(event.lastIndex, 'saved', store, event.region.id);
+    if (event.type === 'raft/committed') this.#raise(event.index, 'committed', store, event.region);
+    if (event.type === 'raft/appended')
+      this.#raise(event.entries.at(-1)?.index ?? 0, 'logged', event.region);
+  }
+
+  /** A replica applies only committed entries, so a lock that one has written is committed. */
+  #takeLocks(store: string, event: LoomEvent): void {
+    if (event.type === 'mvcc/lock-written') {
+      const name = `${event.startTs} ${event.key}`;
+      this.#locks.set(`${store} ${event.key}`, event.startTs);
+      if (!this.stages.has(name)) this.stages.set(name, 'locked');
+    }
+    // A restarted store applies old commits again, and those say nothing about its newest lock.
+    if (event.type === 'mvcc/lock-removed' && this.#previous !== 'mvcc/write-written') {
+      const name = `${String(this.#locks.get(`${store} ${event.key}`))} ${event.key}`;
+      if (this.stages.get(name) === 'locked') this.stages.set(name, 'unlocked');
+    }
+    if (event.type === 'mvcc/write-written')
+      this.stages.set(
+        `${event.startTs} ${event.key}`,
+        event.writeType === 'Rollback' ? 'rolled-back' : 'committed',
+      );
+    if (event.type === 'client/lock-met' || event.type === 'txn/lock-wait-started')
+      this.meetings.add(`${event.startTs} ${event.key} ${event.lockTs}`);
+    if (event.type !== 'txn/prewrite-rejected' && event.type !== 'txn/lock-rejected') return;
+    for (const error of event.errors) {
+      if (error.kind === 'WriteConflict')
+        this.meetings.add(`${event.startTs} ${error.key} ${error.conflictStartTs}`);
+      if (error.kind === 'KeyIsLocked')
+        this.meetings.add(`${event.startTs} ${error.key} ${error.lockVersion}`);
+    }
+  }
+}
+
+function isCommitted(facts: Evidence, startTs: number): boolean {
+  const prewrite = facts
+    .all('client/txn-prewriting')
+    .findLast(({ event }) => event.startTs === startTs)?.event;
+  if (prewrite === undefined) return false;
+  const stageOf = (key: string): KeyStage | undefined => facts.stages.get(`${startTs} ${key}`);
+  const isAsync = (key: string): boolean =>
+    stageOf(key) !== 'rolled-back' &&
+    facts
+      .all('mvcc/lock-written')
+      .some(({ event }) => event.startTs === startTs && event.key === key && event.useAsyncCommit);
+  return stageOf(prewrite.primary) === 'committed' || prewrite.keys.every(isAsync);
+}
+
+/** Compares each version with the one that it replaced, which also exposes a lost update. */
+function isBalanced(facts: Evidence, startTs: number): boolean {
+  const versions = facts
+    .all('mvcc/write-written')
+    .map(({ event }) => event)
+    .filter(({ writeType }) => writeType === 'Put')
+    .toSorted((a, b) => Number(a.commitTs) - Number(b.commitTs));
+  const changes = new Map<string, number>();
+  for (const { key, commitTs, shortValue } of versions.filter((each) => each.startTs === startTs)) {
+    const before = versions.findLast((each) => each.key === key && each.commitTs < commitTs);
+    changes.set(key, Number(shortValue) - Number(before?.shortValue));
+  }
+  return changes.size === 2 && [...changes.values()].reduce((a, b) => a + b) === 0;
+}
+
+function isRegion(facts: Evidence, { region, is }: ClaimOf<'region'>): boolean {
+  if (!facts.regions.has(region)) return false;
+  switch (is) {
+    case 'working':
+      return facts.works(region);
+    case 'stopped':
+      return !facts.works(region);
+    case 'vacant': {
+      const leader = facts.leader(region) ?? '';
+      const term = facts.roles.get(`${leader} ${region}`)?.term ?? 0;
+      const isChallenged = facts
+        .holders(region)
+        .some((store) => (facts.roles.get(`${store} ${region}`)?.term ?? 0) > term);
+      return isChallenged || !facts.couldLead(region, leader);
+    }
+    case 'forced':
+      return facts.all('raftstore/leader-forced').some(({ event }) => event.region === region);
+    case 'split-off':
+      return facts
+        .all('raftstore/region-split')
+        .some(
+          ({ event }) => event.region !== region && event.regions.some(({ id }) => id === region),
+        );
+  }
+}
+
+function statusOf(facts: Evidence, op: number): string | null {
+  if (facts.open.has(op)) return 'open';
+  const ended = facts.all('client/op-ended').findLast(({ event }) => event.op === op);
+  return ended?.event.outcome.status ?? (facts.requests.has(op) ? 'abandoned' : null);
+}
+
+const isOut = (facts: Evidence, node: string): boolean =>
+  facts.badDisks.has(node) ||
+  !facts.talk(node, node) ||
+  [...facts.status].some(([other, status]) => status === 'up' && !facts.talk(node, other));
+
+function holds(facts: Evidence, claim: Claim, now: number): boolean {
+  const isSince = (since: number, ...types: LoomEvent['type'][]): boolean =>
+    types.some((type) => (facts.all(type).at(-1)?.at ?? -1) >= since);
+  switch (claim.type) {
+    case 'node':
+      return claim.is === 'out'
+        ? isOut(facts, claim.node)
+        : facts.status.get(claim.node) === claim.is;
+    case 'died':
+      return [
+        ...facts.all('node/killed'),
+        ...facts.all('node/destroyed'),
+        ...facts.all('node/panicked'),
+      ].some(({ at, event }) => event.node === claim.node && at >= claim.since);
+    case 'pd-out':
+      return facts.pd() === null;
+    case 'regions':
+      return facts.regions.size === claim.count;
+    case 'replicas':
+      return (
+        facts.ids().filter((id) => facts.holders(id).includes(claim.store)).length === claim.count
+      );
+    case 'region':
+      return isRegion(facts, claim);
+    case 'leads':
+    case 'led': {
+      const { store, region, key } = claim;
+      const range = facts.regions.get(region);
+      if (range === undefined || (key !== undefined && !regionHolds(range, encodeKey(key))))
+        return false;
+      if (claim.type === 'leads') return facts.leader(region) === store;
+      return facts
+        .all('raft/became-leader')
+        .some(({ node, event }) => node === store && event.region === region);
+    }
+    case 'campaigned':
+      return isSince(claim.since, 'raft/became-pre-candidate', 'raft/became-candidate');
+    case 'recovered':
+      return isSince(
+        claim.since,
+        'raftstore/leader-forced',
+        'raftstore/region-recreated',
+        'raftstore/region-salvaged',
+        'raftstore/members-edited',
+      );
+    case 'entry':
+      return (
+        facts.highest('logged', claim.region) >= claim.index &&
+        claim.savedBy.every((store) => facts.highest('saved', store, claim.region) >= claim.index)
+      );
+    case 'inherited':
+      return (
+        facts.highest('saved', claim.store, claim.region) >=
+        facts.highest('committed', claim.from, claim.region)
+      );
+    case 'op':
+      return statusOf(facts, claim.op) === claim.is;
+    case 'txn':
+      if (claim.is === 'balanced') return isBalanced(facts, claim.startTs);
+      return isCommitted(facts, claim.startTs) === (claim.is === 'committed');
+    case 'key':
+      return (facts.stages.get(`${claim.startTs} ${claim.key}`) ?? 'untouched') === claim.is;
+    case 'met':
+      return facts.meetings.has(`${claim.startTs} ${claim.key} ${claim.holder}`);
+    case 'operator':
+      return facts.operators.has(claim.id);
+    case 'load':
+      return facts.loads.has(claim.client);
+    case 'given':
+      return facts
+        .all('command/given')
+        .some(({ at, event }) => at === claim.at && event.command.type === claim.command);
+    case 'event':
+      return facts.all(RECORD_OF[claim.event]).some(({ at }) => at === claim.at);
+    case 'violation':
+      return claim.at <= now;
+  }
+}
+
+/** Some kinds of headline promise more than each of their claims does. */
+function fitsKind(facts: Evidence, { kind, claims }: Told): boolean {
+  const stages = claims.flatMap((claim) => (claim.type === 'key' ? claim.is : []));
+  const isDecided = claims.some((claim) => claim.type === 'txn' && claim.is === 'committed');
+  if (facts.stopped().length > 0) return ['stopped', 'forced', 'broken'].includes(kind);
+  if (kind === 'locked') return !isDecided && stages.every((stage) => stage === 'locked');
+  if (kind === 'safe' || kind === 'committed') return isDecided && stages.includes('locked');
+  if (kind === 'finished' || kind === 'both-finished')
+    return stages.every((stage) => stage === 'committed' || stage === 'unlocked');
+  return kind !== 'undone' || !isDecided;
+}
+
+export class NarrationOracle {
+  #facts = new Evidence();
+
+  /** Record 0 begins a new journal, as it does after an Undo that replays. */
+  take(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      if (record.n === 0) this.#facts = new Evidence();
+      this.#facts.take(record);
+    }
+  }
+
+  /** What is wrong with a narration of the world that the records so far have made. */
+  check(narration: Told, at: number): string[] {
+    const { what, kind, claims } = narration;
+    const problems = claims
+      .filter((claim) => !holds(this.#facts, claim, at))
+      .map((claim) => `wrongly claims ${JSON.stringify(claim)}`);
+    if (claims.length === 0) problems.push('claims nothing');
+    if (!fitsKind(this.#facts, narration)) problems.push(`cannot be of the kind ${kind}`);
+    return problems.map((problem) => `At ${at} µs, “${what}” ${problem}`);
+  }
+}

@@ -1,0 +1,252 @@
+// Replays a recording, and at random moments compares every card and tile of the cluster's picture with that store's engine.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { luck, newRng } from '../../../base/rng.ts';
+import { foldRecord } from '../../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
+import { openRowsOf, type Tile } from '../../../projections/pictures/cluster/cards.ts';
+import type { HeldKey } from '../../../projections/pictures/cluster/parts.ts';
+import {
+  isListComplete,
+  lockedRegions,
+} from '../../../projections/pictures/cluster/replica-keys.ts';
+import { tableOf, type Row } from '../../../projections/pictures/cluster/rows.ts';
+import { keepWorld } from '../../../projections/state/copy-on-write.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { replay } from '../../../sim/replay.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { createNode } from '../../../tikv/node/create-node.ts';
+import type { Node } from '../../../tikv/node/node.ts';
+import { covers } from '../../../tikv/raftstore/merge.ts';
+import { regionsOverlap, type Bounds } from '../../../tikv/raftstore/region.ts';
+import { truthOf, type TrueReplica, type TrueStore } from './engine-truth.ts';
+
+export interface Comparison {
+  readonly faults: string[];
+  /** How many things of each kind were compared or passed over. Tiles are counted by their state. */
+  readonly counts: Record<string, number>;
+}
+
+/** The moments after these events are the hardest, so they are chosen more often. */
+const HARD = /killed|peer-started|installed|split$|merged|destroyed|truncated|range-deleted/;
+
+export async function comparePicture(
+  recording: Recording,
+  perMillion = 40_000,
+): Promise<Comparison> {
+  const result: Comparison = { faults: [], counts: {} };
+  const rng = newRng(recording.seed, 'picture oracle');
+  const nodes = new Map<NodeId, Node>();
+  const states = new Map<NodeId, string>();
+  const liars = new Set<NodeId>();
+  const images = recording.base ?? [];
+  const world = worldOnDisks(images);
+  const hosts = memoryHosts({
+    images,
+    create: (options) => nodes.set(options.id, createNode(options)).get(options.id)!,
+  });
+  const onRecords = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      foldRecord(world, record);
+      const { event, id } = record;
+      if (event.type === 'raftstore/store-started') states.set(id.node, 'node/resumed');
+      if (event.type === 'disk/fault-set' && event.fault.type === 'lying') liars.add(event.node);
+      // Until a store has started its peers, its memory says nothing about them.
+      if (event.type === 'node/booted' || event.type === 'node/panicked') states.delete(event.node);
+      if (
+        /^node\/(killed|paused|resumed)/.test(event.type) &&
+        'node' in event &&
+        states.has(event.node)
+      )
+        states.set(
+          event.node,
+          event.type === 'node/killed' ? `${states.get(event.node)} killed` : event.type,
+        );
+    }
+    const weight = records.some(({ event }) => HARD.test(event.type)) ? 20 : 1;
+    if (result.faults.length > 0 || !luck(rng, Math.min(1e6, weight * perMillion))) return;
+    const stores = hosts.images().flatMap(([store, disk]) => {
+      const state = states.get(store);
+      if (state === undefined) return [];
+      const hasPower = !state.endsWith('killed');
+      const truth = truthOf(nodes.get(store)!, disk, hasPower);
+      return {
+        ...truth,
+        store,
+        hasPower,
+        hasLied: liars.has(store),
+        isPaused: state.includes('paused'),
+      };
+    });
+    keepWorld(world);
+    new Moment(world, stores, result).compare();
+  };
+  await replay(recording, { hosts, onRecords });
+  return result;
+}
+
+interface Seen extends TrueStore {
+  readonly store: NodeId;
+  readonly hasPower: boolean;
+  readonly isPaused: boolean;
+  readonly hasLied: boolean;
+}
+
+const holds = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
+  bound >= startKey && (endKey === '' || bound < endKey);
+
+class Moment {
+  readonly #world: World;
+  readonly #stores: readonly Seen[];
+  readonly #result: Comparison;
+  #place = '';
+
+  constructor(world: World, stores: readonly Seen[], result: Comparison) {
+    this.#world = world;
+    this.#stores = stores;
+    this.#result = result;
+  }
+
+  #count(what: string): void {
+    this.#result.counts[what] = (this.#result.counts[what] ?? 0) + 1;
+  }
+
+  #same(what: string, drawn: unknown, real: unknown): void {
+    const [a, b] = [drawn, real].map((each) => JSON.stringify(each));
+    if (a !== b)
+      this.#result.faults.push(
+        `record ${this.#world.records}, ${this.#place}: ${what} is drawn as ${a}, and is ${b}`,
+      );
+  }
+
+  compare(): void {
+    this.#count('moments');
+    const { rows, replicas } = tableOf(this.#world);
+    const { cards } = openRowsOf(this.#world, this.#world.at, {
+      open: rows.map(({ startKey }) => startKey),
+      tiles: Infinity,
+      cells: 1,
+      chosen: [],
+      inUse: [],
+      detail: 'usual' as const,
+    });
+    for (const [i, row] of rows.entries())
+      for (const seen of this.#stores) {
+        const drawn = replicas.get(seen.store)?.[i];
+        this.#place = `${seen.store}${seen.hasPower ? '' : ' (down)'} r${drawn?.region ?? row.region}`;
+        const parts = cards.flatMap((card) => (card.store === seen.store ? card.parts : []));
+        this.#compareCard(
+          seen,
+          row,
+          drawn,
+          parts.find((it) => it.row === row.startKey)?.tiles ?? [],
+        );
+      }
+  }
+
+  #compareCard(seen: Seen, row: Row, drawn: Replica | undefined, tiles: readonly Tile[]): void {
+    const inRow = [...seen.replicas.values()].filter(
+      ({ range }) => range && regionsOverlap(range, row),
+    );
+    const real = drawn && seen.replicas.get(drawn.region);
+    // Memory is ahead of the disk here, and the picture waits for the disk.
+    if (
+      real?.isInstalling ||
+      inRow.some((each) => each.isInstalling) ||
+      seen.leaving.includes(drawn?.region ?? 0)
+    )
+      return this.#count('cards passed over');
+    this.#same('having data', drawn?.initialized === true, inRow.length > 0);
+    if (drawn === undefined) return;
+    this.#count('cards');
+    this.#same('being there', true, real !== undefined);
+    if (real === undefined) return;
+    if (seen.hasPower)
+      this.#same(
+        'the role',
+        [drawn.role.replace('-', ''), drawn.term],
+        [real.role.toLowerCase(), real.term],
+      );
+    const { range } = real;
+    const { described } = drawn;
+    this.#same(
+      'the range',
+      [described?.startKey, described?.endKey],
+      [range?.startKey, range?.endKey],
+    );
+    if (range === null) return;
+    if (seen.hasPower) this.#same('holding the whole row', true, covers(range, row));
+    else if (!real.isDurable)
+      this.#count(
+        seen.hasLied ? 'down cards ahead of a lying disk' : 'down cards ahead of their disk',
+      );
+    const bounds = tiles.map(({ bound }) => bound);
+    this.#same('the order', bounds, [...new Set(bounds)].toSorted());
+    for (const tile of tiles) {
+      this.#count(tile.state);
+      const holder = [real, ...inRow].find((each) => each.range && holds(each.range, tile.bound));
+      if (holder) this.#compareFate(seen, tile);
+      if (holder) this.#compareTile(seen, holder, tile.bound, tile);
+      else this.#same(tile.key, tile.state, 'absent');
+    }
+    if (!isListComplete(this.#world, row)) return this.#count('cards with an incomplete list');
+    const known = new Set(bounds);
+    for (const [bound, { value, lock }] of seen.keys) {
+      if (!holds(row, bound) || !holds(range, bound)) continue;
+      if (value !== null || lock) this.#same(`listing ${bound}`, known.has(bound), true);
+      if (lock)
+        this.#same(
+          'having a lock',
+          lockedRegions(this.#world).get(seen.store)?.has(row.region),
+          true,
+        );
+    }
+  }
+
+  /** A decided value has been applied on another store, and a key that is called missing has a value there. */
+  #compareFate(seen: Seen, { bound, state, fate, next, instead, lock }: Tile): void {
+    const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));
+    const isMissing = state === 'absent' && instead !== null;
+    if (isMissing) {
+      this.#count('missing');
+      this.#same(
+        `missing ${bound}`,
+        true,
+        others.some(({ value }) => value !== null),
+      );
+    }
+    if (fate !== 'decided') return;
+    this.#count(lock ? 'decided locks' : 'decided');
+    this.#same(
+      `the fate of ${bound}`,
+      true,
+      others.some((it) => it.value === next && !it.lock),
+    );
+  }
+
+  #compareTile(seen: Seen, real: TrueReplica, bound: Bytes, tile: HeldKey): void {
+    const { value = null, lock, next, commitTs = 0 } = seen.keys.get(bound) ?? {};
+    if (tile.state !== 'not-kept' || tile.lock) this.#same(`the lock of ${bound}`, tile.lock, lock);
+    if (tile.state === 'not-kept') return;
+    this.#same(`the value of ${bound}`, tile.value, value);
+    if (lock) return this.#same(`the value behind the lock of ${bound}`, tile.next, next);
+    if (tile.state === 'committed') {
+      const isNewest = this.#stores.every(
+        ({ keys, hasPower }) => !hasPower || (keys.get(bound)?.commitTs ?? 0) <= commitTs,
+      );
+      this.#same(`being the newest ${bound}`, true, seen.hasPower && isNewest);
+    }
+    const pending = real.pending.get(bound);
+    const isPending = tile.state === 'memory' || tile.state === 'disk';
+    // A disk may finish a write that its store never hears of, and a lying one may lose a write that it has reported.
+    if (!seen.hasPower && (seen.hasLied || seen.isPaused)) return;
+    if (isPending || bound < 'x')
+      this.#same(`the logged write of ${bound}`, isPending ? tile.next : undefined, pending?.value);
+    if (isPending && bound < 'x' && !seen.hasLied && !seen.isPaused)
+      this.#same(`${bound} being on disk`, tile.state === 'disk', pending?.isOnDisk);
+  }
+}

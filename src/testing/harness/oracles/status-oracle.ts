@@ -1,0 +1,202 @@
+// Diagnoses Regions and stores from the engine's own nodes, disks and links. It reads no journal, and shares no code with
+// the projections, so that it can judge them.
+
+import type { Conductor } from '../../../sim/conductor.ts';
+import type { Link } from '../../../sim/network.ts';
+import type { WorldNode } from '../../../sim/simulation.ts';
+import type { DiskImage } from '../../../tikv/disk.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { regionStatesOn, type RegionLocalState } from '../../../tikv/raftstore/engines.ts';
+import { regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
+import type { Store } from '../../../tikv/raftstore/store.ts';
+
+interface SavedStore {
+  readonly disk: DiskImage;
+  readonly store: ReturnType<Store['save']>;
+}
+
+interface SavedSimulation {
+  readonly nodes: readonly {
+    readonly node: WorldNode;
+    readonly loop: { readonly node: SavedStore } | null;
+  }[];
+  readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, Link][]][] };
+}
+
+/** A store as the simulation knows it, with its memory if it has power. */
+type SeenStore = WorldNode & { readonly saved: { readonly node: SavedStore } | null };
+
+type Row = RegionLocalState & { readonly store: NodeId };
+
+/** A replica in the memory of a store that has power. */
+interface LivePeer {
+  readonly store: NodeId;
+  readonly id: number;
+  readonly role: string;
+  readonly term: number;
+  readonly isForced: boolean;
+}
+
+export interface Diagnosis {
+  /** The kind of status, and after a slash what impairs the leader. */
+  readonly kind: string;
+  /** The stores that lead the newest term that has a leader. */
+  readonly leaders: readonly NodeId[];
+}
+
+const byEpoch = (a: Region, b: Region): number =>
+  a.epoch.version + a.epoch.confVer - b.epoch.version - b.epoch.confVer;
+
+/** Each store prepares a first Region, which exists only once PD has accepted it. */
+const isOffering = ({ meta = [] }: DiskImage): boolean =>
+  meta.some(([name]) => name === 'prepareBootstrap');
+
+export class StatusOracle {
+  #stores: readonly SeenStore[] = [];
+  readonly #cuts = new Set<string>();
+  /** The description with the highest epoch that any disk has of each Region, or a later version that a destroyed one had. */
+  readonly #newest = new Map<RegionId, Region>();
+  /** Some store has run a replica. */
+  #hasStarted = false;
+
+  /**
+   * Takes in the present state. Call it also before a store is killed or destroyed, which may take the last trace of a Region.
+   * `disks` is read only for stores without power, because the others know more than their disks.
+   */
+  async look(conductor: Conductor, disks: ReadonlyMap<NodeId, DiskImage>): Promise<void> {
+    const { nodes, network } = (await conductor.save()) as unknown as SavedSimulation;
+    this.#stores = nodes
+      .filter(({ node }) => node.id.startsWith('s'))
+      .map(({ node, loop }) => ({ ...node, saved: loop }));
+    this.#cuts.clear();
+    for (const [to, , links] of network.receivers)
+      for (const [from, { cut }] of links) if (cut) this.#cuts.add(`${from} ${to}`);
+    this.#hasStarted ||= this.#stores.some(({ saved }) => saved?.node.store.peers.length);
+    if (!this.#hasStarted) return;
+    const rows = this.#stores.flatMap(({ id, saved }) => {
+      const disk = saved?.node.disk ?? disks.get(id) ?? {};
+      return (isOffering(disk) ? [] : regionStatesOn(disk))
+        .filter(({ region }) => region.peers.length > 0)
+        .map((row) => ({ ...row, store: id }));
+    });
+    for (const row of rows.toSorted((a, b) => byEpoch(a.region, b.region))) {
+      const version = this.#newest.get(row.region.id)?.epoch.version ?? 0;
+      // A split or a merge stays true when the disks that have it are destroyed. Only a recovery undoes it.
+      if (version <= row.region.epoch.version || this.#isRecovered(row))
+        this.#newest.set(row.region.id, row.region);
+    }
+    this.#forgetLostRegions(rows);
+  }
+
+  #isRecovered({ failedStores, region, store }: Row): boolean {
+    const isForced = this.#peers(region.id).some((peer) => peer.store === store && peer.isForced);
+    return isForced || failedStores !== undefined;
+  }
+
+  /** An unsafe recovery may give keys to a Region of a lower version than one that only the failed stores knew. */
+  #forgetLostRegions(rows: readonly Row[]): void {
+    const failed = new Set(
+      rows.flatMap(({ failedStores = [] }) => failedStores.map((id) => `s${id}`)),
+    );
+    const kept = new Set(
+      rows.filter(({ store }) => !failed.has(store)).map(({ region }) => region.id),
+    );
+    const heirs = rows.filter(
+      (row) => this.#isRecovered(row) && this.#peers(row.region.id).length > 0,
+    );
+    for (const [id, region] of this.#newest)
+      if (!kept.has(id) && heirs.some((heir) => regionsOverlap(heir.region, region)))
+        this.#newest.delete(id);
+  }
+
+  store(id: NodeId): string {
+    const { status = 'down', diskFault } = this.#node(id) ?? {};
+    if (status !== 'up') return status;
+    if (diskFault?.type === 'stuck' || diskFault?.type === 'full') return 'disk-trouble';
+    const others = this.#stores.filter((other) => other.id !== id);
+    const isAlone = others.length > 0 && others.every((other) => !this.#talk(id, other.id));
+    return isAlone ? 'cut-off' : 'running';
+  }
+
+  region(id: RegionId): Diagnosis {
+    const region = this.#newest.get(id);
+    const peers = this.#peers(id);
+    const all = peers.filter(({ role }) => role === 'Leader').toSorted((a, b) => b.term - a.term);
+    const leaders = all.filter(({ term }) => term === all[0]?.term).map(({ store }) => store);
+    if (region === undefined) return { kind: this.#hasStarted ? 'absent' : 'starting', leaders };
+    return { kind: this.#isSwallowed(region) ? 'absent' : this.#kind(region, peers, all), leaders };
+  }
+
+  #kind(region: Region, peers: readonly LivePeer[], leaders: readonly LivePeer[]): string {
+    const [leader, rival] = leaders;
+    if (leader?.isForced) return 'forced';
+    const couldLead = (store: NodeId) =>
+      region.peers.some(({ storeId, role }) => `s${storeId}` === store && role !== 'Learner') &&
+      this.#works(store) &&
+      this.#hasQuorum(region, store);
+    if (!this.#stores.some(({ id }) => couldLead(id))) return 'no-majority';
+    const asking = peers.filter(
+      ({ id, store, role }) =>
+        role.endsWith('Candidate') &&
+        this.#node(store)?.status === 'up' &&
+        region.peers.some((member) => member.id === id),
+    );
+    if (leader === undefined) return asking.length > 0 ? 'electing' : 'leaderless';
+    const { status, diskFault } = this.#node(leader.store) ?? {};
+    const isSilent = status === 'paused' || !this.#hasQuorum(region, leader.store);
+    const couldDepose = ({ role, term, store }: LivePeer) =>
+      role === 'Candidate' && term > leader.term && this.#hasQuorum(region, store);
+    if (isSilent ? asking.length > 0 : asking.some(couldDepose)) return 'electing';
+    if (rival?.term === leader.term) return 'rivals';
+    if (isSilent) return status === 'paused' ? 'impaired/paused' : 'impaired/cut-off';
+    if (['stuck', 'full', 'almost-full'].includes(diskFault?.type ?? ''))
+      return `impaired/disk-${diskFault?.type}`;
+    return rival === undefined ? 'led' : 'rivals';
+  }
+
+  /** A Region of a later version holds all its keys. */
+  #isSwallowed({ id, startKey, endKey, epoch }: Region): boolean {
+    const later = [...this.#newest.values()].filter(
+      (other) => other.id !== id && other.epoch.version > epoch.version,
+    );
+    const holds = (key: string) =>
+      later.find((other) => other.startKey <= key && (other.endKey === '' || key < other.endKey));
+    for (let holder = holds(startKey); holder !== undefined; holder = holds(holder.endKey))
+      if (holder.endKey === '' || (endKey !== '' && endKey <= holder.endKey)) return true;
+    return false;
+  }
+
+  /** The store and the working stores that it talks to are more than half of the old voters, and of the new ones. */
+  #hasQuorum({ peers }: Region, store: NodeId): boolean {
+    return ['IncomingVoter', 'DemotingVoter'].every((otherSide) => {
+      const voters = peers
+        .filter(({ role }) => role !== 'Learner' && role !== otherSide)
+        .map(({ storeId }) => `s${storeId}`);
+      const reached = voters.filter(
+        (voter) => voter === store || (this.#works(voter) && this.#talk(store, voter)),
+      );
+      return 2 * reached.length > voters.length;
+    });
+  }
+
+  #peers(region: RegionId): LivePeer[] {
+    return this.#stores.flatMap(({ id: store, saved }) => {
+      const peer = saved?.node.store.peers.find(([id]) => id === region)?.[1];
+      if (peer === undefined) return [];
+      const { role, term } = peer.raft.raft.fields;
+      return { store, id: peer.me.id, role, term, isForced: peer.force?.isLeading === true };
+    });
+  }
+
+  #node(id: NodeId): WorldNode | undefined {
+    return this.#stores.find((store) => store.id === id);
+  }
+
+  #works(id: NodeId): boolean {
+    return ['running', 'cut-off'].includes(this.store(id));
+  }
+
+  #talk(a: NodeId, b: NodeId): boolean {
+    return !this.#cuts.has(`${a} ${b}`) && !this.#cuts.has(`${b} ${a}`);
+  }
+}

@@ -1,0 +1,434 @@
+// What really happened in a run, read from its complete journal: operations and their calls, writers, locks, leaders and
+// faults. It shares no code with `projections`, so that it can check them.
+
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { RecordId } from '../../../sim/record-id.ts';
+import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { isOfLoad, type EventOf } from './journal-facts.ts';
+
+/** `to` is infinite while the stretch lasts. */
+export interface Stretch {
+  readonly from: number;
+  to: number;
+}
+
+export const overlap = (a: Stretch, b: Stretch): boolean => a.from < b.to && b.from < a.to;
+export const within = (inner: Stretch, outer: Stretch): boolean =>
+  outer.from <= inner.from && inner.to <= outer.to;
+
+/** A message, until it arrived or was lost. */
+export interface Hop extends Stretch {
+  readonly sent: EventOf<'network/sent'>;
+  isDelivered: boolean;
+}
+
+/** A request to a store, until its answer arrived or its client gave it up. */
+export interface Call extends Stretch {
+  readonly op: Operation;
+  readonly region: number;
+  readonly store: string;
+  readonly request: Hop;
+  answer: Hop | null;
+  /** The name of the error with which it was refused. */
+  error: string | null;
+  proposedAt: number | null;
+  /** The locks that it was refused for, or that it waited for in the store's queue. */
+  readonly blocks: (Stretch & { readonly key: string; readonly lockTs: unknown })[];
+}
+
+export interface Operation extends Stretch {
+  readonly op: number;
+  readonly client: string;
+  readonly request: ClientRequest;
+  /** When it left the client's queue. */
+  began: number;
+  readonly calls: Call[];
+  readonly backoffs: (Stretch & EventOf<'client/backed-off'>)[];
+  readonly transactions: Set<unknown>;
+}
+
+export interface Write {
+  readonly value: string | null;
+  readonly region: number;
+  readonly index: number;
+  readonly op: number | null;
+  readonly startTs: unknown;
+  /** False for a range that was deleted while the key had no value. */
+  readonly isChange: boolean;
+}
+
+/** `ops` are the owner's operations that wrote the lock, each with the time of its entry. */
+export interface Tenure extends Stretch {
+  readonly startTs: unknown;
+  readonly ops: { readonly op: number; readonly at: number }[];
+}
+
+export interface Reign extends Stretch {
+  readonly store: string;
+  readonly term: number;
+}
+
+interface Session {
+  running: Operation | null;
+  readonly queue: Operation[];
+  /** The operations whose requests are about to be sent, in that order. */
+  readonly routed: Operation[];
+  startTs: number | null;
+}
+
+const nameOf = ({ node, n }: RecordId): string => `${node}#${n}`;
+const open = (from: number): Stretch => ({ from, to: Infinity });
+
+function add<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
+  if (lists.get(key)?.push(value) === undefined) lists.set(key, [value]);
+}
+
+function close(stretch: Stretch | null | undefined, at: number): void {
+  if (stretch?.to === Infinity) stretch.to = at;
+}
+
+export class Truth {
+  readonly records: JournalRecord[] = [];
+  readonly operations = new Map<number, Operation>();
+  /** By the id of the record that sent it. */
+  readonly hops = new Map<string, Hop>();
+  /** By key. A transaction's tenure goes on when it prewrites or renews its lock. */
+  readonly locks = new Map<string, Tenure[]>();
+  readonly reigns = new Map<number, Reign[]>();
+  /** By the place of the command that caused them: when its faults were in force. */
+  readonly faults = new Map<number, (Stretch & { readonly on: string })[]>();
+  /** By `pause s1`, `cut s1 s2` and so on. */
+  readonly outages = new Map<string, Stretch[]>();
+  readonly #byType = new Map<string, JournalRecord[]>();
+  readonly #sessions = new Map<string, Session>();
+  /** By store. */
+  readonly #lastServed = new Map<string, Call | undefined>();
+  /** By store and token. */
+  readonly #lockWaits = new Map<string, Stretch>();
+  /** By client and call id. */
+  readonly #calls = new Map<string, Call>();
+  /** By Region, index and term. */
+  readonly #contents = new Map<string, EntryContent>();
+  readonly #proposers = new Map<string, Call>();
+  readonly #applied = new Set<string>();
+  /** By store: the changes of the entry that it is applying. */
+  readonly #changes = new Map<string, LoomEvent[]>();
+  /** Every applied write, oldest first. A range has no single key. */
+  readonly #writes: (Omit<Write, 'isChange'> & {
+    readonly space: string;
+    readonly covers: (key: string) => boolean;
+    readonly isRange: boolean;
+  })[] = [];
+  readonly #longValues = new Map<string, string>();
+  #command = -1;
+
+  all<Type extends LoomEvent['type']>(type: Type) {
+    return (this.#byType.get(type) ?? []) as (JournalRecord & { event: EventOf<Type> })[];
+  }
+
+  hopAt(n: number): Hop | undefined {
+    const record = this.records[n];
+    return record && this.hops.get(nameOf(record.id));
+  }
+
+  /** Every applied write of a key, oldest first. */
+  writesOf(space: 'raw' | 'txn', key: string): Write[] {
+    return this.#writes
+      .filter((write) => write.space === space && write.covers(key))
+      .map((write, i, all) => ({
+        ...write,
+        isChange: !write.isRange || (all[i - 1]?.value ?? null) !== null,
+      }));
+  }
+
+  /** Takes the records that it has not seen yet. */
+  follow(journal: readonly JournalRecord[]): this {
+    for (const record of journal.slice(this.records.length)) {
+      this.records.push(record);
+      add(this.#byType, record.event.type, record);
+      this.#takeOperations(record);
+      this.#takeMessages(record);
+      this.#takeEntries(record);
+      this.#takeLeaders(record);
+      this.#takeFaults(record);
+    }
+    return this;
+  }
+
+  #takeOperations({ at, id: { node }, event }: JournalRecord): void {
+    if (event.type === 'node/killed' || event.type === 'node/destroyed') {
+      this.#sessions.delete(event.node);
+      for (const op of this.operations.values()) if (op.client === event.node) close(op, at);
+    }
+    if (!event.type.startsWith('client/') || !('op' in event) || event.op === null) return;
+    const session = this.#sessions.get(node) ?? {
+      running: null,
+      queue: [],
+      routed: [],
+      startTs: null,
+    };
+    this.#sessions.set(node, session);
+    if (event.type === 'client/op-started') this.#start(session, node, event, at);
+    const op = this.operations.get(event.op);
+    if (op === undefined) return;
+    if (event.type === 'client/txn-begun') session.startTs = event.startTs;
+    if (event.type === 'client/txn-ended') session.startTs = null;
+    if ('startTs' in event) op.transactions.add(event.startTs);
+    if (event.type === 'client/routed') session.routed.push(op);
+    if (event.type === 'client/backed-off') backOff(op, event, at);
+    if (event.type !== 'client/op-ended') return;
+    close(op, at);
+    if (session.running === op) session.running = null;
+    while (session.running === null && session.queue.length > 0)
+      this.#begin(session, session.queue.shift()!, at);
+  }
+
+  #start(session: Session, client: string, event: EventOf<'client/op-started'>, at: number): void {
+    const { op, request } = event;
+    const lists = { calls: [], backoffs: [], transactions: new Set() };
+    const started = { ...open(at), op, client, request, began: Infinity, ...lists };
+    this.operations.set(op, started);
+    if (isOfLoad(op) && isRaw(request)) started.began = at;
+    else if (session.running === null) this.#begin(session, started, at);
+    else session.queue.push(started);
+  }
+
+  /** Only a transaction's requests keep the next one waiting. */
+  #begin(session: Session, op: Operation, at: number): void {
+    const { request } = op;
+    op.began = at;
+    if (isRaw(request) || request.type === 'gc') return;
+    if (request.type === 'read' && (request.at !== null || session.startTs === null)) return;
+    if (request.type === 'read' && request.read?.type === 'stale') return;
+    session.running = op;
+  }
+
+  #takeMessages({ at, id, event }: JournalRecord): void {
+    if (event.type === 'network/delivered' || event.type === 'network/lost') {
+      const hop = this.hops.get(nameOf(event.sent));
+      if (hop?.to !== Infinity) return;
+      hop.to = at;
+      hop.isDelivered = event.type === 'network/delivered';
+      const { to, message } = hop.sent;
+      if (hop.isDelivered && (message.type === 'kv-response' || message.type === 'txn-response'))
+        close(this.#calls.get(`${to} ${message.id}`), at);
+    }
+    if (event.type === 'raftstore/read-served')
+      this.#lastServed.set(id.node, this.#calls.get(`${event.client} ${event.request}`));
+    // A store may still have earlier calls for the same lock. The one that waits is the one that it has just read for.
+    if (event.type === 'txn/lock-wait-started') {
+      const block = { ...event, ...open(at) };
+      const calls = this.#lockingCalls(id.node, event);
+      (calls.find((call) => call === this.#lastServed.get(id.node)) ?? calls.at(-1))?.blocks.push(
+        block,
+      );
+      this.#lockWaits.set(`${id.node} ${event.token}`, block);
+    }
+    if (event.type === 'txn/lock-wait-ended')
+      close(this.#lockWaits.get(`${id.node} ${event.token}`), at);
+    if (event.type !== 'network/sent') return;
+    const hop = { ...open(at), sent: event, isDelivered: false };
+    this.hops.set(nameOf(id), hop);
+    const { message } = event;
+    const op = 'context' in message ? this.#sessions.get(event.from)?.routed.shift() : undefined;
+    if (op !== undefined && 'context' in message) {
+      const where = { region: message.context.regionId, store: event.to };
+      const rest = { answer: null, error: null, proposedAt: null, blocks: [] };
+      const call = { ...open(at), op, ...where, request: hop, ...rest };
+      op.calls.push(call);
+      this.#calls.set(`${event.from} ${message.id}`, call);
+    }
+    this.#takeAnswer(hop);
+  }
+
+  #lockingCalls(store: string, { startTs, key }: { startTs: unknown; key: string }) {
+    return [...this.#calls.values()].filter(({ request: { sent, isDelivered } }) => {
+      const asked = sent.message.type === 'txn-request' ? sent.message.request : null;
+      if (!isDelivered || sent.to !== store || asked?.type !== 'acquire-pessimistic-lock')
+        return false;
+      return asked.startTs === startTs && asked.keys.some((each) => each.key === key);
+    });
+  }
+
+  #takeAnswer(hop: Hop): void {
+    const { to, message } = hop.sent;
+    if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
+    const call = this.#calls.get(`${to} ${message.id}`);
+    if (call?.to !== Infinity) return;
+    const { result } = message;
+    call.answer = hop;
+    for (const block of call.blocks) close(block, hop.from);
+    if (!result.ok) call.error = result.error.type;
+    else if (result.response.type === 'refused') call.error = result.response.errors[0]?.kind ?? '';
+    for (const { key, startTs } of locksIn(result))
+      call.blocks.push({ key, lockTs: startTs, from: hop.from, to: hop.from });
+  }
+
+  #takeEntries({ at, id: { node }, event }: JournalRecord): void {
+    if (event.type === 'raftstore/entries-taken')
+      for (const { index, term, content } of event.entries)
+        this.#contents.set(`${event.region} ${index} ${term}`, content);
+    if (event.type === 'raftstore/proposed') {
+      const call = this.#calls.get(`${event.client} ${event.request}`);
+      if (call === undefined) return;
+      call.proposedAt ??= at;
+      this.#proposers.set(`${event.region} ${event.index} ${event.term}`, call);
+    }
+    if (/^mvcc\/.*-(written|removed|deleted)/.test(event.type)) add(this.#changes, node, event);
+    if (event.type !== 'raftstore/applied') return;
+    const { region, index, term } = event;
+    const name = `${region} ${index} ${term}`;
+    const changes = this.#changes.get(node) ?? [];
+    this.#changes.delete(node);
+    // The first replica to apply an entry decides when it took effect.
+    if (this.#applied.has(name) || event.refused) return;
+    this.#applied.add(name);
+    const op = this.#proposers.get(name)?.op ?? null;
+    const entry = { region, index, op: op?.op ?? null };
+    this.#applyRaw(entry, this.#contents.get(name));
+    for (const change of changes) this.#applyTxn(entry, change, at);
+  }
+
+  #write(entry: Entry, key: string, value: string | null, startTs: unknown = null): void {
+    const space = startTs === null ? 'raw' : 'txn';
+    const covers = (each: string) => each === key;
+    this.#writes.push({ ...entry, space, value, startTs, covers, isRange: false });
+  }
+
+  #applyRaw(entry: Entry, content: EntryContent | undefined): void {
+    if (content?.type === 'put' || content?.type === 'cas')
+      this.#write(entry, content.key, content.value);
+    if (content?.type === 'delete') this.#write(entry, content.key, null);
+    if (content?.type === 'batch')
+      for (const [key, value] of content.writes) this.#write(entry, key, value);
+    if (content?.type !== 'delete-range') return;
+    const covers = (key: string) => isInRange(key, content);
+    const { space } = content;
+    this.#writes.push({ ...entry, space, value: null, startTs: null, covers, isRange: true });
+  }
+
+  #applyTxn(entry: Entry, change: LoomEvent, at: number): void {
+    if (change.type === 'mvcc/value-written')
+      this.#longValues.set(`${change.key} ${change.startTs}`, change.value);
+    if (change.type === 'mvcc/write-written' && ['Put', 'Delete'].includes(change.writeType)) {
+      const { key, startTs, shortValue, writeType, overlappedRollback } = change;
+      const value = shortValue ?? this.#longValues.get(`${key} ${startTs}`) ?? '';
+      // A rollback at a commit's timestamp writes that commit again.
+      if (!overlappedRollback || !this.writesOf('txn', key).some((old) => old.startTs === startTs))
+        this.#write(entry, key, writeType === 'Put' ? value : null, startTs);
+    }
+    if (change.type === 'mvcc/lock-removed') close(this.locks.get(change.key)?.at(-1), at);
+    if (change.type === 'mvcc/range-deleted')
+      for (const [key, tenures] of this.locks)
+        if (isInRange(key, change)) close(tenures.at(-1), at);
+    if (change.type !== 'mvcc/lock-written') return;
+    const { key, startTs } = change;
+    const newest = this.locks.get(key)?.at(-1);
+    if (newest?.to !== Infinity || newest.startTs !== startTs) {
+      close(newest, at);
+      add(this.locks, key, { ...open(at), startTs, ops: [] });
+    }
+    if (entry.op !== null && this.operations.get(entry.op)?.transactions.has(startTs))
+      this.locks.get(key)?.at(-1)?.ops.push({ op: entry.op, at });
+  }
+
+  #takeLeaders({ at, id: { node }, event }: JournalRecord): void {
+    const depose = (store: string, reigns: readonly Reign[] = []): void => {
+      for (const reign of reigns) if (reign.store === store) close(reign, at);
+    };
+    switch (event.type) {
+      case 'raft/became-leader':
+        return add(this.reigns, event.region, { ...open(at), store: node, term: event.term });
+      case 'raft/became-follower':
+      case 'raftstore/peer-destroyed':
+        return depose(node, this.reigns.get(event.region));
+      case 'raftstore/region-merged':
+        return depose(node, this.reigns.get(event.source.id));
+      case 'node/killed':
+      case 'node/destroyed':
+        return depose(event.node, [...this.reigns.values()].flat());
+      default:
+    }
+  }
+
+  #takeFaults({ n, at, event }: JournalRecord): void {
+    if (event.type === 'command/given') this.#command = n;
+    for (const [on, isFault] of switchesOf(event, this.outages)) {
+      close(this.outages.get(on)?.at(-1), at);
+      if (!isFault) continue;
+      const fault = { ...open(at), on };
+      add(this.outages, on, fault);
+      // A client that loses its power in mid-commit does so long after the command.
+      const trap = this.all('command/given').findLast(
+        ({ event: { command } }) => command.type === 'kill-at' && on === `down ${command.node}`,
+      );
+      const isGiven = this.records[this.#command]?.at === at;
+      add(this.faults, isGiven ? this.#command : (trap?.n ?? -1), fault);
+    }
+  }
+}
+
+function backOff(op: Operation, event: EventOf<'client/backed-off'>, at: number): void {
+  const { error, waitMs } = event;
+  op.backoffs.push({ ...event, from: at, to: at + waitMs * 1000 });
+  const silent = op.calls.filter(
+    ({ to, store }) => to === Infinity && 'node' in error && store === error.node,
+  );
+  // The oldest call times out first, but the one that could not connect is the newest that was lost.
+  const call =
+    error.type === 'unreachable'
+      ? silent.findLast(({ request }) => request.to <= at && !request.isDelivered)
+      : silent[0];
+  close(call, at);
+  if (call !== undefined) call.error = error.type;
+}
+
+type Entry = Pick<Write, 'region' | 'index' | 'op'>;
+
+const isInRange = (key: string, { from, to }: { from: string; to: string }): boolean =>
+  from <= key && (to === '' || key < to);
+
+/** The locks that an answer reports, wherever its type of answer keeps them. */
+function locksIn(part: unknown): { key: string; startTs: unknown }[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const { kind, key, lockVersion } = part as Record<string, unknown>;
+  return kind === 'KeyIsLocked'
+    ? [{ key: String(key), startTs: lockVersion }]
+    : Object.values(part).flatMap(locksIn);
+}
+
+/** The faults that an event begins (true) or ends (false). */
+function switchesOf(event: LoomEvent, known: ReadonlyMap<string, unknown>): [string, boolean][] {
+  switch (event.type) {
+    case 'node/killed':
+    case 'node/destroyed':
+      return [
+        [`down ${event.node}`, true],
+        [`pause ${event.node}`, false],
+      ];
+    case 'node/booted':
+      return [[`down ${event.node}`, false]];
+    case 'node/paused':
+    case 'node/resumed':
+      return [[`pause ${event.node}`, event.type === 'node/paused']];
+    case 'network/cut':
+    case 'network/healed':
+      return [[`cut ${event.from} ${event.to}`, event.type === 'network/cut']];
+    case 'network/link-set':
+      return [[`link ${event.from} ${event.to}`, true]];
+    case 'disk/fault-set':
+      return [[`disk ${event.node}`, event.fault.type !== 'none']];
+    case 'command/given': {
+      const { command } = event;
+      if (command.type === 'hold-kind')
+        return [[`hold ${command.kind} ${command.from} ${command.to}`, true]];
+      if (command.type === 'release-kind')
+        return [[`hold ${command.kind} ${command.from} ${command.to}`, false]];
+      if (command.type !== 'release' || command.message !== null) return [];
+      return [...known.keys()].filter((on) => on.startsWith('hold ')).map((on) => [on, false]);
+    }
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,296 @@
+// Confirms where an operation's time is said to have gone: each wait, and each span of a trace.
+
+import type { Trace, TraceSpan, Wait } from '../../../projections/topics/trace/trace.ts';
+import { overlap, within } from './why-oracle-truth.ts';
+import type { Call, Operation, Stretch, Truth } from './why-oracle-truth.ts';
+import { isRoutineCall } from '../../../tikv/pd/message.ts';
+
+/** Each statement, and whether it holds. A statement is worded as what is wrong if it does not. */
+export type Checks = Readonly<Record<string, boolean>>;
+
+export const failed = (checks: Checks): string[] =>
+  Object.keys(checks).filter((flaw) => !checks[flaw]);
+
+export interface Waited extends Stretch {
+  readonly op: Operation;
+  readonly wait: Wait;
+  readonly region: number | null;
+  readonly key: string | null;
+  readonly lockTs: number | null;
+  readonly behind: number | null;
+}
+
+const callsIn = (waited: Waited): Call[] =>
+  waited.op.calls.filter(
+    (call) => overlap(call, waited) && (waited.region ?? call.region) === call.region,
+  );
+
+/** The calls that a store had in hand for all of this wait. */
+const atStore = (waited: Waited): Call[] =>
+  callsIn(waited).filter(
+    ({ request, answer }) =>
+      request.isDelivered && within(waited, { from: request.to, to: answer?.from ?? Infinity }),
+  );
+
+const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
+  waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
+
+const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'MismatchPeerId'];
+
+const regionsOf = (waited: Waited): number[] =>
+  waited.region === null ? waited.op.calls.map(({ region }) => region) : [waited.region];
+
+/** Whether one running store led the Region all the time. */
+function isLedThrough(truth: Truth, region: number, stretch: Stretch): boolean {
+  const reign = truth.reigns.get(region)?.findLast(({ from }) => from < stretch.to);
+  if (reign === undefined || !within(stretch, reign)) return false;
+  return !(truth.outages.get(`pause ${reign.store}`) ?? []).some((each) => overlap(each, stretch));
+}
+
+function lockChecks(waited: Waited, truth: Truth): Checks {
+  const { op, key, lockTs } = waited;
+  const isMeant = (block: Call['blocks'][number]) =>
+    block.key === key && (lockTs ?? block.lockTs) === block.lockTs && block.from <= waited.to;
+  const blocked = op.calls.filter(({ blocks }) => blocks.some(isMeant));
+  const holders = blocked.flatMap(({ blocks }) => blocks.filter(isMeant).map((b) => b.lockTs));
+  const tenures = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
+    holders.includes(startTs),
+  );
+  // The client learns that the lock is gone only from the next answer about that key.
+  const last = blocked.at(-1);
+  const next = op.calls.find(
+    ({ from, request: { sent }, error }) =>
+      from >= (last?.to ?? 0) &&
+      error === null &&
+      isSameRequest(sent, last?.request.sent) &&
+      isAbout(sent, key),
+  );
+  return {
+    'no call of it met that lock': blocked.length > 0,
+    'it begins before the first call that met the lock': (blocked[0]?.from ?? 0) <= waited.from,
+    'it ends after the lock was gone and the request had passed':
+      waited.to <= (next?.to ?? Infinity) || tenures.some(({ to }) => waited.to <= to),
+  };
+}
+
+/** A request for several keys is one call for each Region, and only the call with this key can meet its lock. */
+function isAbout({ message }: Call['request']['sent'], key: string | null): boolean {
+  const request = message.type === 'txn-request' ? message.request : null;
+  if (request?.type === 'get') return request.key === key;
+  if (request?.type === 'prewrite') return request.mutations.some((each) => each.key === key);
+  return request?.type !== 'batch-get' || request.keys.includes(key ?? '');
+}
+
+function isSameRequest(a: Call['request']['sent'], b: Call['request']['sent'] | undefined) {
+  const typeOf = ({ message }: typeof a) => ('request' in message ? message.request.type : null);
+  return b !== undefined && typeOf(a) === typeOf(b);
+}
+
+const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = {
+  paused: (waited, { outages }) => ({
+    'no node was paused all that time': [...outages].some(
+      ([on, pauses]) => on.startsWith('pause ') && pauses.some((pause) => within(waited, pause)),
+    ),
+  }),
+  queue: (waited, { operations }) => {
+    const ahead = operations.get(waited.behind ?? -1);
+    return {
+      'it had left the queue': waited.to <= waited.op.began,
+      'the operation ahead was not running all that time':
+        ahead?.client === waited.op.client && within(waited, { from: ahead.began, to: ahead.to }),
+    };
+  },
+  idle: () => ({ 'an operation is never idle': false }),
+  leader: (waited, truth) => {
+    // A failed call counts as a whole, with the backoff after it, if the leader was missing for a part of it.
+    const { op } = waited;
+    const since = op.backoffs.find((backoff) => overlap(backoff, waited))?.from ?? Infinity;
+    const stretches = [
+      waited,
+      ...op.calls.filter(
+        ({ from, to, error }) =>
+          from < waited.to && to >= Math.min(since, waited.from) && (error !== null || to >= op.to),
+      ),
+    ];
+    const whole = {
+      from: Math.min(...stretches.map(({ from }) => from)),
+      to: Math.max(...stretches.map(({ to }) => to)),
+    };
+    return {
+      'one store led all that time': regionsOf(waited).some(
+        (region) =>
+          !isLedThrough(truth, region, { ...whole, to: Math.min(whole.to, waited.op.to) }),
+      ),
+    };
+  },
+  route: (waited, { reigns }) => {
+    const isUnknown = waited.op.backoffs.some(({ error }) => error.type === 'pd-refused');
+    if (isUnknown || refusedWith(waited, ...OUTDATED)) return {};
+    return {
+      'no store turned it away': refusedWith(waited, 'NotLeader', 'StaleCommand'),
+      'the Region had no leader': regionsOf(waited).some((region) =>
+        reigns.get(region)?.some((reign) => overlap(reign, waited)),
+      ),
+    };
+  },
+  answer: (waited) => ({
+    'every call was answered at once':
+      callsIn(waited).length > 0 || waited.op.backoffs.some((each) => overlap(each, waited)),
+  }),
+  store: (waited) => ({
+    'no store had its request, or had turned it away':
+      atStore(waited).length > 0 ||
+      waited.op.calls.some(({ from, error }) => from < waited.to && error !== null),
+  }),
+  pd: (waited, { hops }) => ({
+    'the client had not asked PD': [...hops.values()].some(
+      ({ from, sent }) =>
+        sent.from === waited.op.client &&
+        sent.message.type === 'pd-request' &&
+        !isRoutineCall(sent.message.id) &&
+        waited.op.from <= from &&
+        from <= waited.to,
+    ),
+  }),
+  majority: (waited) => ({ 'no store had its request': callsIn(waited).length > 0 }),
+  snapshot: (waited, truth) => ({
+    'no replica needed a snapshot': (['raft/snapshot-postponed', 'raft/snapshot-sent'] as const)
+      .flatMap((type) => [...truth.all(type)])
+      .some(
+        ({ at, event }) =>
+          at <= waited.to &&
+          regionsOf(waited).includes(event.region) &&
+          !truth
+            .all('raft/snapshot-reported')
+            .some(
+              (done) =>
+                done.event.region === event.region &&
+                done.event.peer === event.to &&
+                done.event.status === 'Finish' &&
+                within({ from: done.at, to: done.at + 1e6 }, { from: at, to: waited.from }),
+            ),
+      ),
+  }),
+  apply: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
+  latch: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
+  lock: lockChecks,
+  conflict: ({ op, to }) => ({
+    'the attempt was not thrown away':
+      op.backoffs.some((each) => each.kind === 'txnRestart' && to <= each.to) ||
+      op.calls.some(({ from, error }) => from < to && error === 'WriteConflict'),
+  }),
+  full: (waited) => ({ 'no disk refused it': refusedWith(waited, 'DiskFull') }),
+  merge: (waited) => ({ 'no merge refused it': refusedWith(waited, 'ProposalInMergingMode') }),
+  recovery: (waited) => ({ 'no recovery refused it': refusedWith(waited, 'RecoveryInProgress') }),
+  backoff: (waited) => ({
+    'it did not back off':
+      waited.op.backoffs.some((each) => overlap(each, waited)) || callsIn(waited).length === 0,
+  }),
+  unknown: () => ({}),
+};
+
+export const flawsOfWait = (waited: Waited, truth: Truth): string[] =>
+  failed({
+    'it lies outside the operation': waited.from <= waited.to && within(waited, waited.op),
+    ...WAITS[waited.wait](waited, truth),
+  }).map((flaw) => `a wait for ${waited.wait}: ${flaw}`);
+
+/** Whether the deciding spans lie end to end, from the start of their parent to its end. */
+function isCovered(parent: Stretch, spans: readonly TraceSpan[]): boolean {
+  const deciding = spans.filter(({ isDeciding }) => isDeciding);
+  const ends = [parent.from, ...deciding.map(({ to }) => to)];
+  return deciding.every(({ from }, i) => from === ends[i]) && ends.at(-1) === parent.to;
+}
+
+/** A span may be cut short by its parent, or by the moment of the question. */
+function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
+  const endsAt = (to: number) => span.to === to || (span.to < to && span.to === parent.to);
+  const startsAt = (at: number) =>
+    span.from === at || (at < span.from && span.from === parent.from);
+  if (span.kind === 'travel') {
+    const hop = truth.hopAt(span.n);
+    return {
+      'no such message was sent':
+        hop?.sent.from === span.nodes[0] && hop?.sent.to === span.nodes[1],
+      'its message is a routine call': !(
+        hop &&
+        'id' in hop.sent.message &&
+        isRoutineCall(hop.sent.message.id)
+      ),
+      'its message took another time':
+        hop === undefined || (startsAt(hop.from) && (endsAt(hop.to) || !hop.isDelivered)),
+    };
+  }
+  if (span.kind !== 'disk') return {};
+  const isHere = ({ id }: { id: { node: string } }) => id.node === span.nodes[0];
+  const durable = truth.all('disk/durable').filter(isHere);
+  return {
+    'that disk wrote nothing then': truth.all('disk/write-started').some((write) => {
+      const { queue, write: number } = write.event;
+      if (!isHere(write) || write.at > span.from) return false;
+      const done = durable.find(
+        ({ n, event }) => n > write.n && event.queue === queue && event.write >= number,
+      );
+      return endsAt(done?.at ?? Infinity);
+    }),
+  };
+}
+
+function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
+  const { from, to, cost, children, isDeciding } = span;
+  const checks = {
+    'it ends before it begins': from <= to,
+    'it cites no record, or a later one': (truth.records[span.n]?.at ?? Infinity) <= to,
+    'its deciding spans do not cover it':
+      !isDeciding ||
+      (cost !== null && !children.some((child) => child.isDeciding)) ||
+      isCovered(span, children),
+    ...kindChecks(span, parent, truth),
+  };
+  return [
+    ...failed(checks).map((flaw) => `a ${span.kind} span: ${flaw} (${from} to ${to})`),
+    ...children.flatMap((child) => flawsOfSpan(child, span, truth)),
+  ];
+}
+
+/** The waits on the deciding path. The messages and backoffs of one retry are spans of their own, but one wait. */
+function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits: Waited[] = []) {
+  for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
+    const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
+    if (cost === null) waitsIn(children, own, truth, waits);
+    if (cost === null || cost === 'network' || cost === 'disk' || cost === 'idle') continue;
+    const { region = null, op: behind = null, lock } = facts;
+    const about = { region, behind, key: lock?.key ?? null, lockTs: lock?.startTs ?? null };
+    const last = waits.at(-1);
+    const isSame =
+      last?.wait === cost &&
+      last.op === own &&
+      Object.entries(about).every(([name, value]) => last[name as keyof Waited] === value);
+    if (isSame && last.to === from) last.to = to;
+    else waits.push({ from, to, op: own, wait: cost, ...about });
+  }
+  return waits;
+}
+
+/** A transaction's trace begins with its first operation, so only an operation's has known ends. */
+export function flawsOfTrace(trace: Trace, isOfOp: boolean, truth: Truth, now: number): string[] {
+  const op = truth.operations.get(trace.op);
+  if (op === undefined) return ['the trace is of no operation'];
+  const checks = {
+    'the trace has other ends than its operation':
+      !isOfOp || (trace.from === op.from && trace.to === Math.min(op.to, now)),
+    'the trace is open, or not, unlike its operation':
+      !isOfOp || (trace.end === 'open') === (op.to === Infinity),
+    'the deciding spans do not cover the trace': isCovered(trace, trace.spans),
+    'a mark is no command': trace.marks.every(
+      ({ n, at }) => truth.records[n]?.at === at && truth.records[n].event.type === 'command/given',
+    ),
+  };
+  return [
+    ...failed(checks),
+    ...trace.spans.flatMap((span) => flawsOfSpan(span, trace, truth)),
+    ...waitsIn(trace.spans, op, truth).flatMap((waited) =>
+      flawsOfWait(waited, truth).map((flaw) => `${flaw} (${waited.from} to ${waited.to})`),
+    ),
+  ];
+}

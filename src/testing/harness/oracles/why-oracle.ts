@@ -1,0 +1,430 @@
+// Confirms an answer of Why from the complete journal: its claims, its steps and its trace. It takes only types from
+// `projections`. An answer that lacks a claim which its question calls for is wrong too.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
+import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
+import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { overlap, within, type Operation, type Stretch, type Truth } from './why-oracle-truth.ts';
+import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
+import { safeTsChecks } from './why-oracle-safe-ts.ts';
+
+type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
+
+/** With the default settings, a message takes at most 40 ms, and a store's work on a call a few messages more. */
+const SLOWEST_HOP = 40_000;
+const SLOWEST_CALL = 600_000;
+
+/** The calls that were sent before the operation ended. Later ones clean up in the background. */
+const callsOf = ({ calls, to }: Operation) => calls.filter(({ from }) => from < to);
+
+function calmChecks(op: Operation, truth: Truth, now: number): Checks {
+  const end = Math.min(op.to, now);
+  const heard = callsOf(op).filter(({ to }) => to <= end);
+  const faults = [...truth.outages.values()].flat();
+  const isSlow = ({ from, to }: { from: number; to: number }, most: number) =>
+    Math.min(to, end) - from > most && faults.some((fault) => overlap(fault, { from, to }));
+  return {
+    'a call failed':
+      heard.every(({ error }) => error === null) && op.backoffs.every(({ from }) => from >= end),
+    'it waited for a lock': callsOf(op).every(({ blocks }) => blocks.every((b) => b.from >= end)),
+    'its client was paused': !truth.outages
+      .get(`pause ${op.client}`)
+      ?.some((pause) => overlap(pause, op) && pause.from < end),
+    'a fault slowed a call': !callsOf(op).some(
+      (call) =>
+        isSlow(call, SLOWEST_CALL) ||
+        [call.request, call.answer].some((hop) => hop !== null && isSlow(hop, 3 * SLOWEST_HOP)),
+    ),
+  };
+}
+
+/** Runs the checks on the operation that a claim names. */
+const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks): Checks => {
+  const found = truth.operations.get(op);
+  return found === undefined ? { 'there is no such operation': false } : check(found);
+};
+
+/** While a store works on the prewrite of an async or one-phase commit, it locks the keys in its memory. */
+const isLockedInMemory = (truth: Truth, { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>) =>
+  [...truth.operations.values()]
+    .filter((each) => (op ?? each.op) === each.op)
+    .flatMap(({ calls }) => calls)
+    .some(({ request: { sent, to }, answer }) => {
+      const asked = sent.message.type === 'txn-request' ? sent.message.request : null;
+      if (asked?.type !== 'prewrite' || !(asked.useAsyncCommit || asked.tryOnePc)) return false;
+      const isOfKey = asked.startTs === startTs && asked.mutations.some((one) => one.key === key);
+      return isOfKey && to <= at && at <= (answer?.from ?? Infinity);
+    });
+
+/** How long after a question the journal must reach to refute what it says about PD's next step. */
+export const PD_DUE_WITHIN = 15_000_000;
+const PD_CHANGES = [
+  'command/given',
+  'pd/store-changed',
+  'pd/store-measured',
+  'pd/region-learned',
+  'pd/region-measured',
+  'pd/schedulers-changed',
+  'pd/state-loaded',
+  'pd/operator-created',
+] as const;
+
+/** PD's first operator after this moment, unless something changed what it knows before that. */
+const nextAtPd = (truth: Truth, now: number) =>
+  PD_CHANGES.flatMap<JournalRecord>(
+    (type) =>
+      truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
+  ).toSorted((a, b) => a.n - b.n)[0];
+
+/** A leader that dies does not lead again by being restarted. Its Region, or PD, waits for the next election. */
+function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string }): number {
+  const ofPd = truth.all('pd/became-leader').map(({ at, id }) => ({ store: id.node, from: at }));
+  const ends = [ofPd, ...truth.reigns.values()].flatMap((reigns) => {
+    const i = reigns.findLastIndex((reign) => reign.from <= from);
+    return on === `down ${reigns[i]?.store}` ? [reigns[i + 1]?.from ?? Infinity] : [];
+  });
+  return Math.max(from, ...ends);
+}
+
+/** These claims are about the future, so they are checked again with the rest of the journal. */
+export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
+
+const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
+  'safe-ts': safeTsChecks,
+  wrote: (claim, truth) => {
+    const writes = truth.writesOf(claim.space, claim.key);
+    // A range that is deleted again changes nothing, so it is not the writer.
+    const last = writes.findLast(({ isChange }) => isChange);
+    if (last === undefined) return { 'nothing wrote the key': false };
+    return {
+      [`another entry wrote last (${last.index} of Region ${last.region})`]:
+        last.region === claim.region && last.index === claim.index,
+      [`the value is another (${last.value})`]: last.value === claim.value,
+      [`another operation wrote (${last.op})`]: (claim.op ?? last.op) === last.op,
+      'another transaction wrote': (claim.startTs ?? last.startTs) === last.startTs,
+    };
+  },
+  unwritten: ({ space, key }, truth) => ({
+    'it was written': !truth.writesOf(space, key).some(({ isChange }) => isChange),
+  }),
+  holds: ({ key, startTs, op, at }, truth) => {
+    const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
+    if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
+    // A follower that has not yet applied the lock's removal still blocks a read with it.
+    const isMet = truth
+      .all('mvcc/read-blocked')
+      .some(({ at: then, event }) => then === at && event.key === key && event.lockTs === startTs);
+    const own = (isMet ? (truth.locks.get(key) ?? []) : tenures).findLast(
+      (tenure) => tenure.startTs === startTs && tenure.from <= at,
+    );
+    if (own === undefined && isLockedInMemory(truth, { key, startTs, op, at })) return {};
+    return {
+      'that transaction had no lock then': own !== undefined,
+      'another operation asked for the lock':
+        op === null || own === undefined || own.ops.some((by) => by.op === op && by.at <= at),
+    };
+  },
+  preceded: ({ op, key, by }, truth) =>
+    onOperation(truth, op, ({ to, transactions }) => {
+      const startTs = Number([...transactions].at(-1));
+      const records = truth
+        .all('mvcc/write-written')
+        .filter(
+          ({ at, event }) => at <= to && event.key === key && Number(event.commitTs) >= startTs,
+        );
+      const begun = truth.all('client/txn-begun').find(({ event }) => event.startTs === startTs);
+      const found = {
+        lock: (truth.locks.get(key) ?? []).some(
+          (lock) => lock.startTs !== startTs && overlap(lock, { from: begun?.at ?? 0, to }),
+        ),
+        commit: records.some(
+          ({ event }) => event.startTs !== startTs && event.writeType !== 'Rollback',
+        ),
+        record: records.length > 0,
+      };
+      return { [`the key has had no such ${by}`]: found[by] };
+    }),
+  took: (claim, truth, now) =>
+    onOperation(truth, claim.op, ({ from, to }) => ({
+      [`it took another time (${from} to ${to})`]:
+        claim.from === from && claim.to === Math.min(to, now),
+    })),
+  waited: (claim, truth) =>
+    onOperation(truth, claim.op, (op) =>
+      Object.fromEntries(
+        flawsOfWait({ ...claim, op, lockTs: null }, truth).map((flaw) => [flaw, false]),
+      ),
+    ),
+  replicated: ({ op, isSo }, truth) =>
+    onOperation(truth, op, (found) => ({
+      [isSo ? 'it proposed no entry' : 'it proposed an entry']:
+        callsOf(found).some(({ proposedAt }) => (proposedAt ?? Infinity) < found.to) === isSo,
+    })),
+  calm: ({ op }, truth, now) => onOperation(truth, op, (found) => calmChecks(found, truth, now)),
+  leads: ({ region, store, term, since }, truth) => {
+    const reign = truth.reigns.get(region)?.find((each) => each.term === term);
+    return {
+      'that store does not lead that term': reign?.store === store && reign.to === Infinity,
+      'it was elected at another time': (since ?? reign?.from) === reign?.from,
+    };
+  },
+  leaderless: (claim, truth) => {
+    const isInside = ({ at, event }: { at: number; event: { region: number } }) =>
+      event.region === claim.region && claim.from < at && at < claim.to;
+    // A leader that is paused or cut off keeps its role for a while, without being one for anybody else.
+    const isHindered = (store: string) =>
+      [...truth.outages].some(
+        ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
+      ) || [...truth.outages.keys()].some((on) => on.startsWith('hold '));
+    const reigns = (truth.reigns.get(claim.region) ?? []).filter((reign) => overlap(reign, claim));
+    // A leader that was replaced during a pause counts its old acknowledgments when it resumes, which commits nothing new.
+    const isReplaced = (term: number) =>
+      truth.reigns.get(claim.region)?.some((each) => each.term > term && each.from <= claim.from);
+    return {
+      'it ends before it begins': claim.from <= claim.to,
+      'a leader committed entries': !truth
+        .all('raft/committed')
+        .filter(({ event }) => !isReplaced(event.term))
+        .some((record) => record.event.by === 'quorum' && isInside(record) && claim.isWorking),
+      'it had a leader':
+        claim.isWorking ||
+        reigns.every(({ store, from }) => from <= claim.from && isHindered(store)),
+    };
+  },
+  down: ({ node, status, since }, truth) => {
+    const last = (['booted', 'killed', 'destroyed', 'paused', 'resumed', 'panicked'] as const)
+      .flatMap((type) => [...truth.all(`node/${type}`)])
+      .filter(({ event }) => event.node === node)
+      .toSorted((a, b) => a.n - b.n)
+      .at(-1);
+    const type = last?.event.type === 'node/panicked' ? 'node/killed' : last?.event.type;
+    return {
+      'its status is another': type === `node/${status === 'down' ? 'killed' : status}`,
+      'it has had that status since another time': last?.at === since,
+    };
+  },
+  committed: ({ region, index, store, at }, truth) => {
+    const commits = truth
+      .all('raft/committed')
+      .filter(({ event }) => event.region === region && event.index >= index);
+    if (store === null && at === null) return { 'it is committed': commits.length === 0 };
+    const first = commits.find(({ event }) => event.by === 'quorum' || event.by === 'force');
+    return { 'it was committed otherwise': first?.id.node === store && first.at === at };
+  },
+  voted: (claim, truth) => {
+    const last = [...truth.all('raft/voted'), ...truth.all('raft/vote-ignored')]
+      .filter(({ id, event }) => id.node === claim.store && event.region === claim.region)
+      .toSorted((a, b) => a.n - b.n)
+      .at(-1);
+    return {
+      'its last request was another':
+        last?.at === claim.at &&
+        last.event.candidate === claim.candidate &&
+        last.event.term === claim.term,
+      'it answered otherwise':
+        (last?.event.type === 'raft/voted' && last.event.granted) === claim.isGranted,
+    };
+  },
+  caused: (claim, truth) => {
+    const record = truth.records[claim.command];
+    const faults = truth.faults.get(claim.command) ?? [];
+    return {
+      'it is no command': record?.event.type === 'command/given',
+      'the command came afterward': (record?.at ?? 0) <= claim.to,
+      'the fault was repaired before':
+        faults.length === 0 ||
+        faults.some((f) => Math.max(f.to, vacantUntil(truth, f)) >= claim.from),
+    };
+  },
+  'pd-routes': ({ region, store, since }, truth) => {
+    const learned = truth
+      .all('pd/region-learned')
+      .findLast(({ event }) => event.region.id === region);
+    // A new leader of PD reads the routes that the group has stored.
+    if ((truth.all('pd/state-loaded').at(-1)?.n ?? -1) > (learned?.n ?? -1)) return {};
+    return {
+      'PD learned of another leader': `s${learned?.event.leader.storeId}` === store,
+      'PD learned it at another time': learned?.at === since,
+    };
+  },
+  'pd-idle': ({ region }, truth, now) => {
+    const next = nextAtPd(truth, now);
+    return {
+      'PD created an operator for it':
+        next?.event.type !== 'pd/operator-created' || next.event.operator.regionId !== region,
+    };
+  },
+  'pd-due': (_, truth, now) => ({
+    'PD created no operator':
+      (nextAtPd(truth, now) ?? truth.records.at(-1) ?? { at: 0 }).at <= now + PD_DUE_WITHIN,
+  }),
+  'pd-leads': ({ member }, truth) => {
+    const won = truth.all('pd/became-leader').at(-1);
+    const node = won?.id.node;
+    const ends = [
+      ...truth.all('pd/stepped-down').filter(({ id }) => id.node === node),
+      ...[...truth.all('node/killed'), ...truth.all('node/destroyed')].filter(
+        ({ event }) => event.node === node,
+      ),
+    ];
+    const isPaused = truth.outages.get(`pause ${node}`)?.at(-1)?.to === Infinity;
+    const leads = won !== undefined && !isPaused && ends.every(({ n }) => n < won.n);
+    return { 'another member leads, or none': member === (leads ? node : null) };
+  },
+  'cannot-tell': () => ({}),
+};
+
+/** What is false about one claim, at the moment `now`. */
+export const flawsOfClaim = (claim: Claim, truth: Truth, now: number): string[] =>
+  failed(byType(CLAIMS, claim, truth, now)).map(
+    (flaw) => `${claim.type}: ${flaw} (${JSON.stringify(claim)})`,
+  );
+
+/** The parts of an answer that assert something. */
+export interface Asserted {
+  readonly claims: readonly Claim[];
+  /** The places of the commands that the sentence, its steps and its chain give as reasons. */
+  readonly blamed: readonly number[];
+}
+
+/** The operations that an answer is about. */
+function operationsOf(subject: WhySubject, truth: Truth): Operation[] {
+  if (subject.type === 'operation') return [truth.operations.get(subject.op) ?? []].flat();
+  if (subject.type !== 'transaction') return [];
+  // A transaction that still waits for its timestamp has taken the name from any older one.
+  const beginning = [...truth.operations.values()].filter(
+    ({ request, began, to }) =>
+      request.type === 'begin' && request.name === subject.name && began < to && to === Infinity,
+  );
+  if (beginning.length > 0) return beginning;
+  const begun = truth.all('client/txn-begun').findLast(({ event }) => event.name === subject.name);
+  return [...truth.operations.values()].filter(({ transactions }) =>
+    transactions.has(begun?.event.startTs),
+  );
+}
+
+const isOwnFailure = ({ op }: Operation, truth: Truth): boolean => {
+  const outcome = truth.all('client/op-ended').find(({ event }) => event.op === op)?.event.outcome;
+  if (outcome === undefined) return truth.operations.get(op)?.to !== Infinity;
+  return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
+};
+
+/** An answer may not be silent about what its question is for, or claim only a part of a wait. */
+function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth): Checks {
+  const has = (...types: Claim['type'][]) =>
+    claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
+  if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
+  if (subject.type === 'member') return { 'it claims no leader': has('pd-leads') };
+  if (subject.type === 'transaction') {
+    // Between two requests, a transaction has no wait and no end to explain.
+    const ops = operationsOf(subject, truth);
+    const isOver = truth
+      .all('client/txn-ended')
+      .some(({ event }) => ops[0]?.transactions.has(event.startTs));
+    const isIdle = !isOver && ops.every(({ to }) => to < Infinity);
+    return { 'it claims nothing': isIdle || claims.length > 0 };
+  }
+  if (subject.type === 'key') {
+    const isLocked =
+      subject.space !== 'raw' && truth.locks.get(subject.key)?.at(-1)?.to === Infinity;
+    return isLocked
+      ? { 'it claims no holder': has('holds') }
+      : { 'it claims no writer': has('wrote', 'unwritten') };
+  }
+  const [op] = operationsOf(subject, truth);
+  if (op === undefined) return {};
+  const waits = claims.flatMap((claim) =>
+    claim.type === 'waited' && claim.op === op.op && claim.wait === 'lock' ? [claim] : [],
+  );
+  // A store may still queue a call that its client has given up, and then nobody waits for it.
+  const queued = callsOf(op)
+    .flatMap(({ blocks, to }) => blocks.filter(({ from }) => from < to))
+    .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
+  return {
+    'it passes over a refusal for the safe-ts':
+      has('safe-ts') ||
+      op.calls.every(({ error }) => error !== 'DataIsNotReady') ||
+      isOwnFailure(op, truth),
+    'it claims no duration': has('took'),
+    'it claims no holder of the lock': waits.every(({ key }) =>
+      claims.some((claim) => claim.type === 'holds' && claim.key === key),
+    ),
+    'it leaves out a part of the wait for a lock': queued.every((block) =>
+      waits.some((wait) => within({ from: block.from, to: block.from }, wait)),
+    ),
+  };
+}
+
+/** A command cannot have held up what had ended. Only a transaction's locks outlast its operations. */
+function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: Truth): boolean {
+  const ops = operationsOf(subject, truth);
+  const isOver = ({ transactions }: Operation) =>
+    subject.type === 'operation' ||
+    truth.all('client/txn-ended').some(({ event }) => transactions.has(event.startTs));
+  if (ops.length === 0 || !ops.every(isOver)) return true;
+  const end = Math.max(...ops.map(({ to }) => to));
+  const ended = truth.all('client/op-ended').findLast(({ event }) => event.op === ops.at(-1)?.op);
+  const isLate = (n: number) => (ended ? n > ended.n : (truth.records[n]?.at ?? 0) > end);
+  return !blamed.some(isLate);
+}
+
+/** Without a fault, an operation that mostly waited for locks, or behind one that did, is held up by a request. */
+function isLockOverlooked(op: Operation, blamed: number, truth: Truth, now: number): boolean {
+  const command = truth.records[blamed]?.event;
+  if (command?.type !== 'command/given' || truth.outages.size > 0) return false;
+  const end = Math.min(op.to, now);
+  const locked = [...truth.operations.values()]
+    .filter((each) => each === op || (each.client === op.client && each.to <= op.began))
+    .flatMap(({ calls }) => calls.flatMap(({ blocks }) => blocks))
+    .reduce((sum, b) => sum + Math.max(0, Math.min(b.to, end) - Math.max(b.from, op.from)), 0);
+  return !['request', 'load'].includes(command.command.type) && 2 * locked > end - op.from;
+}
+
+export const flawsOfAsserted = (
+  subject: WhySubject,
+  asserted: Asserted,
+  truth: Truth,
+  now: number,
+): string[] => [
+  ...asserted.claims.flatMap((claim) => flawsOfClaim(claim, truth, now)),
+  ...failed({
+    ...subjectChecks(subject, asserted, truth),
+    'it blames a command that came after the end': isBlameInTime(subject, asserted, truth),
+  }),
+];
+
+export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number[] {
+  const acts = [...steps, ...chain].filter(({ act }) => act?.type === 'command');
+  return [...(reason.root.kind === 'command' ? [reason.root] : []), ...acts].map(({ n }) => n);
+}
+
+/** Everything that is false about an answer, or missing from it. */
+export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, now: number) {
+  const { brief, chain, claims } = answer;
+  const { root } = brief.reason;
+  const { trace } = brief;
+  const [op] = subject.type === 'operation' ? operationsOf(subject, truth) : [];
+  const checks = {
+    'its steps are out of order': brief.steps.every(
+      ({ at }, i) => (brief.steps[i - 1]?.at ?? 0) <= at,
+    ),
+    // A step about the present has no record of its own.
+    'a step cites no record of its time': [...brief.steps, ...chain].every(
+      ({ n, at }) => truth.records[n]?.at === at || (n <= truth.records.length && at === now),
+    ),
+    'its sentence blames a fault without a claim':
+      root.kind !== 'command' ||
+      !truth.faults.has(root.n) ||
+      claims.some((claim) => claim.type === 'caused' && claim.command === root.n),
+    'it blames something small, and not the lock':
+      op === undefined || root.kind !== 'command' || !isLockOverlooked(op, root.n, truth, now),
+    'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
+  };
+  return [
+    ...failed(checks),
+    ...flawsOfAsserted(subject, { claims, blamed: blamedIn(answer) }, truth, now),
+    ...(trace === null ? [] : flawsOfTrace(trace, subject.type === 'operation', truth, now)),
+  ];
+}
