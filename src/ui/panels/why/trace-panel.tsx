@@ -25,9 +25,7 @@ const WATCH_MS = 2500;
 function play({ session, source }: Live, { from, to }: TraceSpan, isStill: boolean): void {
   session.stop();
   if (isStill || to === from) return source.lookBack.to((from + to) / 2);
-  const next = (at: number, wallMs: number): number =>
-    at + Math.ceil(((to - from) * wallMs) / WATCH_MS);
-  source.lookBack.replay({ from, to, next });
+  source.lookBack.replay({ from, to, parts: [{ from, to, wallMs: WATCH_MS }] });
 }
 
 export function TracePanel() {

@@ -46,8 +46,8 @@ function playOrPause(live: Live): void {
   if (source.looking?.replaying) return source.lookBack.toggleReplay();
   if (source.looking !== null) {
     const { from, to } = stretchOf(live);
-    const next = (at: Micros, ms: number): Micros => at + Math.ceil(((to - from) * ms) / REPLAY_MS);
-    return source.lookBack.replay({ from: source.looking.at, to, next });
+    const parts = [{ from, to, wallMs: REPLAY_MS }];
+    return source.lookBack.replay({ from: source.looking.at, to, parts });
   }
   if (session.state().playing) return session.stop();
   if (isFree(state) || state.phase === 'running') return session.play();

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
+import { advanceReplay } from '../../state/cluster/replay-pace.ts';
 
 /** A short stretch is slowed down and a long one sped up, so that playing takes about this long. */
 const PLAY_MS = { least: 6000, most: 20_000 };
@@ -13,14 +14,14 @@ export function usePlayhead(fork: Micros, until: Micros) {
   const playing = isPlaying && at < until;
   useEffect(() => {
     if (!playing) return undefined;
-    const span = until - fork;
-    const perMs = span / Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, span / 500));
+    const wallMs = Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, (until - fork) / 500));
+    const parts = [{ from: fork, to: until, wallMs }];
     let last = performance.now();
     let frame = requestAnimationFrame(function advance() {
       const now = performance.now();
-      const by = Math.ceil((now - last) * perMs);
+      const elapsedMs = now - last;
       last = now;
-      setMoved((old) => (old ?? fork) + by);
+      setMoved((old) => advanceReplay(parts, old ?? fork, elapsedMs));
       frame = requestAnimationFrame(advance);
     });
     return () => cancelAnimationFrame(frame);

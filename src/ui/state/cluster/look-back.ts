@@ -7,6 +7,7 @@ import { Past, recordsUntil } from '../../../projections/fold/past.ts';
 import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 
 /** What is drawn while you view the past. */
 export interface Looking {
@@ -38,8 +39,7 @@ interface Place {
 interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
-  /** The instant that follows `at` after this many milliseconds of the wall clock. */
-  readonly next: (at: Micros, wallMs: number) => Micros;
+  readonly parts: readonly ReplayPart[];
 }
 
 /** A replay goes no faster than this, whatever the cluster does: it is for watching. */
@@ -205,7 +205,10 @@ export class LookBack {
     const due =
       (elapsed * Math.min(speed === 'max' ? FASTEST : speed, FASTEST)) / 1000 + this.#rest;
     this.#rest = due - Math.floor(due);
-    const at = this.#excerpt?.next(looking.at, elapsed) ?? looking.at + Math.floor(due);
+    const at =
+      this.#excerpt === null
+        ? looking.at + Math.floor(due)
+        : advanceReplay(this.#excerpt.parts, looking.at, elapsed);
     if (this.#excerpt !== null && at >= this.#excerpt.to) return this.to(this.#excerpt.to);
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#wanted = { at, records: null };

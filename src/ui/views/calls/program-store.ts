@@ -167,12 +167,10 @@ export function replaySlowly({ source }: Live, call: Call): void {
   );
   const edges = [...spans.flat(), to].toSorted((a, b) => a - b);
   const haste = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
-  const next = (at: Micros, wallMs: number): Micros => {
-    const from = edges.findLast((edge) => edge <= at) ?? at;
-    const until = edges.find((edge) => edge > at) ?? to;
-    const isUnderWay = spans.some(([sent, ended]) => sent <= at && at < ended);
-    const share = (wallMs * haste) / (isUnderWay ? REQUEST_MS : WAIT_MS);
-    return Math.min(until, at + Math.ceil((until - from) * share));
-  };
-  source.lookBack.replay({ from: call.at, to, next });
+  const parts = edges.map((edge, i) => {
+    const from = edges[i - 1] ?? call.at;
+    const isUnderWay = spans.some(([sent, ended]) => sent <= from && from < ended);
+    return { from, to: edge, wallMs: (isUnderWay ? REQUEST_MS : WAIT_MS) / haste };
+  });
+  source.lookBack.replay({ from: call.at, to, parts });
 }

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { advanceReplay } from './replay-pace.ts';
+
+const PARTS = [
+  { from: 1000, to: 5_001_000, wallMs: 500 },
+  { from: 5_001_000, to: 5_001_000, wallMs: 500 },
+  { from: 5_001_000, to: 5_001_250, wallMs: 2500 },
+];
+
+test.each([
+  ['covers its share of a fast part', 1000, 100, 1_001_000],
+  ['keeps that speed in the middle of the part', 3_000_000, 100, 4_000_000],
+  ['has the first part’s speed before that part', 0, 100, 1_000_000],
+  ['does not jump over the next part', 5_000_000, 100, 5_001_000],
+  ['skips an empty part, and slows down for a slow one', 5_001_000, 100, 5_001_010],
+  ['moves by at least a microsecond', 5_001_000, 1, 5_001_001],
+  ['does not move if no time has passed', 2000, 0, 2000],
+  ['stays at the end', 5_001_250, 100, 5_001_250],
+])('a frame of a replay %s', (_, at, elapsedMs, next) => {
+  expect(advanceReplay(PARTS, at, elapsedMs)).toBe(next);
+});
