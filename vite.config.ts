@@ -72,6 +72,8 @@ export default defineConfig(({ isSsrBuild }) => ({
   test: {
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    // Outside CI, Vitest would write a missing snapshot and pass. Only `-u` may write one.
+    update: 'none',
     // Vitest would leave one core free.
     maxWorkers: '100%',
     exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? ''] ?? [])],

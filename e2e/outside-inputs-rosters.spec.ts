@@ -2,11 +2,12 @@
 // their folder; without it there is nothing to test.
 
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { rawRows } from '../src/grading/files/table.ts';
 import { chooseWith, savedTable } from './support/files.ts';
 import { expect, test } from './support/test.ts';
+import { namesIn } from '../src/scripts/listing.mjs';
 
 const folder = process.env['LOOM_INPUTS'];
 
@@ -35,7 +36,7 @@ if (folder !== undefined)
     const out = info.outputPath('out.csv');
     const back = info.outputPath('back.csv');
     const grade = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', at('workshop.yaml')];
-    const tables = readdirSync(place).filter((name) => name.endsWith('.csv'));
+    const tables = namesIn(place).filter((name) => name.endsWith('.csv'));
     expect(tables.toSorted()).toEqual(Object.keys(ROSTERS));
     await page.goto('/?teachers=gradebook&host=one&storage=memory');
     await chooseWith(page, button('Choose files'), at('workshop.yaml'));

@@ -2,7 +2,7 @@
 // their folder; without it there is nothing to test.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { decodeText } from '../src/lab/files/decode.ts';
@@ -10,6 +10,7 @@ import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/fil
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
+import { namesIn } from '../src/scripts/listing.mjs';
 
 const folder = process.env['LOOM_INPUTS'];
 const QUERY = '?seed=7&host=one&storage=memory';
@@ -84,7 +85,7 @@ function loom(...args: string[]) {
 /** Each file with its path and its right result. A file without one fails the test. */
 function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
   const place = resolve(folder ?? '', kind);
-  expect(readdirSync(place).toSorted()).toEqual(Object.keys(table));
+  expect(namesIn(place)).toEqual(Object.keys(table));
   return Object.entries(table).map(([name, right]) => ({ name, path: join(place, name), right }));
 }
 

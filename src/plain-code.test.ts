@@ -1,10 +1,11 @@
 // Rejects two ways of packing code into fewer lines, which the linter has no rule for.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst, Visitor, type ESTree } from 'vite';
 import { expect, test } from 'vitest';
 import { root } from './scripts/house.mjs';
+import { filesUnder } from './scripts/listing.mjs';
 
 /** Parsing is slow, so only files with one of these shapes are parsed. */
 const SUSPECT = /\.\.\.[\s(]*[{[]|\b(?:const|let|var)\s*\[[^;]*?\]\s*(?::[^=;]*)?=[\s(]*\[/;
@@ -41,11 +42,7 @@ function packedIn(path: string, source: string): string[] {
 
 test('no code spreads a literal, or declares variables in pairs', () => {
   const paths = ['src', 'e2e']
-    .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
-        join(folder, path),
-      ),
-    )
+    .flatMap((folder) => filesUnder(join(root, folder)).map((path) => join(folder, path)))
     .filter((path) => /\.(tsx?|mjs)$/.test(path));
   expect(paths.length).toBeGreaterThan(1000);
   expect(paths.flatMap((path) => packedIn(path, readFileSync(join(root, path), 'utf8')))).toEqual(

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
+import { filesUnder } from './scripts/listing.mjs';
 
 const src = fileURLToPath(new URL('.', import.meta.url));
 /** Every folder is read unless it is named here, so that a new one cannot be forgotten. */
@@ -59,7 +60,7 @@ function textsOf(path: string, source: string): string[] {
 }
 
 const files = FOLDERS.flatMap((floor) =>
-  readdirSync(join(src, floor), { recursive: true, encoding: 'utf8' })
+  filesUnder(join(src, floor))
     .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
     .map((path) => join(floor, path)),
 );
@@ -81,9 +82,7 @@ test('no sentence on the screen uses a phrase that we replaced', () => {
 });
 
 test('no README, guide or help page uses one', () => {
-  const documents = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((path) =>
-    path.endsWith('.md'),
-  );
+  const documents = filesUnder(src).filter((path) => path.endsWith('.md'));
   const found = [...documents, '../README.md', '../e2e/README.md', '../.ci/README.md'].flatMap(
     (path) => {
       const paragraphs = readFileSync(join(src, path), 'utf8').split(/\n[\n|]/);

@@ -1,10 +1,11 @@
 // The project's conventions that neither the compiler nor the linter can check. A failure names the file and the reason.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { licenses } from './scripts/licenses.mjs';
 import { engineSources } from './scripts/sources.mjs';
+import { filesUnder } from './scripts/listing.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -135,16 +136,9 @@ const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
 const isTestData = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
 
-/** Every file under `folder`, sorted, as a path from the root with forward slashes. */
-function filesUnder(folder: string): string[] {
-  if (!existsSync(join(root, folder))) return [];
-  const entries = readdirSync(join(root, folder), { withFileTypes: true });
-  return entries
-    .flatMap((entry) =>
-      entry.isDirectory() ? filesUnder(`${folder}/${entry.name}`) : [`${folder}/${entry.name}`],
-    )
-    .toSorted();
-}
+/** Every file under `folder`, as a path from the root. */
+const pathsIn = (folder: string): string[] =>
+  filesUnder(join(root, folder)).map((path) => `${folder}/${path}`);
 
 const contents = new Map<string, string>();
 
@@ -177,6 +171,7 @@ function importProblem(path: string, name: string): string | null {
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
   if (isForTest(path, targetFloor)) return null;
+  if (isTest(path) && target === 'src/scripts/listing.mjs') return null;
   if (floor === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
   const order = FOLDERS[floor];
   if (order && targetFloor === floor) return orderProblem(path, order, chapter, targetChapter);
@@ -276,13 +271,8 @@ const anchorsOf = (path: string) =>
 const eventTypes = (source: string) =>
   [...source.matchAll(/\btype: '([a-z-]+\/[a-z-]+)'/g)].map(([, type = '']) => type);
 
-const sources = filesUnder('src');
-const everything = [
-  ...sources,
-  ...filesUnder('e2e'),
-  ...filesUnder('.ci'),
-  ...filesUnder('public'),
-];
+const sources = pathsIn('src');
+const everything = [...sources, ...pathsIn('e2e'), ...pathsIn('.ci'), ...pathsIn('public')];
 const stemOf = (path: string) => posix.basename(path).replace(/\..*$/, '');
 
 describe('the floors', () => {

@@ -1,11 +1,12 @@
 // The manual's reference says what the code does.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { refereeFunctions } from '../scenes/referee.ts';
 import { freshPages } from './guides.ts';
 import { ROUTE_PARAMETERS } from '../ui/navigation/address.ts';
+import { filesUnder } from '../scripts/listing.mjs';
 
 const src = fileURLToPath(new URL('../', import.meta.url));
 
@@ -23,7 +24,7 @@ test('the page of events has every event that the engine and the simulator name'
 });
 
 function sourcesOf(floor: string): string[] {
-  return readdirSync(`${src}${floor}`, { recursive: true, encoding: 'utf8' })
+  return filesUnder(`${src}${floor}`)
     .filter((path) => /\.tsx?$/.test(path) && !/\.test\./.test(path))
     .map((path) => readFileSync(`${src}${floor}/${path}`, 'utf8'));
 }

@@ -2,6 +2,7 @@
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { isHidden } from '../grading/files/people.ts';
 import { builtPage } from '../package/built-page.ts';
 import { ExitError, orExit, parseOptions, readOptions } from './exit-error.ts';
 import { say } from './program.ts';
@@ -16,8 +17,8 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
   LESSON         a lesson or challenge of your own that the file's course lists
   --update       overwrites an earlier copy of Loom, and leaves all other files alone`;
 
-/** Source maps, the build's stamp and the README's animation are not part of the page, and only Loom's server uses embed.html. */
-const NOT_HOSTED = /^\.|\.map$|\.gif$|^embed\.html$/;
+/** Source maps and the README's animation are not part of the page, and only Loom's server uses embed.html. */
+const NOT_HOSTED = /\.map$|\.gif$|^embed\.html$/;
 /** Together these mark a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
 
@@ -42,7 +43,7 @@ function checkFolder(folder: string, update: boolean): void {
   if (!statSync(folder).isDirectory())
     throw new ExitError(2, `${folder} is a file. Name a new or empty folder.`);
   // A fresh repository for a site holds nothing but `.git` and the like.
-  const names = readdirSync(folder).filter((name) => !name.startsWith('.'));
+  const names = readdirSync(folder).filter((name) => !isHidden(name));
   if (names.length === 0) return;
   if (!MARKS.every((name) => names.includes(name)))
     throw new ExitError(
@@ -61,7 +62,7 @@ function copyFolder(from: string, to: string): number {
   mkdirSync(to, { recursive: true });
   let count = 0;
   for (const name of readdirSync(from).toSorted()) {
-    if (NOT_HOSTED.test(name)) continue;
+    if (isHidden(name) || NOT_HOSTED.test(name)) continue;
     const source = join(from, name);
     const target = join(to, name);
     if (statSync(source).isDirectory()) count += copyFolder(source, target);

@@ -1,19 +1,16 @@
 // Every relative link and anchor in the repository's Markdown leads somewhere.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readPage } from '../ui/app/help/markdown.ts';
+import { filesUnder, namesIn } from '../scripts/listing.mjs';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
 const documents = ['src', 'e2e', '.ci', 'public']
-  .flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
-      join(folder, path),
-    ),
-  )
+  .flatMap((folder) => filesUnder(join(root, folder)).map((path) => join(folder, path)))
   .filter((path) => path.endsWith('.md'));
 const pages = new Map(
   ['README.md', ...documents].map((path) => [path, readPage(path, read(path))]),
@@ -43,9 +40,7 @@ test('relative links lead to files and headings that exist', () => {
 });
 
 test('the manual’s index lists every page', () => {
-  const names = readdirSync(import.meta.dirname).filter((name) =>
-    /^[\w-]+(?<!README)\.md$/.test(name),
-  );
+  const names = namesIn(import.meta.dirname).filter((name) => /^[\w-]+(?<!README)\.md$/.test(name));
   const listed = pages.get(join('src/manual/README.md'))?.links ?? [];
   expect(names.filter((name) => !listed.includes(name))).toEqual([]);
 });

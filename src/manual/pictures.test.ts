@@ -1,14 +1,15 @@
 // Every view has its picture in the manual, and every picture is shown.
 
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MOMENTS } from '../cli/picture-moments.ts';
 import { VIEWS } from '../projections/pictures/views/view-table.ts';
 import { allPages } from '../ui/app/help/pages.ts';
+import { namesIn } from '../scripts/listing.mjs';
 
 const pathOf = (name: string) => `pictures/${name}.webp`;
-const files = readdirSync(join(import.meta.dirname, 'pictures')).map((name) => `pictures/${name}`);
+const files = namesIn(join(import.meta.dirname, 'pictures')).map((name) => `pictures/${name}`);
 const shown = new Map(
   allPages().flatMap(({ name, sections }) =>
     sections.map(({ anchor, images }) => [`${name}#${anchor}`, images]),

@@ -6,7 +6,8 @@
 // page says at that moment: the guide, the center of the ring, its chip, and the headline over all Regions. Heartbeats that
 // arrive are left out, and so are lost messages, until `show lost messages`.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { labOf } from '../testing/harness/drivers/lab-of.ts';
@@ -20,8 +21,9 @@ import { lineText } from './topics/wording/line.ts';
 import { momentOf } from './topics/status/moment.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { newWorld } from './state/world.ts';
+import { namesIn } from '../scripts/listing.mjs';
 
-const FOLDER = new URL('./testdata/', import.meta.url);
+const FOLDER = join(import.meta.dirname, 'testdata');
 
 /** Comments and questions; the answers to them are indented. */
 const isAsked = (line: string) => !line.startsWith('  ');
@@ -103,8 +105,8 @@ class Conversation {
   }
 }
 
-test.each(readdirSync(FOLDER))('%s', async (name) => {
-  const file = new URL(name, FOLDER);
+test.each(namesIn(FOLDER))('%s', async (name) => {
+  const file = join(FOLDER, name);
   const conversation = new Conversation();
   const lines: string[] = [];
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n').filter(isAsked)) {
@@ -112,5 +114,5 @@ test.each(readdirSync(FOLDER))('%s', async (name) => {
     const answers = await conversation.answer(line);
     lines.push(...answers.map((answer) => `  ${answer.replaceAll('\u00a0', ' ')}`.trimEnd()));
   }
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(file.pathname);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(file);
 });

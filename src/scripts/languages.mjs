@@ -1,9 +1,10 @@
 // Offers each language in src/translations to the page, as a file of its own named `CODE.language-HASH.js`.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, runnerImport } from 'vite';
 import { root } from './house.mjs';
 import { languageCodes, readTranslations, translationsPath } from './translation-files.mjs';
+import { namesIn } from './listing.mjs';
 
 const LIST = 'virtual:languages';
 const LANGUAGE = /([\w-]+)\.language\.js$/;
@@ -23,7 +24,7 @@ let imported;
 /** The translations, with the pages of the manual that are named like `teaching.zh.md`. @param {string} code */
 export async function readCatalog(code) {
   const ending = `.${code}.md`;
-  const pages = readdirSync(source('manual'))
+  const pages = namesIn(source('manual'))
     .filter((name) => name.endsWith(ending))
     .map((name) => [name.replace(ending, '.md'), readFileSync(source(`manual/${name}`), 'utf8')]);
   imported ??= runnerImport(source('language/catalog.ts'));

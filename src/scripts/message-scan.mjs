@@ -1,16 +1,10 @@
 // Checks every source for its messages. Two tests and a command need the result, so it is kept until a source changes.
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cache, root } from './house.mjs';
 import { checkMessages } from './message-check.mjs';
+import { filesUnder } from './listing.mjs';
 
 /** These have no prose outside a message. */
 const CONVERTED =
@@ -23,8 +17,7 @@ const read = (path) => readFileSync(join(root, 'src', path), 'utf8');
 
 /** In the order of their paths. @returns {Checked[]} */
 export function scanSources() {
-  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .map((path) => path.replaceAll('\\', '/'))
+  const sources = filesUnder(join(root, 'src'))
     .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
     .toSorted()
     .map((path) => ({ path, source: read(path) }));

@@ -1,8 +1,9 @@
 // A fingerprint of what a build is made from: equal sources, equal fingerprint, on any machine.
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { root } from './house.mjs';
+import { filesUnder } from './listing.mjs';
 
 const ingredients = ['LICENSE', 'package-lock.json', 'public', 'src', 'vite.config.ts'];
 
@@ -11,7 +12,7 @@ const matters = (path) =>
   !/\.test\.tsx?$|(?<!^src\/manual\/)README\.md$|(^|\/)testdata\//.test(path);
 
 /** @returns {string} 16 hexadecimal digits */
-export const fingerprint = () => digestOf(ingredients.flatMap(filesUnder).filter(matters));
+export const fingerprint = () => digestOf(ingredients.flatMap(filesOf).filter(matters));
 
 /** A checkpoint holds the state of these modules, and of all that they run. */
 const CHECKPOINTED = [
@@ -56,15 +57,9 @@ function digestOf(paths) {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** @param {string} path relative to the root, with slashes @returns {string[]} in one order everywhere */
-function filesUnder(path) {
-  try {
-    const names = readdirSync(join(root, path)).toSorted();
-    return names.flatMap((name) => filesUnder(`${path}/${name}`));
-  } catch (error) {
-    const code = /** @type {NodeJS.ErrnoException} */ (error).code;
-    if (code === 'ENOTDIR') return [path];
-    if (code === 'ENOENT') return [];
-    throw error;
-  }
+/** @param {string} path a file or a folder, relative to the root @returns {string[]} */
+function filesOf(path) {
+  const found = statSync(join(root, path), { throwIfNoEntry: false });
+  if (found === undefined) return [];
+  return found.isFile() ? [path] : filesUnder(join(root, path)).map((file) => `${path}/${file}`);
 }

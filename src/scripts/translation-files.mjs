@@ -1,13 +1,14 @@
 // The files in src/translations. Each is a language, and its name is the language's code.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './house.mjs';
+import { namesIn } from './listing.mjs';
 
 const FOLDER = join(root, 'src', 'translations');
 
 /** @returns {string[]} */
 export const languageCodes = () =>
-  readdirSync(FOLDER)
+  namesIn(FOLDER)
     .filter((name) => name.endsWith('.json'))
     .map((name) => name.slice(0, -'.json'.length))
     .toSorted();

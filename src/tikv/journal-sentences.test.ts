@@ -1,9 +1,10 @@
 // The engine's refusals and reasons look like prose, but they travel in events and messages, so the journal's hash covers them.
 // Rewording one changes the hash of every stored history that contains it. Word them for the screen in `projections` instead.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
+import { filesUnder } from '../scripts/listing.mjs';
 
 const PINNED = 'testdata/journal-sentences.txt';
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
@@ -38,7 +39,7 @@ function without(list: readonly string[], other: readonly string[]): string[] {
 }
 
 test('no sentence that can enter the journal is reworded', () => {
-  const found = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+  const found = filesUnder(import.meta.dirname)
     .filter((path) => path.endsWith('.ts') && !NOT_IN_JOURNAL.test(path))
     .flatMap((path) => stringsIn(parseAst(read(path), { lang: 'ts' })))
     .filter((text) => /[a-z] | [a-z]/i.test(text))

@@ -1,8 +1,9 @@
 // Class names are global, so two style sheets that define the same one style each other's elements.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { filesUnder } from '../scripts/listing.mjs';
 
 interface Definition {
   readonly name: string;
@@ -45,7 +46,7 @@ function collisions(sheets: Readonly<Record<string, string>>): string[] {
 }
 
 test('each class is defined in one style sheet', () => {
-  const paths = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' });
+  const paths = filesUnder(import.meta.dirname);
   const sheets = paths
     .filter((path) => path.endsWith('.css'))
     .map((path) => [path, readFileSync(join(import.meta.dirname, path), 'utf8')]);

@@ -1,7 +1,9 @@
 // Only this folder touches the browser's history, reads a route from the address, or listens to the whole page's keys.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { filesUnder } from '../../scripts/listing.mjs';
 
 const RESERVED = [
   /\bhistory\.(?:pushState|replaceState|back|forward|go|state)\b/,
@@ -14,10 +16,10 @@ const RESERVED = [
 const isReserved = (source: string): boolean => RESERVED.some((pattern) => pattern.test(source));
 
 test('no other folder of the page does', () => {
-  const ui = new URL('../', import.meta.url);
-  const offenders = readdirSync(ui, { recursive: true, encoding: 'utf8' })
+  const ui = join(import.meta.dirname, '..');
+  const offenders = filesUnder(ui)
     .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.startsWith('navigation'))
-    .filter((path) => isReserved(readFileSync(new URL(path, ui), 'utf8')));
+    .filter((path) => isReserved(readFileSync(join(ui, path), 'utf8')));
   expect(offenders).toEqual([]);
 });
 

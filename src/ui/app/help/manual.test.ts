@@ -1,15 +1,16 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPage } from './markdown.ts';
 import { movedPlaces } from './moved.ts';
 import { allPages, groups } from './pages.ts';
 import { titles } from './titles.ts';
 import { translatedPages } from './translated-pages.ts';
+import { namesIn } from '../../../scripts/listing.mjs';
 
 const html = (text: string) => readPage('here.md', text).html();
 
 test('Help has every page of the manual once, in the order of its table', () => {
-  const files = readdirSync(`${import.meta.dirname}/../../../manual`);
+  const files = namesIn(`${import.meta.dirname}/../../../manual`);
   const names = allPages().map(({ name }) => name);
   expect(names.toSorted()).toEqual(files.filter((name) => /^[\w-]+\.md$/.test(name)).toSorted());
   expect(names.slice(0, 3)).toEqual(['README.md', 'getting-started.md', 'course.md']);
@@ -67,7 +68,7 @@ test('a translated page has as many headings as the English one, at the same lev
   const folder = `${import.meta.dirname}/../../../manual`;
   const levels = (name: string) =>
     readPage(name, readFileSync(`${folder}/${name}`, 'utf8')).sections.map(({ level }) => level);
-  for (const name of readdirSync(folder).filter((each) => /\.[\w-]+\.md$/.test(each)))
+  for (const name of namesIn(folder).filter((each) => /\.[\w-]+\.md$/.test(each)))
     expect(levels(name), name).toEqual(levels(name.replace(/\..*/, '.md')));
 });
 

@@ -1,0 +1,19 @@
+// Lists the checkout's folders for builds and tests, without the files that a file manager or an editor leaves there.
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Other hidden files count, because someone may have put a file such as `.nojekyll` there on purpose. */
+const STRAY = /^(?:\.DS_Store|Thumbs\.db|desktop\.ini|\.[_#].*|\..*\.sw[a-p]|#.*#|.*~)$/i;
+
+/** The names of a folder's files and folders, in the same order on every system. @param {string} folder @returns {string[]} */
+export const namesIn = (folder) =>
+  readdirSync(folder)
+    .filter((name) => !STRAY.test(name))
+    .toSorted();
+
+/** The files at any depth, as paths from the folder with forward slashes. @param {string} folder @returns {string[]} */
+export const filesUnder = (folder) =>
+  namesIn(folder).flatMap((name) => {
+    const path = join(folder, name);
+    return statSync(path).isDirectory() ? filesUnder(path).map((file) => `${name}/${file}`) : name;
+  });
