@@ -85,6 +85,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     packages: [
       'react',
       'react-dom',
+      'scheduler',
       'd3',
       'zustand',
       'radix-ui',

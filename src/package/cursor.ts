@@ -1,6 +1,6 @@
 // A demo's cursor, which glides to its target and clicks it.
 
-import type { Locator, Page, Request } from 'playwright';
+import type { Locator } from 'playwright';
 import type { Point, Stage } from './stage.ts';
 import type { Take } from './take.ts';
 
@@ -10,14 +10,10 @@ const FIND_MS = 10_000;
 
 export class Cursor {
   readonly #take: Take;
-  readonly #downloads = new Set<Request>();
   #at: Point | null = null;
 
-  constructor(page: Page, take: Take) {
+  constructor(take: Take) {
     this.#take = take;
-    page.on('request', (request) => this.#downloads.add(request));
-    page.on('requestfinished', (request) => this.#downloads.delete(request));
-    page.on('requestfailed', (request) => this.#downloads.delete(request));
   }
 
   async click(stage: Stage, target: Locator | string, pace: number): Promise<void> {
@@ -27,14 +23,11 @@ export class Cursor {
       throw new Error(`“${await locator.innerText()}” is disabled. Play on with see() first.`);
     await locator.scrollIntoViewIfNeeded();
     await this.#approach(stage, locator, pace);
-    this.#downloads.clear();
     await locator.click();
     await stage.cursor(null);
     // A pointer that stayed would open a tooltip.
     await stage.page.mouse.move(0, 0);
     // A button may load its code before it gives its command, and time must not move in between.
-    do await stage.remote('settle');
-    while (this.#downloads.size > 0);
     await stage.remote('settle');
   }
 

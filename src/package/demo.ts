@@ -57,7 +57,7 @@ export class Demo {
     this.#pace = pace;
     this.#setup = setup;
     this.#take = setup.take ?? new Take();
-    this.#cursor = new Cursor(page, this.#take);
+    this.#cursor = new Cursor(this.#take);
   }
 
   /** Loom's own frame. */
@@ -129,7 +129,7 @@ export class Demo {
     await this.loom
       .locator(isLarge(view) ? '.present-words' : '.bench')
       .waitFor({ state: 'attached' });
-    await this.loom.locator('[data-loading]').first().waitFor({ state: 'detached' });
+    await this.#stage.remote('settle');
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */

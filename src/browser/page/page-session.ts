@@ -37,7 +37,8 @@ const REPORT_EVERY = 10_000;
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
 export class PageSession implements Session {
-  readonly isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
+  /** In an exact demo, only the script moves time. */
+  readonly #isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
   readonly #caller: Caller<ConductorCalls>;
   readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
   readonly #journal = new PageJournal();
@@ -213,10 +214,11 @@ export class PageSession implements Session {
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
 
+  readonly runsByItself = (): boolean => this.#own.playing && !this.#isScripted;
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
-    const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
-    if (!runs || this.isScripted) return this.#clock.stand();
+    const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
+    if (!runs) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // A playground has its own speed, and so has the narrator.

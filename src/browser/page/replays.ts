@@ -110,5 +110,9 @@ export async function startReplays() {
   const thread = await startConductor();
   const caller = connect<ReplayCalls>(thread.port);
   void thread.ended.then((reason) => caller.fail(new Error(reason)));
-  return { call: caller.call, end: () => thread.end() };
+  const end = (): void => {
+    caller.abandon();
+    thread.end();
+  };
+  return { call: caller.call, end };
 }

@@ -116,6 +116,7 @@ export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: (
   void conductor.ended.then((reason) => isOpen && session.lose(reason));
   const on = newSceneSession(session, caller, () => {
     isOpen = false;
+    caller.abandon();
     conductor.end();
   });
   const takeLab = (): (() => void) => {

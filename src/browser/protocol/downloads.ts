@@ -1,6 +1,8 @@
 // Every `import()` of the built page goes through `importPart`, in every thread. If a download fails, the import waits for
 // Try again, so its caller needs no error handling and continues where it was. (architecture.md#when-a-part-fails)
 
+import { beginWork } from './pending-work.ts';
+
 /** The message is the file's address. */
 export class NotLoaded extends Error {}
 
@@ -21,7 +23,7 @@ const fetching = new Map<string, Promise<void>>();
 const failed = new Set<string>();
 const waiting = new Set<() => void>();
 const listeners = new Set<Listener>();
-let mode: 'waits' | 'once' | 'startup' = 'waits';
+let mode: 'waits' | 'once' | 'background' | 'startup' = 'waits';
 
 const tell: Listener = (news) => listeners.forEach((listener) => listener(news));
 
@@ -69,8 +71,11 @@ function inMode<Result>(chosen: typeof mode, load: () => Result): Result {
   }
 }
 
-/** These imports reject with `NotLoaded` instead of waiting. It suits a prefetch, or a caller that shows the failure itself. */
+/** These imports reject with `NotLoaded` instead of waiting. It suits a caller that shows the failure itself. */
 export const tryOnce = <Result>(load: () => Result): Result => inMode('once', load);
+
+/** The same for imports that nothing on the screen needs yet, so they do not count as pending work. */
+export const inBackground = <Result>(load: () => Result): Result => inMode('background', load);
 
 /** These imports take the fastest way, and cannot be retried. Until they are done, a reload loses nothing. */
 export const atStartup = <Result>(load: () => Result): Result => inMode('startup', load);
@@ -118,6 +123,7 @@ export async function importPart<Module>(
   const waits = mode === 'waits';
   const fetchesFirst = mode !== 'startup';
   const addresses = files.map((file) => new URL(file, importer).href);
+  const endWork = mode === 'background' ? null : beginWork('import');
   try {
     await download(addresses, fetchesFirst);
     const module = await load().catch(async (error: unknown) => {
@@ -131,5 +137,7 @@ export async function importPart<Module>(
     if (!waits || !(error instanceof NotLoaded)) throw error;
     await new Promise<void>((resume) => void stall(resume));
     return importPart(load, files, importer);
+  } finally {
+    endWork?.();
   }
 }

@@ -45,7 +45,7 @@ export interface Remote {
   /** Moves time to its goal at once. */
   hurry(): Promise<void>;
   outcome(): Promise<UntilAnswer>;
-  /** Resolves once the cluster has answered every call, and the page has drawn the result. */
+  /** Resolves once the page has no pending work, and has drawn the result. */
   settle(): Promise<void>;
   /** Draws the present moment for a film, in which animations have run for `ms` since the last frame. */
   drawFrame(ms: number): Promise<void>;

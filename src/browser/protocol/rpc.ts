@@ -3,6 +3,7 @@
 
 import { DamagedData } from './stored.ts';
 import { settledOrStalled } from './downloads.ts';
+import { beginWork } from './pending-work.ts';
 
 /** One end of a pair: a worker, a worker's own scope, or a message port. */
 export interface Port {
@@ -83,8 +84,8 @@ const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(r
 /** The calling end. */
 export interface Caller<Table> {
   readonly call: Calls<Table>;
-  /** The names of the calls that have no answer yet. */
-  unanswered(): string[];
+  /** The other end was ended on purpose. Its calls stay unanswered, but they are no longer pending work. */
+  abandon(): void;
   /** The other end is gone: every call under way, and every later one, fails with this. */
   fail(error: Error): void;
   /**
@@ -106,6 +107,7 @@ interface Waiting {
   readonly call: string;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
+  readonly endWork: (() => void) | null;
 }
 
 export function connect<Table>(first: Port): Caller<Table> {
@@ -114,11 +116,13 @@ export function connect<Table>(first: Port): Caller<Table> {
   let queued: Request[] = [];
   let failed: Error | null = null;
   let calls = 0;
+  let isAbandoned = false;
   const hear = (event: MessageEvent) => {
     const answer = event.data as Answer;
     if (answer.answer === undefined) return;
     const waiter = waiting.get(answer.answer);
     waiting.delete(answer.answer);
+    waiter?.endWork?.();
     if ('error' in answer) waiter?.reject(receivedError(answer.error));
     else waiter?.resolve(answer.value);
   };
@@ -132,15 +136,18 @@ export function connect<Table>(first: Port): Caller<Table> {
     new Promise<unknown>((resolve, reject) => {
       if (failed !== null) return reject(failed);
       calls += 1;
-      waiting.set(calls, { call: name, resolve, reject });
+      const endWork = isAbandoned ? null : beginWork(name);
+      waiting.set(calls, { call: name, resolve, reject, endWork });
       const request: Request = { call: name, id: calls, args };
       if (port === null) queued.push(request);
       else port.postMessage(request);
     });
+  const endAllWork = (): void => waiting.forEach(({ endWork }) => endWork?.());
   const end = (answers: Readonly<Record<string, unknown>>, error: Error): void => {
     for (const { call, resolve, reject } of waiting.values())
       if (call in answers) resolve(answers[call]);
       else reject(error);
+    endAllWork();
     waiting.clear();
   };
   attach(first);
@@ -151,7 +158,10 @@ export function connect<Table>(first: Port): Caller<Table> {
         (...args: readonly unknown[]) =>
           send(String(name), args),
     }),
-    unanswered: () => [...waiting.values()].map(({ call }) => call),
+    abandon() {
+      isAbandoned = true;
+      endAllWork();
+    },
     fail(error) {
       failed = error;
       end({}, error);

@@ -295,8 +295,8 @@ export interface Clusters {
 }
 
 export interface Session {
-  /** In an exact demo, frames move no time. Only its script does. */
-  readonly isScripted?: boolean;
+  /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
+  readonly runsByItself: () => boolean;
   readonly state: () => SessionState;
   /** Called after each change of `state()`; the answer unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;

@@ -7,6 +7,7 @@ import { LOOM_VERSION } from '../protocol/version.ts';
 import { serveConductor } from './conductor-service.ts';
 import { startConductorWorker } from './start-worker.ts';
 import { hearDownloads } from '../protocol/worker-downloads.ts';
+import { beginWork } from '../protocol/pending-work.ts';
 
 export interface ConductorThread {
   readonly port: Worker | MessagePort;
@@ -24,6 +25,7 @@ export interface Up {
 
 /** The conductor's worker; if the browser starts none (a sandboxed frame), the same code in this thread. */
 export async function startConductor(): Promise<ConductorThread> {
+  const endWork = beginWork('worker');
   try {
     const worker = startConductorWorker();
     const { data } = await new Promise<MessageEvent<Up>>((up, down) => {
@@ -49,6 +51,8 @@ export async function startConductor(): Promise<ConductorThread> {
       spawn: null,
     });
     return { port: port2, ended: new Promise(() => undefined), end: () => port2.close() };
+  } finally {
+    endWork();
   }
 }
 

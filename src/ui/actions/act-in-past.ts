@@ -8,13 +8,14 @@ import type { Cut } from '../../sim/replay.ts';
 import { noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
+import { wallClock, type Cancel } from '../clock/wall-clock.ts';
 
 /** A playground's answer, and the record of the command with it, comes within this time. */
 const ANSWER_MS = 5000;
 let actedAt = -Infinity;
 
 /** Whether this tab has just given a command. In a playground, the terminal and other tabs give commands too. */
-export const hasJustActed = (): boolean => performance.now() - actedAt < ANSWER_MS;
+export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS;
 
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileLooking(session, source);
@@ -41,14 +42,14 @@ export function actingInPast(session: Session, source: WorldSource): Session {
     ...session,
     link: (past) => session.link(past ?? cutOf(source)),
     async give(command, mark) {
-      actedAt = performance.now();
+      actedAt = wallClock.now();
       const answer = isPresent() ? null : await inPast({ command, mark });
       if (answer === null) return session.give(command, mark);
       if (!answer.ok) return withoutPlace(answer);
       return { ok: true, op: answer.kind === 'command' ? answer.op : null };
     },
     async run(line) {
-      actedAt = performance.now();
+      actedAt = wallClock.now();
       if (isPresent() || (await isTimeless(line))) return session.run(line);
       return (await inPast({ line })) ?? session.run(line);
     },
@@ -61,12 +62,12 @@ const REST_MS = 120;
 /** People look at a moment before they act there. That time is enough to replay up to it. */
 function prepareWhileLooking(session: Session, source: WorldSource): void {
   let seen: WorldSource['looking'] = null;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let cancel: Cancel | undefined;
   let isBusy = false;
   const prepare = (): void => {
     const cut = cutOf(source);
     if (cut === null) return;
-    if (isBusy) return void (timer = setTimeout(prepare, REST_MS));
+    if (isBusy) return void (cancel = wallClock.after(REST_MS, prepare));
     isBusy = true;
     // A failure is shown as the page's phase.
     session.histories
@@ -77,8 +78,8 @@ function prepareWhileLooking(session: Session, source: WorldSource): void {
   source.subscribeStage(() => {
     if (source.looking === seen) return;
     seen = source.looking;
-    clearTimeout(timer);
-    if (seen?.replaying === false) timer = setTimeout(prepare, REST_MS);
+    cancel?.();
+    if (seen?.replaying === false) cancel = wallClock.after(REST_MS, prepare);
   });
 }
 

@@ -24,6 +24,7 @@ import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
 import { useWhy } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 /** What closing Why has to put back. It lasts from the first question through any that follow. */
 interface Stay {
@@ -86,7 +87,7 @@ onLanguageChange(() => {
   if (stay === null || about === undefined) return;
   const { live, askedAt } = stay;
   live.source.lookBack.to(askedAt);
-  live.source.lookBack.frame(performance.now());
+  live.source.lookBack.frame(wallClock.now());
   openWhy(live, about, chosen ?? undefined);
 });
 

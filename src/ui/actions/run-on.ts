@@ -14,6 +14,7 @@ import type { Live } from '../state/cluster/live.ts';
 import { showStatus } from '../state/selection/viewer-store.ts';
 import { t } from '../../language/translate.ts';
 import { closeNotice, showNotice } from '../platform/notices.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 interface RunOn {
   readonly kinds: readonly Interest[];
@@ -110,7 +111,7 @@ export async function runUntil(
       : t('Running to the next {kind}.', { kind });
   const buttons = [{ label: t('Cancel'), run: () => session.cancel() }];
   const notice = { topic: 'running', icon: 'next', text, buttons, cannotClose: true } as const;
-  const telling = setTimeout(() => showNotice(notice), TELL_AFTER_MS);
+  const cancelNotice = wallClock.after(TELL_AFTER_MS, () => showNotice(notice));
   try {
     const answer = await session.until(expression);
     // Untranslated: it is a console line.
@@ -119,7 +120,7 @@ export async function runUntil(
       return showStatus(line, kind === null ? t('This is true now, so time is stopped.') : '');
     return showStatus(line, kind === null ? answer.why : noneCame(kind, answer), true);
   } finally {
-    clearTimeout(telling);
+    cancelNotice();
     closeNotice(notice.topic);
     useRunOn.setState({ running: null });
   }

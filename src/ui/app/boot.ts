@@ -6,6 +6,7 @@ import { isEmbedScreen, openingQuery } from '../navigation/opening-query.ts';
 import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
 import { linkFile } from '../platform/link-file.ts';
 import { atStartup, setLinker } from '../../browser/protocol/downloads.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 /** The script in index.html has chosen the language. If it cannot be loaded, the page is English, and says so. */
 async function loadLanguage(): Promise<void> {
@@ -29,7 +30,7 @@ const fontLoaded = (): Promise<unknown> =>
   new Promise((resolve) => {
     // Untranslated: it names a font.
     document.fonts.load('1em "Inter Variable"').then(resolve, resolve);
-    setTimeout(resolve, FONT_WITHIN_MS);
+    wallClock.after(FONT_WITHIN_MS, () => resolve(null));
   });
 
 async function boot(): Promise<void> {

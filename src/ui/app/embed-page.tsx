@@ -11,6 +11,8 @@ import { Embed } from '../screens/embed/embed.tsx';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import * as extras from '../views/cluster/extras.ts';
 import { setExtras } from '../views/cluster/use-extras.ts';
+import { TEST_HOOKS } from './test-hooks.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 /** The script in index.html has already set a theme if the address names one. */
 function followTheme(): void {
@@ -34,6 +36,7 @@ export async function startEmbed(): Promise<void> {
   startNavigation(undefined);
   startKeys();
   onVisit(openEmbed);
-  await loadStyles();
+  window.loomTest = TEST_HOOKS;
+  await asWork('styles', loadStyles());
   createRoot(must(document.getElementById('root'), 'the root')).render(<Embed />);
 }

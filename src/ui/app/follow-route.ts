@@ -3,6 +3,7 @@
 import { isCurrent, onVisit, redirect, type Navigation } from '../navigation/navigate.ts';
 import { hasThread } from '../actions/lesson/scene-threads.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 /** The visits whose link the gradebook has. Back must not add the same work again. */
 const graded = new Set<string>();
@@ -38,4 +39,4 @@ async function open(navigation: Navigation): Promise<void> {
 }
 
 export const followRoute = (): void =>
-  onVisit((navigation) => void open(navigation).catch(reportFailure));
+  onVisit((navigation) => void asWork('route', open(navigation)).catch(reportFailure));

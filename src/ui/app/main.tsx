@@ -45,6 +45,9 @@ import { settledOrStalled, tryOnce } from '../../browser/protocol/downloads.ts';
 import { followStalls } from './stalled-notice.ts';
 import { listenToDrops } from './dropped-files.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
+import { TEST_HOOKS } from './test-hooks.ts';
+import { wallClock } from '../clock/wall-clock.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 declare global {
   interface Window {
@@ -90,12 +93,8 @@ const loadCommon = (): Promise<unknown> =>
 /** A page that animates on a slow machine may never be idle. */
 const IDLE_WITHIN_MS = 300;
 
-/** Safari has no idle callbacks. */
-const idle = (): Promise<unknown> =>
-  new Promise((resolve) => {
-    if ('requestIdleCallback' in window) requestIdleCallback(resolve, { timeout: IDLE_WITHIN_MS });
-    else setTimeout(resolve, IDLE_WITHIN_MS);
-  });
+const idle = (): Promise<void> =>
+  new Promise((resolve) => wallClock.whenIdle(IDLE_WITHIN_MS, resolve));
 
 /** Draws the page, and resolves once the rest of it may be loaded. */
 async function draw(live: Live, render: () => void): Promise<void> {
@@ -179,5 +178,6 @@ export function startPage(headStart: HeadStart): void {
   const { outdated } = document.documentElement.dataset;
   if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
   followLanguage();
-  if (root !== null) void start(createRoot(root), headStart);
+  window.loomTest = TEST_HOOKS;
+  if (root !== null) void asWork('startup', start(createRoot(root), headStart));
 }

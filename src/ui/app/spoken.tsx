@@ -11,11 +11,7 @@ import { messageLabel } from '../../projections/topics/network/message-label.ts'
 import { momentOf } from '../../projections/topics/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
-import {
-  actorLines,
-  linkLines,
-  storeLines,
-} from '../../projections/pictures/cluster/picture-text.ts';
+import { actorLines, linkLines, storeLines } from '../../projections/pictures/cluster/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import type { Looking } from '../state/cluster/look-back.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
@@ -24,6 +20,7 @@ import { announcement } from './announce.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { isInStatusLine } from '../actions/follow-commands.ts';
 import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
+import { every } from '../clock/timers.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);
@@ -103,8 +100,7 @@ function Sampled() {
   const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
   useEffect(() => {
     const sample = () => setMessages(inFlight(source.world, source.shownAt()));
-    const timer = setInterval(sample, SAMPLE_EVERY_MS);
-    return () => clearInterval(timer);
+    return every(SAMPLE_EVERY_MS, sample);
   }, [source]);
   return items(messages);
 }
@@ -120,7 +116,7 @@ function LatestWords() {
   const told = useRef(-1);
   const shown = useRef<Looking | null>(null);
   useEffect(() => {
-    const timer = setInterval(() => {
+    return every(EVERY_MS, () => {
       const { looking, lines } = source;
       const moved = looking?.records !== shown.current?.records;
       if (moved) shown.current = looking;
@@ -135,8 +131,7 @@ function LatestWords() {
         announcement(linesInSceneVoice(useScene.getState(), news)) || null,
       ]);
       return said === '' ? undefined : setWords(said);
-    }, EVERY_MS);
-    return () => clearInterval(timer);
+    });
   }, [live, source]);
   return (
     <div role="status" aria-live="polite" aria-label={t('Latest events')}>

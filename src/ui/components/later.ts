@@ -5,6 +5,7 @@ import { createElement, lazy, useState, type ComponentType, type ReactNode } fro
 import {
   isStalled,
   NotLoaded,
+  inBackground,
   settledOrStalled,
   tryOnce,
 } from '../../browser/protocol/downloads.ts';
@@ -80,5 +81,5 @@ export function fetchSoon(...parts: readonly unknown[]): void {
 
 export async function fetchTheRest(): Promise<void> {
   // One that fails is fetched again when it is shown, and says so there.
-  for (const load of loads) await tryOnce(load).catch(() => undefined);
+  for (const load of loads) await inBackground(load).catch(() => undefined);
 }

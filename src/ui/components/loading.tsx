@@ -1,10 +1,11 @@
 // The boundary around a part of the page. If the part cannot be loaded or drawn, only its place says so, with Try again.
-// While its code is on the way, an unseen marker holds the place, and demos and page tests wait until that is gone.
+// While its code is on the way, the part counts as pending work.
 
-import { Component, Suspense, useEffect, type ReactNode } from 'react';
+import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';
 import { forgetFailedParts } from './later.ts';
 import { PartFailed, type Place } from './part-failed.tsx';
+import { beginWork } from '../../browser/protocol/pending-work.ts';
 
 interface Props extends Place {
   readonly children: ReactNode;
@@ -40,6 +41,12 @@ function Stall(): null {
 /** The `failed` of a part that has no place of its own. */
 export const tellInStatusLine = (): ReactNode => <Stall />;
 
+/** React may keep a fallback for some time after the code has arrived, so counting the import is not enough. */
+function Pending({ children }: { readonly children: ReactNode }): ReactNode {
+  useLayoutEffect(() => beginWork('part'), []);
+  return children;
+}
+
 export class Loading extends Component<Props, State> {
   override readonly state: State = { caught: null };
 
@@ -71,6 +78,10 @@ export class Loading extends Component<Props, State> {
     if (caught !== null)
       return failed ? failed(caught.error) : <PartFailed {...place} {...caught} retry={tryAgain} />;
     if (withScreen) return children;
-    return <Suspense fallback={whileLoading ?? <span hidden data-loading />}>{children}</Suspense>;
+    return (
+      <Suspense fallback={<Pending>{whileLoading ?? <span hidden />}</Pending>}>
+        {children}
+      </Suspense>
+    );
   }
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
 import { Icon } from './icon.tsx';
+import { throttled } from '../clock/timers.ts';
 
 /** Measuring forces a layout, so a list that changes in every frame is measured only this often. */
 const REST_MS = 150;
@@ -61,20 +62,14 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
     const frame = ref.current;
     const box = frame?.firstElementChild;
     if (!frame || !(box instanceof HTMLElement)) return undefined;
-    let timer: number | undefined;
-    const measure = (): void => {
-      timer = undefined;
-      coverCutLines(frame, box);
-    };
-    const soon = (): void => {
-      timer ??= window.setTimeout(measure, REST_MS);
-    };
+    const measure = throttled(() => coverCutLines(frame, box));
+    const soon = (): void => measure.request(REST_MS);
     const scrolled = (): void => {
       frame.style.removeProperty('--cut-above');
       frame.style.removeProperty('--cut-below');
       frame.removeAttribute('data-more');
-      clearTimeout(timer);
-      timer = window.setTimeout(measure, REST_MS);
+      measure.cancel();
+      soon();
     };
     const sizes = new ResizeObserver(() => coverCutLines(frame, box));
     const changes = new MutationObserver(soon);
@@ -87,7 +82,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
     });
     box.addEventListener('scroll', scrolled, { passive: true });
     return () => {
-      clearTimeout(timer);
+      measure.cancel();
       sizes.disconnect();
       changes.disconnect();
       box.removeEventListener('scroll', scrolled);

@@ -1,4 +1,6 @@
-// The browser's file chooser. It opens only right after a click, so this file loads nothing that it would wait for.
+// The browser's file chooser, and the bytes of a chosen file. The chooser opens only right after a click, so this file loads nothing that it would wait for.
+
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 /** Null if you cancel. */
 export function chooseFile(accept: string): Promise<File | null> {
@@ -11,3 +13,6 @@ export function chooseFile(accept: string): Promise<File | null> {
     input.click();
   });
 }
+
+export const bytesOfFile = async (file: Blob): Promise<Uint8Array> =>
+  new Uint8Array(await asWork('file', file.arrayBuffer()));

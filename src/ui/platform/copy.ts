@@ -5,6 +5,7 @@ import { create } from 'zustand';
 import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost, linksLeadNowhere } from './public-address.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 interface Link {
   /** Saves the same content as a file. */
@@ -58,7 +59,7 @@ export const lengthWarning = (link: string): string | null =>
 
 export async function writeClipboard(text: string): Promise<boolean> {
   try {
-    await navigator.clipboard.writeText(text);
+    await asWork('clipboard', navigator.clipboard.writeText(text));
     return true;
   } catch {
     return false;

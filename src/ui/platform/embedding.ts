@@ -5,6 +5,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { listed } from '../../projections/state/format.ts';
 import { isEmbedded } from '../navigation/navigate.ts';
 import { showNotice, type Notice } from './notices.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 /** The sentence for a permission that the iframe lacks. */
 export const needs = (permission: string): string =>
@@ -57,8 +58,8 @@ export function printPage(): void {
   addEventListener('beforeprint', () => (began = true), { once: true });
   print();
   // Some browsers open the print dialog only after the call has returned.
-  setTimeout(() => {
+  wallClock.after(1000, () => {
     if (!began && sandboxAllows('allow-modals') !== true)
       noteBlocked(paragraph([t('Printing seems to be blocked here.'), needs('allow-modals')]));
-  }, 1000);
+  });
 }

@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { guessNote, readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { chooseFile } from './choose-file.ts';
+import { chooseFile, bytesOfFile } from './choose-file.ts';
 import { showNotice } from './notices.ts';
 
 /** The text of a file. A guess at its encoding is noted on the page. */
@@ -18,10 +18,10 @@ export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly tex
 export async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
   const problem = sizeProblem(file.size);
   if (problem !== null) return refuse(problem);
-  const buffer = await file.arrayBuffer().catch(() => null);
-  return buffer === null
+  const bytes = await bytesOfFile(file).catch(() => null);
+  return bytes === null
     ? refuse(t('The browser cannot read this file. Choose it again.'))
-    : textOfFile(file.name, new Uint8Array(buffer));
+    : textOfFile(file.name, bytes);
 }
 
 /** Lets the user choose a file; null if they cancel, or if the file cannot be read, which `refused` then hears. */

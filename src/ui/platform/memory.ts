@@ -7,6 +7,7 @@ import { t } from '../../language/translate.ts';
 import { isEmbedScreen } from '../navigation/opening-query.ts';
 import { showNotice } from './notices.ts';
 import { isRecord } from '../../base/plain.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 type Where = 'localStorage' | 'sessionStorage';
 
@@ -102,7 +103,7 @@ let lastStamp = 0;
 
 /** A key that no other tab will choose. It sorts by time. */
 export function newKey(kind: string): string {
-  lastStamp = Math.max(lastStamp + 1, Date.now());
+  lastStamp = Math.max(lastStamp + 1, wallClock.date());
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
   return `${kind}.${lastStamp.toString(36).padStart(9, '0')}-${random.toString(36).padStart(7, '0')}`;
 }

@@ -12,6 +12,7 @@ import { onLanguageChange } from '../../language/translate.ts';
 import { fetchTheRest } from '../components/later.ts';
 import { ownFiles } from './updates.ts';
 import { download } from '../../browser/protocol/downloads.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 interface Offline {
   /** What works without a network. */
@@ -33,7 +34,7 @@ export function keepPage(): void {
   const isKept = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
   // Chromium can lose a request while one service worker replaces another, and a failed import stays failed until a reload.
   const handover = isControlled() ? isKept : Promise.resolve();
-  setTimeout(() => void handover.then(fetchTheRest), LATER_MS);
+  wallClock.after(LATER_MS, () => void handover.then(fetchTheRest));
   if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
   else if (isServed) void keep(isKept);
 }
@@ -48,7 +49,7 @@ function isControlled(): boolean {
 }
 
 async function keep(isKept: Promise<boolean>): Promise<void> {
-  const later = new Promise((resolve) => setTimeout(resolve, KEEP_MS));
+  const later = new Promise<void>((resolve) => wallClock.after(KEEP_MS, resolve));
   if (await isKept) {
     onLanguageChange(() => void keepLanguage());
     await keepLanguage();
@@ -100,7 +101,7 @@ async function hasServiceWorker(): Promise<boolean> {
     // A browser that forbids service workers may answer nothing at all.
     if ((registered as ServiceWorkerRegistration | undefined) === undefined) return false;
     if (registered.installing === null && !(await isKept())) await registered.update();
-    await settled(registered.installing ?? registered.waiting);
+    await endOfInstall(registered.installing ?? registered.waiting);
     registered.active?.postMessage(__BUILD_ID__);
     return registered.active !== null && (await isKept());
   } catch {
@@ -111,7 +112,7 @@ async function hasServiceWorker(): Promise<boolean> {
 const ANY = { ignoreVary: true };
 
 /** Resolves once the worker is active or has failed. `serviceWorker.ready` would wait forever after a failure. */
-function settled(worker: ServiceWorker | null): Promise<void> {
+function endOfInstall(worker: ServiceWorker | null): Promise<void> {
   return new Promise((resolve) => {
     const look = (): void => {
       if (worker === null || ['activated', 'redundant'].includes(worker.state)) resolve();

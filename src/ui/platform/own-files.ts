@@ -2,15 +2,16 @@
 
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { t } from '../../language/translate.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 
 export async function readOwnFile(path: string): Promise<Uint8Array> {
   const carried = singleFile();
   if (carried !== undefined) return carried.read(path);
   // Not every server answers to the name `index.html`.
   const address = new URL(path === 'index.html' ? location.pathname : path, document.baseURI);
-  const response = await fetch(address);
+  const response = await asWork('download', fetch(address));
   if (!response.ok) throw new Error(t('{path} is not on this server', { path }));
-  return new Uint8Array(await response.arrayBuffer());
+  return new Uint8Array(await asWork('download', response.arrayBuffer()));
 }
 
 const addresses = new Map<string, string>();

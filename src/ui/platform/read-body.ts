@@ -4,6 +4,7 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { textOfFile } from './file-text.ts';
+import { beginWork } from '../../browser/protocol/pending-work.ts';
 
 /** Throws if the connection breaks. */
 export async function readBody(
@@ -59,6 +60,7 @@ export async function fetchBeside(
       ),
     );
   const shown = address.pathname.slice(0, 80);
+  const endWork = beginWork('download');
   try {
     const response = await fetch(address);
     const missing = refuse(
@@ -79,5 +81,7 @@ export async function fetchBeside(
     return refuse(
       t('{path} cannot be loaded. Check the network, then load the page again.', { path: shown }),
     );
+  } finally {
+    endWork();
   }
 }

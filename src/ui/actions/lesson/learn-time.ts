@@ -5,6 +5,7 @@ import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Speed } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
 export const LEARN_SPEED: Micros = 36_000;
@@ -41,13 +42,13 @@ function useHaste(waits: boolean): void {
   const session = useSession();
   useEffect(() => {
     if (!waits) return undefined;
-    const timers = HASTE.map(([after, times]) =>
-      setTimeout(() => {
+    const cancels = HASTE.map(([after, times]) =>
+      wallClock.after(after, () => {
         if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED * times);
-      }, after),
+      }),
     );
     return () => {
-      timers.forEach(clearTimeout);
+      for (const cancel of cancels) cancel();
       if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED);
     };
   }, [waits, session]);

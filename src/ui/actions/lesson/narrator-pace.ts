@@ -11,6 +11,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { hasJustActed } from '../act-in-past.ts';
 import { isDefaultSpeed } from './learn-time.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
 const WATCHING: Micros = 70_000;
@@ -55,7 +56,7 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       told = null;
       return session.setTempo(null);
     }
-    const now = performance.now();
+    const now = wallClock.now();
     // A pause or a slow frame does not count, or time would race once it goes on.
     const shownMs =
       told?.what === narration.what

@@ -8,12 +8,14 @@ import { setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts'
 import { replay } from './scene-player.ts';
 import { inTurn, setDrawn, shownThread, stateOf, type Thread } from './scene-threads.ts';
 import { triesOf } from './scene-tries.ts';
+import { postpone } from '../../clock/timers.ts';
+import type { Cancel } from '../../clock/wall-clock.ts';
 
 /** A handle that has not moved for so many milliseconds is at rest. */
 const REST_MS = 400;
 
 let isFollowing = false;
-let resting = 0;
+let cancelCatchUp: Cancel | undefined;
 
 /** Plays the scene to the fork before the first move, which then does not have to wait for that. */
 export function prepareHandles(): void {
@@ -34,7 +36,7 @@ export function moveHandle(move: Move): void {
   const tried = tryShown(state);
   if (tried === null) return;
   setScene({ moves: withMove(tried, state.moves, move), refused: null });
-  clearTimeout(resting);
+  cancelCatchUp?.();
   if (isFollowing) return;
   isFollowing = true;
   follow(move.name)
@@ -72,7 +74,7 @@ async function follow(handle: string): Promise<void> {
     } else setScene({ moves: drawn, refused: tried.refused });
   }
   tries.playAhead(drawn, handle);
-  resting = window.setTimeout(() => catchUp(thread, scene, step), REST_MS);
+  cancelCatchUp = postpone(REST_MS, () => catchUp(thread, scene, step));
 }
 
 function catchUp(thread: Thread, scene: Scene, step: number): void {

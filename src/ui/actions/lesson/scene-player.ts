@@ -31,6 +31,8 @@ import {
   setScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
+import { postpone } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Wall time. A step that takes longer may be hurried. */
 const LONG_MS = 1000;
@@ -256,7 +258,7 @@ export function playWorld(option: string): void {
 function play(now: Thread): void {
   const scene = runOf(now).scene;
   setScene({ phase: 'running' });
-  const began = performance.now();
+  const began = wallClock.now();
   void inTurn(now, async () => {
     const { at, commands } = await now.on.standing();
     // A command that came through window.lab has bypassed the views.
@@ -268,8 +270,8 @@ function play(now: Thread): void {
     const { steps } = stateOf(now);
     const answer = await runOf(now).next();
     // A press that comes as the step ends was meant for it, not for the step after it.
-    update(now, { hastens: performance.now() - began > LONG_MS });
-    setTimeout(() => update(now, { hastens: false }), PAUSE_MS);
+    update(now, { hastens: wallClock.now() - began > LONG_MS });
+    postpone(PAUSE_MS, () => update(now, { hastens: false }));
     await stand(now, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
     // The step stops time at its end, but whoever has acted meanwhile is still watching.
     if (stateOf(now).touched) now.on.session.play();

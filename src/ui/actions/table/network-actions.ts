@@ -23,6 +23,7 @@ import {
   whyAndDetails,
   type Entry,
 } from './thing-action.ts';
+import { inNextTask } from '../../clock/timers.ts';
 
 export function linkActions(world: World, thing: Extract<Target, { type: 'link' }>): Action[] {
   const { from, to, both } = thing;
@@ -99,7 +100,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         icon: 'filter',
         keywords: ['latency', 'jitter'],
         // The menu that this was chosen from has to close first.
-        run: () => void setTimeout(() => setViewer({ opened: { what: 'link', target: thing } })),
+        run: () => void inNextTask(() => setViewer({ opened: { what: 'link', target: thing } })),
       },
     }),
   ];

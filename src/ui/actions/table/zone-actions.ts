@@ -20,6 +20,7 @@ import { give } from '../touch.ts';
 import type { Action } from './action.ts';
 import type { Entries, Entry } from './thing-action.ts';
 import { printLabels } from '../../../lab/commands/nodes.ts';
+import { inNextTask } from '../../clock/timers.ts';
 
 const LATENCIES = [1000, 20_000, 80_000, 150_000];
 /** These are offered until the cluster has two zones of its own. */
@@ -28,7 +29,7 @@ const SUGGESTED = ['west', 'east'];
 /** The palette asks for the rest of the line, once the menu that this was chosen from has closed. */
 const asking = (start: string): Pick<Action, 'line' | 'run'> => ({
   line: start.trim(),
-  run: () => void setTimeout(() => openPalette(start)),
+  run: () => void inNextTask(() => openPalette(start)),
 });
 
 function cutEntry(world: World, a: string, b: string): Entry {

@@ -5,7 +5,8 @@ import { refProblem } from '../../../scenes/scene-refs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from '../../views/highlights/mark-places.ts';
-import { conductorOf, settle } from './frames.ts';
+import { conductorOf } from './frames.ts';
+import { settled } from '../settled.ts';
 
 /** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
 async function filledIn(live: Live, thing: string): Promise<string> {
@@ -39,7 +40,7 @@ export async function point(live: Live, things: readonly string[]): Promise<stri
     if (problem !== null) return `${ref}: ${problem}`;
   }
   setScene({ pointed: refs });
-  await settle(live);
+  await settled();
   const absent = refs.find((ref) => document.querySelector(placeOf(ref) ?? ':not(*)') === null);
   if (absent === undefined) return null;
   return `${absent} is not in the picture. Wait for it with see(), or choose another view().`;

@@ -18,9 +18,10 @@ import { pictureShown, setScene, useScene } from '../../state/lesson/scene-store
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { hasCalls } from '../../state/cluster/program.ts';
 import { noticesNow } from '../../platform/notices.ts';
-import { conductorOf, drawFrame, settle } from './frames.ts';
+import { conductorOf, drawFrame } from './frames.ts';
 import { clickTarget, point } from './pointing.ts';
 import * as time from './scripted-time.ts';
+import { settled } from '../settled.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
@@ -46,8 +47,8 @@ export function remoteOf(home: Live): Remote {
     advance: () => time.advance(live),
     hurry: () => time.hurry(live),
     outcome: time.outcome,
-    settle: () => settle(live),
-    drawFrame: (ms) => drawFrame(live, ms),
+    settle: settled,
+    drawFrame,
   };
 }
 

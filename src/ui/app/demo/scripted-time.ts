@@ -10,12 +10,12 @@ import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isDefaultSpeed } from '../../actions/lesson/learn-time.ts';
-import { routeNow } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { HEARTBEATS_FROM } from '../../state/cluster/tempo.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { conductorOf, drawn, settle } from './frames.ts';
+import { conductorOf } from './frames.ts';
+import { settled } from '../settled.ts';
 
 /** In virtual time per second of film. A message then takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;
@@ -35,9 +35,7 @@ let frames = 0;
 let lullFrames = 0;
 
 export async function begin(live: Live): Promise<void> {
-  // The bank pins its accounts when it starts to fill them, and `settle` waits for the rest.
-  while (routeNow().screen === 'bank' && useViewer.getState().pinned.length === 0) await drawn();
-  await settle(live);
+  await settled();
   // The page changes a default speed by the wall clock, but leaves a chosen one alone.
   if (isDefaultSpeed(live.session.state().speed))
     live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);

@@ -8,6 +8,7 @@ import { TextIndex } from '../search/text-search.ts';
 import { exerciseIn } from '../../../exercises/exercise-file.ts';
 import { builtInLessons, ownLessons } from './lesson-search.ts';
 import type { Library } from './rows.ts';
+import { inNextTask } from '../../clock/timers.ts';
 
 let kept: Promise<Library> | null = null;
 
@@ -32,7 +33,7 @@ export async function openLibrary(onLessons?: (library: Library) => void): Promi
   const library = await kept;
   onLessons?.(library);
   // The lessons are drawn before the manual is parsed.
-  await new Promise((resolve) => setTimeout(resolve));
+  await new Promise<void>(inNextTask);
   await manualIndex().prepare();
   return { ...library, searchManual };
 }

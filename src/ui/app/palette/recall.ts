@@ -2,6 +2,7 @@
 // Like a shell, it forgets the oldest lines.
 
 import { forget, itemsOf, recall, remember } from '../../platform/memory.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 const KIND = 'console';
 const LINES_MAX = 100;
@@ -22,7 +23,7 @@ export function linesOf(cluster: string): readonly string[] {
 
 export function addLine(cluster: string, line: string): void {
   const lines = [...linesOf(cluster).filter((each) => each !== line), line].slice(-LINES_MAX);
-  if (remember('localStorage', `${KIND}.${cluster}`, { lines, at: Date.now() }))
+  if (remember('localStorage', `${KIND}.${cluster}`, { lines, at: wallClock.date() }))
     unstored.delete(cluster);
   else unstored.set(cluster, lines);
   const byAge = itemsOf(KIND)

@@ -8,6 +8,7 @@ import { thingOf } from '../../state/selection/things.ts';
 import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { isPlainlyLine, listingFor, type Asked, type Library, type Listing } from './rows.ts';
+import { throttled } from '../../clock/timers.ts';
 
 export interface Place {
   readonly live: Live;
@@ -60,16 +61,15 @@ export function useListing(place: Place, typed: Typed): Listing & { readonly isL
     if (isWanted) loadLibrary(onLessons).then(setLibrary, reportFailure);
   }, [isWanted]);
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
     const refresh = (): void => {
-      clearTimeout(timer);
-      timer = undefined;
+      later.cancel();
       setMoment((count) => count + 1);
     };
-    const soon = (): void => void (timer ??= setTimeout(refresh, REFRESH_MS));
+    const later = throttled(refresh);
+    const soon = (): void => later.request(REFRESH_MS);
     const stops = [watchActions(live, soon), useCommandLog.subscribe(refresh)];
     return () => {
-      clearTimeout(timer);
+      later.cancel();
       for (const stop of stops) stop();
     };
   }, [live]);

@@ -13,6 +13,7 @@ import {
   WORD,
   wordsOf,
 } from './words.ts';
+import { inNextTask } from '../../clock/timers.ts';
 
 export interface Searchable {
   readonly title: string;
@@ -64,7 +65,7 @@ export class TextIndex<Item extends Searchable> {
 
   /** Indexes the items in small portions, so that the picture keeps moving. A search does the rest at once. */
   async prepare(): Promise<void> {
-    while (this.#add(CHUNK)) await new Promise((resolve) => setTimeout(resolve));
+    while (this.#add(CHUNK)) await new Promise<void>(inNextTask);
   }
 
   /** Returns whether any are left. */

@@ -3,6 +3,7 @@
 import { elementOf, targetOf } from '../../actions/thing-element.ts';
 import { setViewer, type Opened } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 const LONG_MS = 450;
 /** A finger that moves further does something else. */
@@ -59,23 +60,20 @@ export function listenToMenus(live: Live): () => void {
 }
 
 function listenToLongPresses(live: Live, signal: AbortSignal): void {
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  let cancelTimer: Cancel | undefined;
   let from = { x: 0, y: 0 };
   let opened = false;
-  const cancel = () => {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
-  };
+  const cancel = (): void => cancelTimer?.();
   const onDown = (event: PointerEvent) => {
     cancel();
     opened = false;
     const found = event.pointerType === 'touch' ? targetOf(event.target) : null;
     if (found === null) return;
     from = { x: event.clientX, y: event.clientY };
-    timer = setTimeout(() => {
+    cancelTimer = wallClock.after(LONG_MS, () => {
       opened = true;
       openAt(live, { what: 'menu', target: found[0] }, from);
-    }, LONG_MS);
+    });
   };
   const onMove = (event: PointerEvent) => {
     if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > STILL_PX) cancel();

@@ -19,6 +19,7 @@ import { OpenClient } from './open-client.tsx';
 import { ThingButtons } from './thing-buttons.tsx';
 import { useBarFocus } from './use-bar-focus.ts';
 import { usePictureGestures } from './use-picture-gestures.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** It measures and listens in the element that it is put into. */
 export function ThingBar() {
@@ -126,7 +127,7 @@ function Bar({ frame, thing }: BarProps) {
     const seen = [box, area, size, isGliding, frame.querySelector('.stage-head')?.textContent];
     const hasMoved = !equalPlain(last.current?.seen, seen);
     const isInUse = tools.matches(':hover, :has([aria-expanded="true"])');
-    const now = performance.now();
+    const now = wallClock.now();
     // In the row above the picture, only that row's own text can get under the bar.
     const isInHead = placed?.where === 'head' || placed?.where === 'title';
     if (!hasMoved && (isInUse || isInHead || now < (last.current?.at ?? 0) + CHECK_MS)) return;

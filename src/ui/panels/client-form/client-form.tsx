@@ -19,6 +19,7 @@ import { PathSelect, useStores, USUAL } from './path-select.tsx';
 import { fieldText, fittedLine, NEAREST, requestLine, type Verb } from './request-line.ts';
 import { openForm } from '../../actions/touch.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { inNextTask } from '../../clock/timers.ts';
 
 interface Filled {
   readonly verb: Verb;
@@ -72,7 +73,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   useEffect(() => {
     if (!isWanted) return undefined;
     // The menu or the palette that opened the form gives the focus back first.
-    const timer = setTimeout(() => {
+    return inNextTask(() => {
       // Untranslated: this is a selector.
       const first = form.current?.querySelector<HTMLElement>(
         pair ? '[name="value"], [name="age"]' : '.client-field input, [type="submit"]',
@@ -81,7 +82,6 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       if (first instanceof HTMLInputElement) first.select();
       useFormWanted.setState({ isWanted: false });
     });
-    return () => clearTimeout(timer);
   }, [isWanted, pair]);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();

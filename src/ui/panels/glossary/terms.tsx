@@ -9,6 +9,7 @@ import { capital } from '../../../projections/state/format.ts';
 import { unbroken } from '../../drawing/words.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { watchKeys } from '../../navigation/keys.ts';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;
@@ -58,14 +59,14 @@ export function Terms({ children }: { children: string }) {
 
 function Asked({ text, term }: { text: string; term: string }) {
   const [open, setOpen] = useState(false);
-  const timer = useRef(0);
+  const cancel = useRef<Cancel>(null);
   const byMouse = (opens: boolean) => (event: PointerEvent) => {
     if (event.pointerType !== 'mouse') return;
-    clearTimeout(timer.current);
-    if (opens) timer.current = window.setTimeout(() => setOpen(true), REST_MS / 2);
+    cancel.current?.();
+    if (opens) cancel.current = wallClock.after(REST_MS / 2, () => setOpen(true));
     else setOpen(false);
   };
-  useEffect(() => () => clearTimeout(timer.current), []);
+  useEffect(() => () => cancel.current?.(), []);
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
       <Popover.Trigger asChild>
@@ -132,16 +133,16 @@ function restedOn(x: number, y: number): Rested | null {
 export function StageTerms() {
   const [rested, setRested] = useState<Rested | null>(null);
   useEffect(() => {
-    let timer = 0;
+    let cancel: Cancel | undefined;
     const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
-      clearTimeout(timer);
+      cancel?.();
       setRested(null);
       if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
-      timer = window.setTimeout(() => setRested(restedOn(clientX, clientY)), REST_MS);
+      cancel = wallClock.after(REST_MS, () => setRested(restedOn(clientX, clientY)));
     };
     // A press changes the picture under a pointer that has not moved, and may bring a bar that must stay readable.
     const onPress = () => {
-      clearTimeout(timer);
+      cancel?.();
       setRested(null);
     };
     const stop = new AbortController();
@@ -150,7 +151,7 @@ export function StageTerms() {
     addEventListener('pointerdown', onPress, options);
     watchKeys(onPress, stop.signal);
     return () => {
-      clearTimeout(timer);
+      cancel?.();
       stop.abort();
     };
   }, []);

@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { JobFrame } from '../job-frame/job-frame.tsx';
 import { markGroups, type Mark } from './legend-marks.tsx';
+import { every } from '../../clock/timers.ts';
 
 const PICTURE = '.bench-picture';
 const LOOK_EVERY_MS = 250;
@@ -28,8 +29,7 @@ function useMarksDrawn(): readonly string[] {
       setNames((old) => (old.join() === drawn.join() ? old : drawn));
     };
     look();
-    const timer = setInterval(look, LOOK_EVERY_MS);
-    return () => clearInterval(timer);
+    return every(LOOK_EVERY_MS, look);
   }, []);
   return names;
 }

@@ -22,6 +22,8 @@ import { chooseDraft, useEditor, writeLesson } from './editor-store.ts';
 import { newYamlEditor, showWrong, type Wrong } from '../../components/yaml-editor.ts';
 import { sceneCompletions } from '../../../scenes/scene-completions.ts';
 import { translationProblems } from '../../../scenes/scene-translations.ts';
+import { postpone } from '../../clock/timers.ts';
+import type { Cancel } from '../../clock/wall-clock.ts';
 
 /** The guide's example is where one begins. */
 // Untranslated: This is the source of a lesson.
@@ -85,10 +87,10 @@ function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): React
   }, []);
   useEffect(() => {
     if (place.current === null) return undefined;
-    let timer = 0;
+    let cancel: Cancel | undefined;
     const checkSoon = (): void => {
-      clearTimeout(timer);
-      timer = window.setTimeout(() => setWrong(wrongIn(editor.state.doc.toString())), PATIENCE_MS);
+      cancel?.();
+      cancel = postpone(PATIENCE_MS, () => setWrong(wrongIn(editor.state.doc.toString())));
     };
     chooseDraft();
     const text = useEditor.getState().text ?? EXAMPLE;
@@ -109,7 +111,7 @@ function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): React
     });
     return () => {
       stop();
-      clearTimeout(timer);
+      cancel?.();
       editor.destroy();
     };
   }, [source, play]);

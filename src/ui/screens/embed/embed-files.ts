@@ -3,6 +3,7 @@
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { linkFile } from '../../platform/link-file.ts';
+import { asWork } from '../../../browser/protocol/pending-work.ts';
 
 const hasExtracts = (): boolean =>
   import.meta.env.PROD && document.documentElement.dataset['single'] === undefined;
@@ -26,7 +27,7 @@ async function builtIn(id: string): Promise<Scene | null> {
 export async function findScene(source: string): Promise<Read<{ readonly scene: Scene }>> {
   if (source.startsWith('#s='))
     return (await import('../../../scenes/scene-link.ts')).readSceneLink(source);
-  const scene = await builtIn(source).catch(() => null);
+  const scene = await asWork('download', builtIn(source)).catch(() => null);
   if (scene !== null) return { ok: true, scene };
   const { sceneAt } = await import('../../actions/lesson/open-address.ts');
   return sceneAt(source, false);

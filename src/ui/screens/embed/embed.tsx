@@ -60,7 +60,7 @@ function Opened(): ReactNode {
 
 const Starting = (): ReactNode => (
   <Words isAlone>
-    <p data-loading>{t('The cluster is starting.')}</p>
+    <p>{t('The cluster is starting.')}</p>
   </Words>
 );
 

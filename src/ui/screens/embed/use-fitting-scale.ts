@@ -3,6 +3,7 @@
 
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Size } from '../../components/use-size.ts';
+import { throttled } from '../../clock/timers.ts';
 
 /** No picture is laid out for less room than this, and with more than the roomy size it is enlarged. */
 const LEAST: Size = { width: 360, height: 340 };
@@ -29,15 +30,12 @@ export function useFittingScale(
   useLayoutEffect(() => {
     const element = frame.current;
     if (element === null || shrinks === SHRINKS_MAX) return undefined;
-    let timer: number | undefined;
     const check = (): void => {
-      timer = undefined;
       if ([...element.querySelectorAll('*')].some(overflows))
         setLast({ setting, shrinks: shrinks + 1 });
     };
-    const observer = new MutationObserver(() => {
-      timer ??= window.setTimeout(check, CHECK_AFTER_MS);
-    });
+    const later = throttled(check);
+    const observer = new MutationObserver(() => later.request(CHECK_AFTER_MS));
     observer.observe(element, {
       subtree: true,
       childList: true,
@@ -46,7 +44,7 @@ export function useFittingScale(
     check();
     return () => {
       observer.disconnect();
-      clearTimeout(timer);
+      later.cancel();
     };
   }, [frame, setting, shrinks]);
   if (!size?.width || !size.height) return 1;

@@ -26,6 +26,7 @@ import { Exchange, RuleCount, RuleSays, Tag, Think, YesOrNo } from './rule-parts
 import { lookOf, ReproductionCell } from './reproduction-cell.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Wall time for reading one step's caption. */
 const STEP_MS = 2000;
@@ -35,8 +36,7 @@ function usePlayer(stop: number) {
   const [{ at, playing }, set] = useState({ at: stop, playing: false });
   useEffect(() => {
     if (!playing) return undefined;
-    const timer = setTimeout(() => set({ at: at + 1, playing: at + 1 < stop }), STEP_MS);
-    return () => clearTimeout(timer);
+    return wallClock.after(STEP_MS, () => set({ at: at + 1, playing: at + 1 < stop }));
   }, [at, playing, stop]);
   return {
     at,

@@ -7,6 +7,7 @@ import { generousEnds } from '../../../experiments/chart/value-axis.ts';
 import type { Run } from '../../../experiments/experiment.ts';
 import { runExperiment } from '../../../experiments/run-experiment.ts';
 import type { Trial, TrialState } from './trial.ts';
+import { throttled } from '../../clock/timers.ts';
 
 /** The chart is drawn less often as it grows, so that drawing leaves the cores to the runs. */
 const pauseMs = (runs: number): number => 250 + runs / 25;
@@ -16,18 +17,17 @@ async function addRuns(trial: Trial, to: number, signal: AbortSignal): Promise<v
   const before = trial.getState();
   const runs = [...before.runs];
   const threads = experimentThreads();
-  let timer: number | undefined;
   const show = (): void => {
-    clearTimeout(timer);
-    timer = undefined;
+    later.cancel();
     trial.setState({ runs: [...runs] });
   };
+  const later = throttled(show);
   const stop = (): void => {
     show();
     threads.cancel();
   };
   const onRuns = (added: readonly Run[]): void => {
-    timer ??= window.setTimeout(show, runs.length === 0 ? 0 : pauseMs(runs.length));
+    later.request(runs.length === 0 ? 0 : pauseMs(runs.length));
     runs.push(...added);
   };
   signal.addEventListener('abort', stop);

@@ -33,6 +33,7 @@ import { noRoomWords, parseJson } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
+import { bytesOfFile } from '../../platform/choose-file.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);
@@ -92,12 +93,10 @@ export const carriedAssignment = (): AssignmentRead | null =>
 
 /** What a file is comes before its size, because the kind is the real cause if a package or a PDF file is refused. */
 export async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
-  const start = readFileText(new Uint8Array(await file.slice(0, 4096).arrayBuffer()));
+  const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
   if (!start.ok) return start;
   const problem = sizeProblem(file.size, isClassFile(start.text) ? undefined : SCENE_BYTES_MAX);
-  return problem === null
-    ? readFileText(new Uint8Array(await file.arrayBuffer()))
-    : refuse(problem);
+  return problem === null ? readFileText(await bytesOfFile(file)) : refuse(problem);
 }
 
 /** Adds a task for each file, or replaces the one with its id. Returns null unless all the files are experiments. */

@@ -2,6 +2,7 @@
 
 import type { Source } from '../../../grading/files/collect.ts';
 import { isHidden } from '../../../grading/files/people.ts';
+import { bytesOfFile } from '../../platform/choose-file.ts';
 
 export type Dropped = Source & { readonly file?: File };
 
@@ -9,7 +10,7 @@ const sourceOf = (file: File, path: string): Dropped => ({
   file,
   path,
   size: file.size,
-  read: async () => new Uint8Array(await file.arrayBuffer()),
+  read: () => bytesOfFile(file),
 });
 
 const byPath = (a: Source, b: Source): number => (a.path < b.path ? -1 : Number(a.path > b.path));

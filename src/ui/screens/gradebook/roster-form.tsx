@@ -25,6 +25,7 @@ import { Icon } from '../../components/icon.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
 import { show } from './open-cell.ts';
+import { bytesOfFile } from '../../platform/choose-file.ts';
 
 /** The stored roster, if it is a table. */
 export function useRosterTable(): RosterTable | null {
@@ -61,7 +62,7 @@ export function RosterForm() {
   const read = async ([file]: File[]) => {
     const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
     if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
-    const decoded = readRosterFile(new Uint8Array(await file.arrayBuffer()));
+    const decoded = readRosterFile(await bytesOfFile(file));
     if (!decoded.ok) return setProblem(decoded.reason);
     change(decoded.text);
     return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));

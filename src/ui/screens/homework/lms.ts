@@ -2,6 +2,7 @@
 
 import { keyOf, type Assignment } from '../../../grading/assignment.ts';
 import { isSolved, packSheet, scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Every argument and every result is a string. */
 export interface ScormApi {
@@ -38,7 +39,7 @@ export class Lms {
   readonly student: string;
   readonly suspended: string;
   readonly #api: ScormApi;
-  readonly #beganMs = performance.now();
+  readonly #beganMs = wallClock.now();
   /** Reviewing a finished assignment must not reopen it. */
   #wasFinished: boolean;
   #isOpen = true;
@@ -74,7 +75,7 @@ export class Lms {
       'cmi.core.score.max': '100',
       'cmi.core.score.raw': `${score}`,
       'cmi.core.lesson_status': pass === null && isDone ? 'completed' : graded,
-      'cmi.core.session_time': timeSpan(performance.now() - this.#beganMs),
+      'cmi.core.session_time': timeSpan(wallClock.now() - this.#beganMs),
       // A tab can end without notice, so the platform always knows that the student may come back.
       'cmi.core.exit': finishes ? '' : 'suspend',
     };

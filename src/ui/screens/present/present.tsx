@@ -3,12 +3,7 @@
 
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import {
-  familyOf,
-  isFigure,
-  named,
-  replacesCluster,
-} from '../../../projections/pictures/views/names.ts';
+import { familyOf, isFigure, named, replacesCluster } from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
@@ -40,6 +35,7 @@ import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;
@@ -146,18 +142,18 @@ function TalkButtons() {
   const live = useLive();
   const [shown, setShown] = useState(false);
   const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
-  const timer = useRef(0);
+  const cancel = useRef<Cancel>(null);
   useEffect(() => {
     const onMove = ({ clientY }: PointerEvent) => {
       if (clientY < innerHeight * 0.85) return;
       setShown(true);
-      clearTimeout(timer.current);
-      timer.current = window.setTimeout(() => setShown(false), BUTTONS_MS);
+      cancel.current?.();
+      cancel.current = wallClock.after(BUTTONS_MS, () => setShown(false));
     };
     addEventListener('pointermove', onMove);
     return () => {
       removeEventListener('pointermove', onMove);
-      clearTimeout(timer.current);
+      cancel.current?.();
     };
   }, []);
   return (

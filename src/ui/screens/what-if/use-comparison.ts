@@ -6,6 +6,7 @@ import type { Change } from '../../../lab/verbs/verb.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Voice } from '../../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../../sim/recording.ts';
+import { every } from '../../clock/timers.ts';
 
 export interface Comparing {
   /** The newest result. It stays on the screen while the next one is computed. */
@@ -34,14 +35,14 @@ export function useComparison(
     const update = (next: Partial<Comparing>): void => {
       if (isWanted) setState((old) => ({ ...old, ...next }));
     };
-    const poll = setInterval(() => {
+    const stopPolling = every(POLL_MS, () => {
       const asked = thread.current?.then(({ call }) => call.whatIfProgress());
       // A worker that died is reported by the comparison itself.
       asked?.then((progress) => update({ progress })).catch(() => undefined);
-    }, POLL_MS);
+    });
     const stop = (): void => {
       isWanted = false;
-      clearInterval(poll);
+      stopPolling();
     };
     update({ progress: 0, failure: null });
     void thread.current

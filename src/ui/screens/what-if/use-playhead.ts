@@ -3,6 +3,8 @@
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advanceReplay } from '../../state/cluster/replay-pace.ts';
+import { addPlayer } from '../../state/cluster/frame-loop.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** A short stretch is slowed down and a long one sped up, so that playing takes about this long. */
 const PLAY_MS = { least: 6000, most: 20_000 };
@@ -16,15 +18,19 @@ export function usePlayhead(fork: Micros, until: Micros) {
     if (!playing) return undefined;
     const wallMs = Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, (until - fork) / 500));
     const parts = [{ from: fork, to: until, wallMs }];
-    let last = performance.now();
-    let frame = requestAnimationFrame(function advance() {
-      const now = performance.now();
+    let last = wallClock.now();
+    let cancel = wallClock.nextFrame(function advance() {
+      const now = wallClock.now();
       const elapsedMs = now - last;
       last = now;
       setMoved((old) => advanceReplay(parts, old ?? fork, elapsedMs));
-      frame = requestAnimationFrame(advance);
+      cancel = wallClock.nextFrame(advance);
     });
-    return () => cancelAnimationFrame(frame);
+    const leave = addPlayer(() => true);
+    return () => {
+      cancel();
+      leave();
+    };
   }, [playing, fork, until]);
   const go = (to: Micros | null, plays: boolean): void => {
     setMoved(to);

@@ -7,6 +7,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
 import { napOf } from './nap.ts';
 import type { WorldSource } from './world-source.ts';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 /** Draws one frame at the instant shown. */
 export type FrameListener = (now: Micros, wallMs: number) => void;
@@ -31,13 +32,16 @@ const wakers = new Set<() => void>();
 let stirred = false;
 let movedAt = 0;
 let coasts = false;
-let filmMs: number | null = null;
+/** Each says whether it is playing: a cluster's time, or a replay. */
+const players = new Set<() => boolean>();
 
-/** From the first call on, whatever glides follows the film's clock, which only this advances. */
-export function advanceFilm(ms: number): void {
-  filmMs = (filmMs ?? performance.now()) + ms;
-  stir();
+/** Whatever changes the picture in frame after frame says so here, so that `settled` does not wait for its end. */
+export function addPlayer(isPlaying: () => boolean): Cancel {
+  players.add(isPlaying);
+  return () => void players.delete(isPlaying);
 }
+
+export const isAnythingPlaying = (): boolean => [...players].some((isPlaying) => isPlaying());
 
 /** Draws again, although the world is the same: a component, the window or a font has changed. */
 export function stir(): void {
@@ -47,7 +51,7 @@ export function stir(): void {
 
 /** Whatever the eye follows calls this each time it moves, so that it gets every frame. */
 export function keepSmooth(): void {
-  movedAt = performance.now();
+  movedAt = wallClock.now();
   for (const wake of wakers) wake();
 }
 
@@ -60,8 +64,6 @@ export function onFrame(listener: FrameListener): () => void {
   return () => listeners.delete(listener);
 }
 
-const runsByItself = (session: Session): boolean => session.state().playing && !session.isScripted;
-
 function stageKeepsUp(session: Session): boolean {
   const { speed } = session.state();
   return speed !== 'max' && speed <= STAGE_UP_TO;
@@ -70,7 +72,7 @@ function stageKeepsUp(session: Session): boolean {
 /** The time between two pictures. It is 0 while every frame is drawn. */
 function pauseOf(session: Session): number {
   if (session.rushes()) return RUSH_EVERY_MS;
-  return runsByItself(session) && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
+  return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
 /** In a rush, pictures are too far apart for one to glide into the next. An endless animation cannot be finished. */
@@ -87,17 +89,19 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let changedAt = 0;
   let askedAt = 0;
   let isRequested = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let cancelNap: Cancel | undefined;
+  const isPlaying = (): boolean => session.runsByItself() || world.looking?.replaying === true;
   const wake = (): void => {
     if (isRequested || signal.aborted) return;
-    clearTimeout(timer);
-    const wallMs = performance.now();
+    cancelNap?.();
+    const wallMs = wallClock.now();
     // A hidden tab gets no frames, but its timers would go on.
     const nap = document.hidden || wallMs - movedAt < COAST_AFTER_MS ? 0 : napOf(session, world);
     coasts = nap > 0;
     isRequested = !coasts;
-    if (coasts) timer = setTimeout(() => frame(performance.now(), nap), askedAt + nap - wallMs);
-    else requestAnimationFrame(frame);
+    if (coasts)
+      cancelNap = wallClock.after(askedAt + nap - wallMs, () => frame(wallClock.now(), nap));
+    else wallClock.nextFrame(frame);
   };
   const frame = (wallMs: number, nap = 0): void => {
     // This comes first, so that a change during this frame requests another one.
@@ -115,7 +119,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   };
   const records = (): void => {
     wake();
-    if (!isRequested) draw(performance.now());
+    if (!isRequested) draw(wallClock.now());
   };
   const draw = (wallMs: number): void => {
     try {
@@ -126,7 +130,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);
-      } else if (coasts || !runsByItself(session)) world.announce();
+      } else if (coasts || !session.runsByItself()) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
           told = wallMs;
@@ -142,12 +146,11 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       stirred = false;
       drawn = picture;
       if (wallMs - changedAt <= REST_AFTER_MS)
-        for (const listener of listeners) listener(now, filmMs ?? wallMs);
+        for (const listener of listeners) listener(now, wallMs);
     } catch (error) {
       reportFailure(error);
     }
-    const isMoving = runsByItself(session) || world.looking?.replaying === true;
-    if (isMoving || wallMs - changedAt <= REST_AFTER_MS) wake();
+    if (isPlaying() || wallMs - changedAt <= REST_AFTER_MS) wake();
   };
   const seen = () => {
     session.setVisible(document.visibilityState === 'visible');
@@ -163,6 +166,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   document.fonts.addEventListener('loadingdone', stir, { signal });
   // A frame reads only the session's state, its records and the look back, and each of them reports every change.
   const stops = [
+    addPlayer(isPlaying),
     session.subscribe(wake),
     session.onRecords({ reset: wake, rewind: wake, records }),
     world.lookBack.subscribe(wake),

@@ -13,10 +13,10 @@ const MOST_UNSEEN: Micros = 10_000;
 
 /** It is in real milliseconds, and 0 if every frame is needed. */
 export function napOf(session: Session, { live, looking }: WorldSource): number {
-  const { playing, speed, playground, hasTempo } = session.state();
-  if (session.isScripted) return 0;
+  const { speed, playground, hasTempo } = session.state();
+  if (!session.runsByItself()) return 0;
   // At a higher speed, or in a playground's own time, a message could come and go between two pictures.
-  if (!playing || speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
+  if (speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
   if (hasTempo || session.rushes() || looking !== null || !live.flights.every(isRoutine)) return 0;
   // The answer to a heartbeat has to set out when the heartbeat arrives.
   const next = live.flights

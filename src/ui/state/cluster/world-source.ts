@@ -16,6 +16,7 @@ import { EventLines } from './event-lines.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 type Subscribe = (listener: () => void) => () => void;
 
@@ -224,7 +225,7 @@ export class WorldSource {
    * clock misses the larger cost: panels that render are counted, and shared among the frames too.
    */
   announceSome(): void {
-    const end = performance.now() + PANELS_MS;
+    const end = wallClock.now() + PANELS_MS;
     const frames = Math.max(1, this.#framesLeft--);
     const share = Math.ceil(this.#due.length / frames);
     const most = frames === 1 ? Infinity : this.#rendersPerFrame;
@@ -232,7 +233,7 @@ export class WorldSource {
     for (let told = 0; told < share && this.#renders - before < most; told++) {
       const listener = this.#due.shift();
       if (listener !== undefined && this.#listeners.has(listener)) listener();
-      if (performance.now() > end) break;
+      if (wallClock.now() > end) break;
     }
     this.#rendered += this.#renders - before;
   }

@@ -15,6 +15,8 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { isTimeRunning } from '../../actions/playground.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
+import { throttled } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 /** A call, a request of a call, or a request that belongs to none. */
 export interface Chosen {
@@ -70,19 +72,24 @@ const watch = { readers: 0, stop: (): void => undefined };
 
 function watchLog(live: Live): () => void {
   const { session, source } = live;
-  let lookedMs = performance.now();
+  let lookedMs = wallClock.now();
   const look = (): void => {
     const rushes = session.rushes() && source.looking === null;
-    if (rushes && performance.now() - lookedMs < CATCHING_UP_MS) return;
-    lookedMs = performance.now();
+    if (rushes && wallClock.now() - lookedMs < CATCHING_UP_MS) return lookSoon();
+    lookedMs = wallClock.now();
     const waits = (source.live.program?.open.length ?? 0) > 0;
     const isBusy = isBusyAt(logOf(live), source.liveAt());
     const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
     if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
   };
-  if (session.isScripted) return source.subscribe(look);
-  const timer = setInterval(look, REFRESH_MS);
-  return () => clearInterval(timer);
+  const later = throttled(look);
+  const lookSoon = (): void => later.request(REFRESH_MS);
+  const unsubscribe = source.subscribe(lookSoon);
+  lookSoon();
+  return () => {
+    unsubscribe();
+    later.cancel();
+  };
 }
 
 /** Renders again when the log has changed, and while a request waits for its answer. */

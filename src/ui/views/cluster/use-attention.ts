@@ -14,6 +14,7 @@ import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
 import { nextOpened, OPEN_FOR_MS, type Opened, type RowWishes } from './layout/open-rows.ts';
 import { useDetached } from '../../state/selection/detached.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface Attention {
   readonly regions: readonly RegionId[];
@@ -60,8 +61,7 @@ export function useOpenRows(wishes: RowWishes): readonly Bytes[] {
   useEffect(() => {
     if (![...opened.values()].includes(true)) return undefined;
     const aged = new Map([...opened.keys()].map((row) => [row, false]));
-    const timer = setTimeout(() => setOpened(aged), OPEN_FOR_MS);
-    return () => clearTimeout(timer);
+    return wallClock.after(OPEN_FOR_MS, () => setOpened(aged));
   }, [opened]);
   return useMemo(() => [...opened.keys()], [opened]);
 }

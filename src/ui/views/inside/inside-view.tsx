@@ -44,7 +44,6 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
       className="inside"
       aria-label={title}
       data-view="inside"
-      data-loading={inside === null || undefined}
       data-narrow={width < 620 || undefined}
       data-room={
         height < 560 || width < 620 ? 'tight' : height > 720 && width > 900 ? 'ample' : 'usual'

@@ -14,6 +14,8 @@ import { replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { highlightShown, pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { postpone } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 interface Chosen {
   readonly asked: ReplicaAsked;
@@ -75,15 +77,12 @@ export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
       const moment = [history, cut.at, cut.records].join();
       if (isBusy || isOver || moment === last) return;
       [isBusy, last] = [true, moment];
-      const started = performance.now();
+      const started = wallClock.now();
       const found = await session.inside(asked, cut);
       if (!isOver && found !== null && history === source.history)
         setDisk((before) => (equalPlain(before, found) ? before : found));
-      const rest = Math.min(
-        REST_MS.most,
-        Math.max(REST_MS.least, 2 * (performance.now() - started)),
-      );
-      if (!session.isScripted) await new Promise((go) => setTimeout(go, rest));
+      const rest = Math.min(REST_MS.most, Math.max(REST_MS.least, 2 * (wallClock.now() - started)));
+      await new Promise<void>((resolve) => postpone(rest, resolve));
       isBusy = false;
       follow();
     };

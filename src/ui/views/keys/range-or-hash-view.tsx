@@ -58,7 +58,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
   const isEditable = question !== 'open' && !wall;
   const typed = isEditable && live.scan !== null ? edited : null;
-  const [[hashed, copy], isBehind] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
+  const [hashed, copy] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
   const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
   const byHash = hashed?.ok === true ? hashed.placement : null;
   const hashes = byHash?.regions.map((_, hash, all) =>
@@ -106,7 +106,6 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
       aria-label={t('The same keys, placed in two ways')}
       tabIndex={0}
       data-size={narrow ? 'narrow' : width < 880 ? 'medium' : 'wide'}
-      data-loading={isBehind || undefined}
       data-low={height < 700 || undefined}
       style={style}
     >

@@ -4,18 +4,17 @@ import { useEffect, useRef, useState } from 'react';
 import type { startReplays } from '../../../browser/page/replays.ts';
 import type { runTrial, Trial } from '../../../scenes/range-or-hash.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { postpone } from '../../clock/timers.ts';
 
 export type Tried = Awaited<ReturnType<typeof runTrial>>;
 
 /** While somebody types, or writes come in, only the last state is run. */
 const SETTLE_MS = 120;
 
-/** The results of the newest trials that have ended, in their order, and whether newer trials are still running. */
-export function useTrials(
-  trials: readonly Trial[],
-): [results: readonly Tried[], isBehind: boolean] {
+/** The results of the newest trials that have ended, in their order. */
+export function useTrials(trials: readonly Trial[]): readonly Tried[] {
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
-  const [ended, setEnded] = useState<{ trials: readonly Trial[]; tried: readonly Tried[] }>();
+  const [ended, setEnded] = useState<readonly Tried[]>([]);
   useEffect(
     () => () => {
       void thread.current?.then(({ end }) => end());
@@ -30,16 +29,16 @@ export function useTrials(
       const { call } = await thread.current;
       const tried: Tried[] = [];
       for (const trial of trials) if (isWanted) tried.push(await call.runTrial(trial));
-      if (isWanted) setEnded({ trials, tried });
+      if (isWanted) setEnded(tried);
     };
-    const timer = setTimeout(
-      () => void run().catch((error: unknown) => isWanted && reportFailure(error)),
+    const cancel = postpone(
       SETTLE_MS,
+      () => void run().catch((error: unknown) => isWanted && reportFailure(error)),
     );
     return () => {
       isWanted = false;
-      clearTimeout(timer);
+      cancel();
     };
   }, [trials]);
-  return [ended?.tried ?? [], ended?.trials !== trials];
+  return ended;
 }

@@ -16,6 +16,8 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
 import { useLive, useLiveModel, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { stepShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { postpone } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface Measured {
   /** It differs for each subject and each history. */
@@ -39,17 +41,33 @@ let last: {
   readonly language: unknown;
   readonly version: number;
   readonly isFinal: boolean;
-  readonly restsUntil: number;
 } | null = null;
+
+/** `isStale` means that the trace has changed during the present rest. */
+let rest: { isStale: boolean } | null = null;
+const useRemeasured = create<number>()(() => 0);
+
+function restFor(ms: number): void {
+  rest = { isStale: false };
+  postpone(ms, () => {
+    const isStale = rest?.isStale;
+    rest = null;
+    if (isStale) useRemeasured.setState((count) => count + 1);
+  });
+}
 
 function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): Measured {
   const { history, liveVersion: version } = live.source;
   const key = JSON.stringify([history, subject]);
   const language = languageNow();
-  const began = performance.now();
-  if (last?.measured.key === key && last.language === language)
-    if (last.isFinal || last.version === version || (isPlaying && began < last.restsUntil))
+  const began = wallClock.now();
+  if (last?.measured.key === key && last.language === language) {
+    if (last.isFinal || last.version === version) return last.measured;
+    if (isPlaying && rest !== null) {
+      rest.isStale = true;
       return last.measured;
+    }
+  }
   const found = subject && traced(askedAt(live, live.source.live, live.source.liveAt()), subject);
   const trace = found?.trace ?? null;
   const isFinal =
@@ -57,8 +75,8 @@ function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): 
     trace.end !== 'open' &&
     !hasOpenEnd(trace.spans) &&
     live.source.liveAt() > trace.to + AFTERMATH;
-  const restsUntil = began + REST * (performance.now() - began);
-  last = { measured: { key, subject, found }, language, version, isFinal, restsUntil };
+  if (isPlaying && rest === null) restFor((REST - 1) * (wallClock.now() - began));
+  last = { measured: { key, subject, found }, language, version, isFinal };
   return last.measured;
 }
 
@@ -71,11 +89,11 @@ export function useTrace(): Measured {
   const live = useLive();
   const wanted = useRoute(tracedIn);
   const highlight = useScene(highlightOf);
-  // An exact demo may hold any frame, so none may be out of date.
-  const playing = useSessionState().playing && !live.session.isScripted;
+  const { playing } = useSessionState();
+  const remeasured = useRemeasured();
   return useLiveModel(
     (world) => measure(live, wanted ?? newestSubject(world, highlight), playing),
-    [live, wanted, highlight, playing],
+    [live, wanted, highlight, playing, remeasured],
   );
 }
 

@@ -5,6 +5,7 @@ import { act } from '../../../actions/tools.ts';
 import type { Live } from '../../../state/cluster/live.ts';
 import { openingOf } from '../opening.ts';
 import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';
+import { wallClock } from '../../../clock/wall-clock.ts';
 
 /** Calls `render` once there is something to draw, and then does what the visitor has asked for meanwhile. */
 export async function takeOver(live: Live, render: () => void): Promise<void> {
@@ -13,7 +14,7 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   await Promise.race([opened, blocked(live)]);
   // A press that began on one button and ended on another would not be a click.
   while (document.querySelector('.early button:active') !== null)
-    await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => wallClock.nextFrame(resolve));
   const wasPressed = wasPressedEarly();
   const hadFocus = document.querySelector('.early :focus') !== null;
   removeEarlyScreen();

@@ -12,6 +12,7 @@ import { useMotion } from '../../../state/cluster/animation.ts';
 import { isCoasting } from '../../../state/cluster/frame-loop.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import type { Routes } from '../layout/routes.ts';
+import { wallClock } from '../../../clock/wall-clock.ts';
 
 const MOST_TICKS = 24;
 /** A tick that is further than this from the moment shown is put back in its place. */
@@ -93,7 +94,7 @@ function steer(animation: Animation, due: number, runs: boolean): void {
     animation.currentTime = due;
     return;
   }
-  const start = STEP_MS * Math.floor((performance.now() - due) / STEP_MS);
+  const start = STEP_MS * Math.floor((wallClock.now() - due) / STEP_MS);
   const { startTime } = animation;
   if (startTime === null || Math.abs(Number(startTime) - start) > DRIFT_MS)
     animation.startTime = start;

@@ -1,0 +1,68 @@
+// Says when the page has finished what it was asked to do. Page tests, sweeps and demos all wait for this.
+// (architecture.md#the-clock-and-pending-work)
+
+import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
+import { isStalled } from '../../browser/protocol/downloads.ts';
+import { pendingWork } from '../../browser/protocol/pending-work.ts';
+import { hurryPostponed } from '../clock/timers.ts';
+import { wallClock } from '../clock/wall-clock.ts';
+import { isAnythingPlaying } from '../state/cluster/frame-loop.ts';
+
+/**
+ * Resolves once no work is pending and the result is drawn. Unless something is playing, the picture has also stopped changing.
+ * If `signal` aborts first, the error names what the page was waiting for.
+ */
+export async function settled(signal?: AbortSignal): Promise<void> {
+  let hasChanged = false;
+  const observer = new MutationObserver((records) => (hasChanged ||= records.some(isChange)));
+  observer.observe(document.body, EVERY_CHANGE);
+  try {
+    hurryPostponed();
+    for (;;) {
+      const began = wallClock.now();
+      const before = unfinishedWork();
+      hasChanged = false;
+      await frameRendered();
+      // Whatever plays changes the picture and postpones new work in every frame, so neither would ever end.
+      const isStill = !isAnythingPlaying();
+      if (isStill) hurryPostponed();
+      const reasons = new Set([...before, ...unfinishedWork()]);
+      if (isStill && (hasChanged || hasGlidedSince(began))) reasons.add('drawing');
+      if (reasons.size === 0) return;
+      // Untranslated: only tests get this error.
+      if (signal?.aborted) throw new Error(`The page still waits for: ${[...reasons].join(', ')}`);
+    }
+  } finally {
+    observer.disconnect();
+  }
+}
+
+const EVERY_CHANGE: MutationObserverInit = {
+  subtree: true,
+  childList: true,
+  attributeOldValue: true,
+  characterData: true,
+};
+
+/** For a while after each change, the frame loop sets the same attributes again in every frame. */
+const isChange = ({ target, attributeName, oldValue }: MutationRecord): boolean =>
+  attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
+
+/** A film's clock stands still between its frames, and so does a glide. */
+const hasGlidedSince = (moment: number): boolean =>
+  wallClock.now() > moment && document.querySelector('[data-gliding]') !== null;
+
+function unfinishedWork(): string[] {
+  // After a failed download, the page waits for a person to press Try again.
+  if (isStalled()) return [];
+  const fonts = document.fonts.status === 'loading' ? ['fonts'] : [];
+  // `reach` is answered only when virtual time has passed, and while it passes there is always a `pump` under way.
+  const needsTime = isAnythingPlaying() ? ['reach', 'pump'] : ['reach'];
+  return [...pendingWork(), ...fonts].filter((name) => !needsTime.includes(name));
+}
+
+/** React's scheduler runs an idle callback only after all the renders and effects that the frame has caused. */
+const frameRendered = (): Promise<void> =>
+  new Promise((resolve) => {
+    wallClock.nextFrame(() => unstable_scheduleCallback(unstable_IdlePriority, () => resolve()));
+  });

@@ -1,0 +1,77 @@
+// The ways to do something later, apart from `wallClock.after`. They differ in whether the page counts as settled
+// meanwhile. (architecture.md#the-clock-and-pending-work)
+
+import { beginWork } from '../../browser/protocol/pending-work.ts';
+import { wallClock, type Cancel } from './wall-clock.ts';
+
+/** Repeats `run` until it is canceled. The page can settle between two runs. */
+export function every(ms: number, run: () => void): Cancel {
+  const tick = (): void => {
+    cancel = wallClock.after(ms, tick);
+    run();
+  };
+  let cancel = wallClock.after(ms, tick);
+  return () => cancel();
+}
+
+/** Continues an action after the tasks that are already waiting. Until then, it is pending work. */
+export function inNextTask(run: () => void): Cancel {
+  const end = beginWork('task');
+  const cancel = wallClock.after(0, () => {
+    end();
+    run();
+  });
+  return () => {
+    end();
+    cancel();
+  };
+}
+
+/** Each function here ends the delay of one piece of postponed work. */
+const hurries = new Set<() => void>();
+
+/** Puts off work that the page still owes, usually to save effort. `settled` cuts the delay short. */
+export function postpone(ms: number, run: () => void): Cancel {
+  let cancelTimer = wallClock.after(ms, () => {
+    hurries.delete(hurry);
+    run();
+  });
+  const cancel = (): void => {
+    hurries.delete(hurry);
+    cancelTimer();
+  };
+  const hurry = (): void => {
+    cancel();
+    cancelTimer = inNextTask(run);
+  };
+  hurries.add(hurry);
+  return cancel;
+}
+
+/** Turns all postponed work into pending work. */
+export function hurryPostponed(): void {
+  for (const hurry of hurries) hurry();
+}
+
+export interface Throttled {
+  /** Postpones the work, unless it is already waiting for its turn. */
+  readonly request: (ms: number) => void;
+  readonly cancel: Cancel;
+}
+
+/** Serves many requests with one run. */
+export function throttled(run: () => void): Throttled {
+  let cancelRun: Cancel | null = null;
+  return {
+    request(ms) {
+      cancelRun ??= postpone(ms, () => {
+        cancelRun = null;
+        run();
+      });
+    },
+    cancel() {
+      cancelRun?.();
+      cancelRun = null;
+    },
+  };
+}

@@ -1,0 +1,40 @@
+// The page's only source of real time, timers and animation frames. A film or a test can put another clock in its place.
+// The cluster's virtual time is a different thing, and belongs to the session.
+
+export type Cancel = () => void;
+
+export interface Clock {
+  /** In milliseconds since the page was opened. */
+  now(): number;
+  /** In milliseconds since 1970. */
+  date(): number;
+  after(ms: number, run: () => void): Cancel;
+  nextFrame(draw: (now: number) => void): Cancel;
+  /** Calls `run` when the browser has nothing else to do, or after `withinMs` at the latest. */
+  whenIdle(withinMs: number, run: () => void): void;
+}
+
+export const BROWSER_CLOCK: Clock = {
+  now: () => performance.now(),
+  date: () => Date.now(),
+  after(ms, run) {
+    const timer = setTimeout(run, ms);
+    return () => clearTimeout(timer);
+  },
+  nextFrame(draw) {
+    const frame = requestAnimationFrame(draw);
+    return () => cancelAnimationFrame(frame);
+  },
+  whenIdle(withinMs, run) {
+    // Safari has no idle callbacks.
+    if ('requestIdleCallback' in globalThis) requestIdleCallback(run, { timeout: withinMs });
+    else setTimeout(run, withinMs);
+  },
+};
+
+export let wallClock: Clock = BROWSER_CLOCK;
+
+/** Timers that are already set stay on the clock that set them. */
+export function replaceClock(clock: Clock): void {
+  wallClock = clock;
+}
