@@ -6,6 +6,7 @@ import { ensureBuilt } from './build.mjs';
 import { cache, root, runTool } from './house.mjs';
 import { sum, withStatus } from './tally.mjs';
 import { ensureTool, TOOLS } from './system-tools.mjs';
+import { noteFileTimes } from './slowest-files.mjs';
 
 /**
  * @typedef {import('./tally.mjs').Tally} Tally
@@ -48,7 +49,8 @@ async function runUnitTests({ tier, args, print }) {
   const { status, report } = await withReport((file) =>
     runTool('vitest', [...options, ...args], { env: { LOOM_TIER: tier, LOOM_TALLY: file }, print }),
   );
-  return withStatus(report, status);
+  noteFileTimes(report.times);
+  return withStatus(report.tally, status);
 }
 
 /** @param {Order} order @returns {Promise<Tally>} */
@@ -73,11 +75,19 @@ async function runPlaywright({ args, print }, variables) {
     const env = { ...variables, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
     return runTool('playwright', [...options, ...args], { env, print });
   });
+  noteFileTimes(report.suites.flatMap(timesIn));
   const { expected: passed, unexpected, skipped, flaky } = report.stats;
   return withStatus(
     sum({ passed, failed: unexpected + report.errors.length, skipped, flaky }),
     status,
   );
+}
+
+/** @param {import('playwright/types/testReporter').JSONReportSuite} suite @returns {import('./slowest-files.mjs').FileTime[]} */
+function timesIn({ file, specs, suites = [] }) {
+  const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
+  const ms = results.reduce((total, { duration }) => total + duration, 0);
+  return [[`e2e/${file}`, ms / 1000], ...suites.flatMap(timesIn)];
 }
 
 /** Gives a runner a file for its report, and reads that file. @param {(file: string) => Promise<number>} runner */

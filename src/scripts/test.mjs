@@ -4,6 +4,7 @@ import { cache, ensureInstalled, ensureNode } from './house.mjs';
 import { hasRun, printTally, sum, timeRow } from './tally.mjs';
 import { planTests, USAGE } from './test-plan.mjs';
 import { STEPS } from './test-steps.mjs';
+import { fileTimes, slowestRows } from './slowest-files.mjs';
 
 const plan = planTests(process.argv.slice(2));
 if (plan === null) {
@@ -24,6 +25,8 @@ if (plan.expectsTests && !hasTested) {
   console.error(`\nNo test ran${plan.args.length > 0 ? ` for: ${plan.args.join(' ')}` : '.'}`);
   if (total.failed === 0) total = sum(total, { failed: 1 });
 }
+if (fileTimes.length > 1)
+  console.log(['\n── slowest test files', ...slowestRows(fileTimes)].join('\n'));
 console.log(['\n── times', ...times, timeRow(secondsSince(began), 'in all')].join('\n'));
 console.log(`\n${printTally(total)}`);
 process.exitCode = total.failed === 0 ? 0 : 1;

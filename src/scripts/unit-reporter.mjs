@@ -1,19 +1,15 @@
-// A reporter for Vitest. It prints the slowest files, and writes the counts to the file that LOOM_TALLY names.
+// A reporter for Vitest. It writes the counts and each file's time to the file that LOOM_TALLY names.
 import { writeFileSync } from 'node:fs';
-import { sum, timeRow } from './tally.mjs';
+import { sum } from './tally.mjs';
 
 /** @typedef {import('vitest/node').TestModule} TestModule */
-
-const SLOWEST_SHOWN = Number(process.env['LOOM_SLOWEST'] ?? 8);
 
 export default class UnitReporter {
   /** @param {readonly TestModule[]} files */
   onTestRunEnd(files) {
-    writeFileSync(process.env['LOOM_TALLY'] ?? '', JSON.stringify(sum(...files.map(count))));
-    if (files.length < 2) return;
-    const slowest = files.toSorted((a, b) => seconds(b) - seconds(a)).slice(0, SLOWEST_SHOWN);
-    console.log('The slowest files:');
-    for (const file of slowest) console.log(timeRow(seconds(file), file.relativeModuleId, 1));
+    const tally = sum(...files.map(count));
+    const times = files.map((file) => [`src/${file.relativeModuleId}`, seconds(file)]);
+    writeFileSync(process.env['LOOM_TALLY'] ?? '', JSON.stringify({ tally, times }));
   }
 }
 
