@@ -2,12 +2,13 @@
 // What the panel foretells is what comes.
 
 import { expect, test, type Page } from './support/test.ts';
-import { frames, openLoom, run } from './support/live-page.ts';
+import { openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { recorded } from '../src/testing/harness/drivers/lab-of.ts';
 import { fromClusterMenu, menuEntry, sidePanel } from './support/bench.ts';
 import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
+import { settled } from './support/settled.ts';
 
 const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2 });
 const account = (page: Page, key: string) =>
@@ -21,7 +22,7 @@ async function staysLocked(page: Page): Promise<boolean> {
     window.lab.until('locks().length == 0', { within: '500ms' }),
   );
   await page.evaluate(() => window.lab.stop());
-  await frames(page, 2);
+  await settled(page);
   return !met;
 }
 
@@ -80,7 +81,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'c2: Move 30' })).toBeDisabled();
   await expect(async () => {
     await run(page, 'wait 40ms');
-    await frames(page, 2);
+    await settled(page);
     expect(await headline(page).textContent()).toMatch(/locked (?:ann|bob) first|starts? over/);
   }).toPass({ intervals: [0], timeout: 60_000 });
   await page.evaluate(() => window.lab.until("txns().some(t => t.phase == 'failed')"));

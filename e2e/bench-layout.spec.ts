@@ -3,9 +3,9 @@
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
-import { layoutInspector } from './support/layout-faults.ts';
-import { faultsWith, SIZES } from './support/sweep.ts';
+import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { settled } from './support/settled.ts';
 
 interface State {
   readonly name: string;
@@ -56,18 +56,15 @@ const OTHER_VIEWS: readonly State[] = [
 ];
 
 async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
-  const inspector = await page.evaluateHandle(layoutInspector);
   const found: string[] = [];
   for (const { name, open, shows = '.bench .stage' } of states) {
     await page.setViewportSize(SIZES[0]);
+    await settled(page);
     await open(page);
     // A resting pointer would open an explanation over whatever comes to lie under it.
     await page.mouse.move(-1, -1);
-    for (const size of SIZES) {
-      await page.setViewportSize(size);
-      for (const { kind, what } of await faultsWith(inspector, { name, press: [], shows }))
-        found.push(`${size.width}×${size.height} with ${name}: ${kind}: ${what}`);
-    }
+    await page.locator(shows).first().waitFor();
+    for (const fault of await faultsAtEverySize(page)) found.push(`With ${name} at ${fault}`);
   }
   return found;
 }

@@ -5,14 +5,15 @@ import { nodeOf, statusLine, thingBar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { sweep } from './support/sweep.ts';
+import { faultsAtEverySize } from './support/sweep.ts';
+import { settled } from './support/settled.ts';
 
 async function runAll(page: Page, lines: readonly string[]): Promise<void> {
   for (const line of lines) await run(page, line);
 }
 
 async function drag(thing: Locator, onto: Locator): Promise<void> {
-  await expect(thing.page().locator('[data-gliding]')).toHaveCount(0);
+  await settled(thing.page());
   await thing.hover();
   await thing.page().mouse.down();
   await onto.hover({ force: true });
@@ -109,14 +110,14 @@ test('a click goes to what was pressed, even if the picture moves before the rel
     await page.mouse.down();
     await runAll(page, [line, 'wait 3s']);
     await expect(arrives).toBeVisible();
-    await expect(page.locator('[data-gliding]')).toHaveCount(0);
+    await settled(page);
     // The bar looks for its thing every 100 ms.
     await page.waitForTimeout(250);
     await page.mouse.up();
   };
   const tile = (key: string) => page.locator(`[data-cell^="s3 "] [data-key=${key}]`);
   await expect(tile('zoe')).toHaveAccessibleName('zoe, 100');
-  await expect(page.locator('[data-gliding]')).toHaveCount(0);
+  await settled(page);
   // A split gives the key a new element in another card.
   await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.row-keys').nth(1));
   await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
@@ -167,10 +168,7 @@ test('nine stores, four clients, zones, a partition and odd keys stay readable',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStopped(page, '?seed=7&host=one&storage=memory&stores=7&clients=4');
   const long = 'customers/europe/0000000000123';
-  const look = async () =>
-    expect(
-      await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica-card' }]),
-    ).toEqual([]);
+  const look = async () => expect(await faultsAtEverySize(page)).toEqual([]);
   await runAll(page, [
     ...ACCOUNTS,
     'join s8',

@@ -13,12 +13,11 @@ import { builtInExperiment } from '../src/lessons/experiments/all.ts';
 import { experimentWith } from '../src/testing/fixtures/experiment-fields.ts';
 import { fromBar, menuEntry, nodeOf, statusLine } from './support/bench.ts';
 import { dropOn } from './support/files.ts';
-import { layoutInspector } from './support/layout-faults.ts';
 import { openStopped } from './support/live-page.ts';
 import { itemRow, openItem } from './support/road.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
-import { faultsWith, SIZES } from './support/sweep.ts';
+import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Locator, type Page } from './support/test.ts';
 
 const QUERY = '?host=one&storage=memory';
@@ -38,15 +37,9 @@ async function saved(page: Page, name: string): Promise<string> {
 }
 
 /** It ends at the default size. */
-async function faultsAtEverySize(page: Page): Promise<string[]> {
-  const inspector = await page.evaluateHandle(layoutInspector);
-  const found: string[] = [];
-  for (const size of SIZES.toReversed()) {
-    await page.setViewportSize(size);
-    const faults = await faultsWith(inspector, { name: 'chart', press: [], shows: '.plot-area' });
-    for (const { kind, what } of faults)
-      if (kind !== 'missing cluster') found.push(`${size.width}: ${kind}: ${what}`);
-  }
+async function faultsOfChart(page: Page): Promise<string[]> {
+  await page.locator('.plot-area').first().waitFor();
+  const found = await faultsAtEverySize(page, { sizes: SIZES.toReversed(), hasCluster: false });
   return [...found, ...(await axeFindings(page))];
 }
 
@@ -63,13 +56,13 @@ test('an experiment of the road is guessed by keyboard, fits every size, and ear
     await page.keyboard.press('ArrowUp');
     await expect(slider).toHaveAttribute('aria-valuetext', /^about \d+\sms/);
   }
-  expect(await faultsAtEverySize(page)).toEqual([]);
+  expect(await faultsOfChart(page)).toEqual([]);
   await button(page, 'Run the experiment').press('Enter');
   await resultsOn(page);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   await expect(chartOn(page)).toHaveAttribute('data-dots', '150');
   await expect(chartOn(page)).toContainText('Your guess');
-  expect(await faultsAtEverySize(page)).toEqual([]);
+  expect(await faultsOfChart(page)).toEqual([]);
 
   await button(page, 'Measure').click();
   await menuEntry(page, /entries/i).click();

@@ -9,6 +9,7 @@ import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test, type Locator, type Page } from './support/test.ts';
+import { settled } from './support/settled.ts';
 
 const IN_MEMORY = '?bench&storage=memory&host=one';
 
@@ -92,7 +93,8 @@ test('each kind of part fails in its own place, and Try again brings it back', a
   await test.step('a file that a view imports', async () => {
     await showView(page, 'Messages');
     await mend('messages-store', page.locator('.stage'));
-    await expect(page.locator('.part-failed, [data-loading]')).toHaveCount(0);
+    await settled(page);
+    await expect(page.locator('.part-failed')).toHaveCount(0);
   });
   await test.step('a view that throws while it draws', async () => {
     await page.evaluate(() => {

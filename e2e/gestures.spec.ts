@@ -28,6 +28,7 @@ import {
 } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
 
 test.describe.configure({ timeout: 480_000 });
 
@@ -474,7 +475,7 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   await run(page, 'wait 3s');
   await fromBar(region, 'Merge into…');
   // The bar finds its final place once the halves have stopped gliding.
-  await expect(page.locator('[data-gliding]')).toHaveCount(0);
+  await settled(page);
   await expect.poll(() => covered(page)).toEqual([]);
   await menuEntry(page, 'Merge into Region').click();
   expect(await linesSince(page, before, 2)).toEqual([

@@ -1,21 +1,11 @@
-// The layout sweep: every lesson and challenge at every size, each picture with every panel, and the proof that its checks can fail.
+// The layout of the rule exercises, and the proof that the sweeps’ checks can fail.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
-import { layoutInspector, type FaultKind } from './support/layout-faults.ts';
-import { faultsWith, panelsFor, sweep, sweepRule } from './support/sweep.ts';
+import type { FaultKind } from './support/layout-faults.ts';
+import { faultsNow, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
-import { byPicture, MOMENTS, openMoment } from './support/moments.ts';
-
-for (const [title, moments] of byPicture(MOMENTS))
-  test(`${title} fits every size`, async ({ page }) => {
-    test.slow();
-    for (const moment of moments) {
-      await openMoment(page, moment);
-      const faults = await sweep(page, panelsFor(moment, moments));
-      expect.soft(faults, `?scene=${moment.scene}&${moment.place}`).toEqual([]);
-    }
-  });
+import { openMoment } from './support/moments.ts';
 
 // The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
 for (const exercise of builtInExercises().filter(
@@ -37,12 +27,11 @@ const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
 
 test('each check of the sweep notices its kind of damage', async ({ page }) => {
   const scene = new URLSearchParams(await serveCardsLesson(page)).get('scene')!;
-  await openMoment(page, { scene, place: 'question=2', isChallenge: false });
-  const inspector = await page.evaluateHandle(layoutInspector);
-  expect(await faultsWith(inspector)).toEqual([]);
+  await openMoment(page, { scene, place: 'question=2' });
+  expect(await faultsNow(page)).toEqual([]);
   for (const [kind, css, finding] of DAMAGE) {
     const style = await page.addStyleTag({ content: css });
-    const found = await faultsWith(inspector);
+    const found = await faultsNow(page);
     expect(found, css).toContainEqual({ kind, what: expect.stringMatching(finding) });
     await style.evaluate((element: Element) => element.remove());
   }

@@ -6,10 +6,11 @@ import { Journal } from '../src/sim/journal.ts';
 import type { JournalRecord } from '../src/sim/record.ts';
 import { resum } from '../src/testing/fixtures/resum-link.ts';
 import { closeClipboard } from './support/gestures.ts';
-import { frames, openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
+import { openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { fromClusterMenu, statusLine } from './support/bench.ts';
+import { settled } from './support/settled.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
 async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {
@@ -88,8 +89,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   for (const key of ['Shift+ArrowLeft', 'Shift+ArrowLeft', ',']) {
     await page.keyboard.press(key);
     await expect(statusLine(page)).toContainText('You are looking at the past');
-    // The moment is drawn with the next frame.
-    await frames(page, 3);
+    await settled(page);
   }
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: /^Link to \d/ });

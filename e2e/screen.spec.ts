@@ -13,6 +13,7 @@ import {
 import { answers, press, promptOf, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
 
 const until = (page: Page, expression: string, within = '20s') =>
   page.evaluate(
@@ -172,12 +173,12 @@ test('a message’s place is a function of the instant shown', async ({ page }) 
         .map((mark) => `${mark.dataset['message']} ${mark.getAttribute('transform')}`)
         .toSorted(),
     );
-  await frames(page, 3);
+  await settled(page);
   const first = await places();
   await frames(page, 10);
   expect(await places()).toEqual(first);
   await page.evaluate(() => window.lab.run('wait 4ms'));
-  await frames(page, 3);
+  await settled(page);
   expect(await places()).not.toEqual(first);
   expect(await smallTexts(page)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { openMoment } from './support/moments.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 const openStep = (page: Page, scene: string, step: number) =>
-  openMoment(page, { scene, place: `step=${step}`, isChallenge: false });
+  openMoment(page, { scene, place: `step=${step}` });
 
 const MARKED = [
   ['first-split', 3, 'mark:cut', ['cut before dan']],
@@ -17,12 +17,13 @@ const MARKED = [
   ['new-leader-read', 2, 'mark:data', ['ann2', 'ann1', 'ann1']],
 ] as const;
 
-for (const [scene, step, ref, texts] of MARKED)
-  test(`${scene} shows ${ref}`, async ({ page }) => {
+test('each mark shows its words', async ({ page }) => {
+  for (const [scene, step, ref, texts] of MARKED) {
     await openStep(page, scene, step);
     const things = page.locator(`.stage :is([data-names~="${ref}"], [data-ref~="${ref}"])`);
-    await expect(things.filter({ visible: true })).toContainText(texts);
-  });
+    await expect(things.filter({ visible: true }), `${scene}: ${ref}`).toContainText(texts);
+  }
+});
 
 test('a far zone is drawn farther away, and a store can be switched off and on', async ({
   page,

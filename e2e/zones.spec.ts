@@ -4,7 +4,7 @@ import { fromClusterMenu, nodeOf } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { sweep } from './support/sweep.ts';
+import { faultsAtEverySize } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { labOfRecording } from '../src/testing/harness/drivers/lab-of.ts';
 import { readScene } from '../src/scenes/scene-reader.ts';
@@ -107,6 +107,6 @@ test.describe('on a phone', () => {
     await way.tap();
     await item(page, /^Cut all/).tap();
     await expect(way).toHaveText('cut');
-    expect(await sweep(page, [{ name: 'zones', press: [], shows: '.zone-frame' }])).toEqual([]);
+    expect(await faultsAtEverySize(page)).toEqual([]);
   });
 });

@@ -9,5 +9,4 @@ test('three stores elect a leader', async ({ scene }) => {
   await expect(scene.verdict).toHaveText('Nobody leads, and S1 is asking.');
   await scene.toTheEnd();
   await expect(scene.verdict).toHaveText('S1 leads. It won with 2 of 3 votes.');
-  expect(await scene.hash()).toBe(scene.golden.hash);
 });

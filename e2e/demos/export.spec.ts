@@ -57,7 +57,6 @@ async function act(page: Page, rng: Rng): Promise<void> {
     const time = pick(rng, ['Space', '. .', 'n', 'ArrowLeft', ', ,', 'Control+z']);
     for (const keys of [time, `Escape ${store}`, pick(rng, ['k', 'f', 'e']), 'Escape End']) {
       await press(page, keys);
-      await frames(page, 3);
     }
   } else if (kind === 1) {
     const button = page.getByRole('button', { name: pick(rng, ACTIONS) }).first();

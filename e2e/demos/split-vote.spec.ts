@@ -7,5 +7,4 @@ test('a vote that nobody wins', async ({ scene }) => {
   await expect(scene.page.locator('.figure .store-card[data-mark=candidate]')).toHaveCount(3);
   await scene.toTheEnd();
   await expect(scene.page.locator('.figure .store-card[data-mark=leader]')).toContainText('S2');
-  expect(await scene.hash()).toBe(scene.golden.hash);
 });

@@ -1,6 +1,7 @@
 // The workbench as a person finds their way around it: by the names of its parts.
 
 import type { Locator, Page } from 'playwright/test';
+import { settled } from './settled.ts';
 
 type Name = string | RegExp;
 
@@ -32,13 +33,18 @@ export const menuEntry = (page: Page, name: Name): Locator =>
     .reduce((all, each) => all.or(each))
     .first();
 
+export async function chooseEntry(page: Page, name: Name): Promise<void> {
+  await menuEntry(page, name).click();
+  await settled(page);
+}
+
 /** Chooses an entry of the Panels menu. Logs and Links are switches, so a second call closes them. */
 export async function fromPanels(page: Page, name: Name): Promise<void> {
   if (isPhone(page)) {
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
     await menuEntry(page, 'Panels').click();
   } else await page.getByRole('button', { name: /^Panels/ }).click();
-  await menuEntry(page, name).click();
+  await chooseEntry(page, name);
 }
 
 export async function fromClusterMenu(page: Page, name: Name): Promise<void> {
@@ -46,21 +52,22 @@ export async function fromClusterMenu(page: Page, name: Name): Promise<void> {
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
     await page.getByRole('menuitem').first().click();
   } else await page.locator('.cluster-trigger').click();
-  await menuEntry(page, name).click();
+  await chooseEntry(page, name);
 }
 
 export async function fromSpeedMenu(page: Page, name: Name): Promise<void> {
   await page.getByRole('button', { name: /speed/i }).click();
-  await menuEntry(page, name).click();
+  await chooseEntry(page, name);
 }
 
 export async function showView(page: Page, name: string): Promise<void> {
   if (isPhone(page)) {
     await page.locator('.view-menu').click();
-    return menuEntry(page, name).click();
+    return chooseEntry(page, name);
   }
   const tabs = page.getByRole('navigation', { name: 'Views' });
   await tabs.getByRole('button', { name, exact: true }).click();
+  await settled(page);
 }
 
 /** The breadcrumb's way from a Region to the whole cluster. */
@@ -69,16 +76,18 @@ export const clusterCrumb = (page: Page): Locator =>
 
 /** Selects a thing, and presses a button of its bar. */
 export async function fromBar(thing: Locator, name: string): Promise<void> {
+  await settled(thing.page());
   await thing.click();
   const button = thingBar(thing.page()).getByRole('button', { name, exact: true });
   await button.click();
   // On a phone, the first tap on a harmful action only shows its cost.
   const armed = thing.page().locator('[data-asks]');
   if (isPhone(thing.page()) && (await armed.count()) > 0) await armed.click();
+  await settled(thing.page());
 }
 
 /** Selects a thing, and chooses an entry under More. */
 export async function fromMore(thing: Locator, name: Name): Promise<void> {
   await fromBar(thing, 'More');
-  await menuEntry(thing.page(), name).click();
+  await chooseEntry(thing.page(), name);
 }

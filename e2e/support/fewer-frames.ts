@@ -2,12 +2,12 @@
 
 /**
  * Runs in the page, and gives it about 10 frames a second, as a slow machine would. The cluster moves just as fast, because
- * its pace follows the clock. Frames come without delay when a test is probably waiting for them: after input, after news
+ * its pace follows the clock. Frames come without delay when a test is probably waiting for them: after input, in `settled`, after news
  * from a stopped cluster, and at full speed.
  */
 export function drawFewerFrames(): void {
   const PAUSE_MS = 80;
-  const EAGER_FRAMES = 2;
+  const EAGER_FRAMES = 3;
   const request = requestAnimationFrame;
   const waiting = new Map<number, FrameRequestCallback>();
   let lastId = 0;
@@ -48,7 +48,7 @@ export function drawFewerFrames(): void {
   };
   window.cancelAnimationFrame = (id) => void waiting.delete(id);
 
-  for (const type of ['keydown', 'pointerdown', 'pointermove', 'click', 'resize'])
+  for (const type of ['keydown', 'pointerdown', 'pointermove', 'click', 'resize', 'awaited'])
     addEventListener(type, hurry, { capture: true });
   window.Worker = class extends Worker {
     constructor(...args: ConstructorParameters<typeof Worker>) {

@@ -3,7 +3,8 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
 import type { Command } from '../../src/sim/command.ts';
-import { menuEntry } from './bench.ts';
+import { chooseEntry, menuEntry } from './bench.ts';
+import { settled } from './settled.ts';
 
 export async function commands(page: Page): Promise<readonly Command[]> {
   const text = await page.evaluate(() => window.lab.export());
@@ -42,7 +43,10 @@ export const rowOf = (page: Page, message: string) =>
 /** Presses a key where no field has the focus. */
 export async function press(page: Page, keys: string): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-  for (const key of keys.split(' ')) await page.keyboard.press(key);
+  for (const key of keys.split(' ')) {
+    await page.keyboard.press(key);
+    await settled(page);
+  }
 }
 
 export const card = (page: Page, node: string) => page.locator(`main [data-node=${node}]`).first();
@@ -56,7 +60,7 @@ export async function choose(
   entry: RegExp | string,
 ): Promise<void> {
   await target.first().dispatchEvent('contextmenu', { clientX: 500, clientY: 300, bubbles: true });
-  await menuEntry(page, entry).click();
+  await chooseEntry(page, entry);
 }
 
 /** The same by keyboard alone: the menu of what has the focus, arrows, Enter. */
@@ -76,6 +80,7 @@ export async function chooseByKey(
     await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   await page.keyboard.press('Enter');
+  await settled(page);
 }
 
 export const palette = (page: Page) => page.getByRole('dialog', { name: 'Palette' });
@@ -87,9 +92,7 @@ export async function type(page: Page, line: string): Promise<void> {
   await press(page, '/');
   await promptOf(page).fill(line);
   await page.keyboard.press('Enter');
-  await page.waitForFunction(
-    () => document.querySelector('.palette:not(:has(.palette-log[data-whole=true]))') === null,
-  );
+  await settled(page);
 }
 
 /** A browser that keeps its clipboard from pages. */

@@ -1,4 +1,4 @@
-// What can be wrong with a layout, measured in the page. Playwright sends `layoutInspector` to the browser as text, so it
+// What can be wrong with a layout, measured in the page. Playwright sends `layoutFaults` to the browser as text, so it
 // may use nothing from outside its own body.
 
 export type FaultKind = 'overlapping cards' | 'clipped text' | 'hidden control' | 'missing cluster';
@@ -8,8 +8,8 @@ export interface Fault {
   readonly what: string;
 }
 
-/** Returns the function that lists the faults of whatever the page shows. */
-export function layoutInspector(): () => Fault[] {
+/** Lists the faults of whatever the page shows. */
+export function layoutFaults(): Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
@@ -256,10 +256,7 @@ export function layoutInspector(): () => Fault[] {
     'hidden control': hiddenControls,
     'missing cluster': missingCluster,
   };
-  return () => {
-    clips = new Map();
-    return Object.entries(checks).flatMap(([kind, check]) =>
-      [...new Set(check())].map((what) => ({ kind: kind as FaultKind, what })),
-    );
-  };
+  return Object.entries(checks).flatMap(([kind, check]) =>
+    [...new Set(check())].map((what) => ({ kind: kind as FaultKind, what })),
+  );
 }

@@ -1,17 +1,56 @@
-// Goes through a lesson by its phases, so that no click has to meet a passing moment.
+// Goes through a lesson by its phases, so that no click has to meet a passing moment, and says what it must come to.
 
-import type { FrameLocator, Locator, Page } from 'playwright/test';
+import { readFileSync } from 'node:fs';
+import { expect, type FrameLocator, type Locator, type Page } from 'playwright/test';
+import { must } from '../../src/base/assert.ts';
+import { inLanguage } from '../../src/language/authored.ts';
+import { SCRIPTED } from '../../src/lessons/catalogue.ts';
+import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
+import { stretchesOf } from '../../src/scenes/scene-words.ts';
+
+/** Waits until the lesson is between two steps. If a step has failed, it throws what the page says about that. */
+export async function stepEnded(within: Page | FrameLocator): Promise<void> {
+  const failure = await within.locator('.lesson').evaluate(async (column) => {
+    // The page also settles while a step is playing.
+    do {
+      dispatchEvent(new Event('awaited'));
+      await window.loomTest!.settled();
+    } while (!document.querySelector('.lesson:is([data-phase=standing], [data-phase=failed])'));
+    return column.matches('[data-phase=failed]') ? column.textContent : null;
+  });
+  if (failure !== null) throw new Error(failure);
+}
 
 /** Presses Next once after each step, until the lesson stands and shows `goal`. It gives up any question before that. */
 export async function playUntil(within: Page | FrameLocator, goal: Locator): Promise<void> {
-  const standing = within.locator('.lesson[data-phase=standing]');
   const lesson = within.locator('.lesson');
   // A step that is already running was started at a reader's speed.
   await lesson.evaluate((column) => column.querySelector<HTMLElement>('.lesson-hurry')?.click());
-  await standing.waitFor();
+  await stepEnded(within);
   await lesson.evaluate(() => window.lab.run('speed max'));
   while (!(await goal.isVisible())) {
-    await standing.locator('.scene-next, .lesson-show').first().click();
-    await standing.waitFor();
+    await lesson.locator('.scene-next, .lesson-show').first().click();
+    await stepEnded(within);
   }
 }
+
+/** The page says what the lesson has for this step, or for its last one, around the values that it fills in. */
+export async function expectWordsOf(page: Page, lesson: string, step?: string): Promise<void> {
+  const { script } = must(
+    SCRIPTED.find(({ id }) => id === lesson),
+    `the lesson ${lesson}`,
+  );
+  const { say } = must(
+    script.findLast(({ id }) => step === undefined || id === step),
+    `the step ${step}`,
+  );
+  const stretches = stretchesOf(inLanguage(must(say, 'its sentence')));
+  const sentence = stretches.map(({ text }) => text).join('');
+  for (const words of sentence.split(/\{\{.*?\}\}/))
+    await expect(page.locator('.lesson-words')).toContainText(words);
+}
+
+const GOLDEN = new URL('../../src/lessons/scenes/golden.json', import.meta.url);
+
+export const goldenOf = (lesson: string): GoldenScene =>
+  must((JSON.parse(readFileSync(GOLDEN, 'utf8')) as Golden)[lesson], `the hash of ${lesson}`);

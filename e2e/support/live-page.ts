@@ -4,6 +4,7 @@ import { expect, type Page } from 'playwright/test';
 import type { SessionState } from '../../src/browser/protocol/session-types.ts';
 import { imageDigest } from '../../src/sim/memory-disk.ts';
 import type { DiskImage } from '../../src/tikv/node/node.ts';
+import { settled } from './settled.ts';
 
 /** For tests of threads and disks: the smallest picture leaves the processor to them. */
 export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
@@ -45,8 +46,7 @@ export async function waitForPhase(page: Page, phase: string): Promise<SessionSt
   const status = (await found.jsonValue()) as SessionState;
   expect(status.phase, JSON.stringify(status.phase)).toMatchObject({ name: phase });
   if (phase !== 'running') return status;
-  // The workbench, the wall of a talk, and notices come a moment after the cluster.
-  await page.locator('.top-bar, .present').first().waitFor();
+  await settled(page);
   return page.evaluate(() => window.lab.status());
 }
 

@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright/test';
 import { placeOf, type Family } from '../../src/lessons/road.ts';
 import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
+import { settled } from './settled.ts';
 
 /** It works from any screen that has a way there, and on the road itself. */
 export async function openCourse(page: Page): Promise<void> {
@@ -45,6 +46,7 @@ export async function openItem(page: Page, id: string, family: Family = 'scene')
     if (place.stop === null && (await closed.isVisible())) await closed.click();
   }
   await itemRow(page, titleOf(place)).click();
+  await settled(page);
 }
 
 /** Goes through the road to the visitor's own cluster. */
@@ -52,4 +54,5 @@ export async function backToCluster(page: Page, screen: 'first' | 'bench'): Prom
   await openCourse(page);
   const name = screen === 'first' ? 'Loom' : 'Workbench';
   await page.getByRole('button', { name, exact: true }).click();
+  await settled(page);
 }

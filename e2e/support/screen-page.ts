@@ -6,8 +6,8 @@ import { createRequire } from 'node:module';
 import type Axe from 'axe-core';
 import { expect, type Locator, type Page } from 'playwright/test';
 import type { JournalRecord } from '../../src/sim/record.ts';
-import { frames } from './live-page.ts';
 import { takesShots, shootThemes } from './shots.ts';
+import { settled } from './settled.ts';
 
 export interface StillPicture {
   readonly records: readonly JournalRecord[];
@@ -30,12 +30,8 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
 export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
   await sendStaticPage(page, still);
   await page.locator('.store-head').first().waitFor({ state: 'attached' });
-  await page.evaluate(() => document.fonts.ready);
+  await settled(page);
 }
-
-/** While the cluster's cards glide, they overlap and fade. */
-const glided = (page: Page): Promise<void> =>
-  page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
 
 const SIZES = {
   desk: { width: 1440, height: 900 },
@@ -48,14 +44,13 @@ const SIZES = {
 export async function fitsEverySize(page: Page, name: string): Promise<void> {
   for (const [size, viewport] of Object.entries(SIZES)) {
     await page.setViewportSize(viewport);
-    await frames(page, 3);
-    await glided(page);
-    const wrong = async () => [
+    await settled(page);
+    const wrong = [
       ...((await scrolls(page)) ? ['The page scrolls.'] : []),
       ...(await smallTexts(page)),
       ...(await textsInTheWay(page)),
     ];
-    await expect.poll(wrong, `${name}, ${size}`).toEqual([]);
+    expect(wrong, `${name}, ${size}`).toEqual([]);
     await shootThemes(page, `${name} ${size}`);
   }
 }
@@ -117,7 +112,9 @@ export async function axeFindings(page: Page, part = page.locator('html')): Prom
   if (!(await page.evaluate(() => 'axe' in window)))
     await page.evaluate(`${readFileSync(AXE, 'utf8')};undefined`);
   await part.first().waitFor();
-  await glided(page);
+  await settled(page);
+  // If time is running, a settled page may still have cards that glide, and those overlap and fade.
+  await page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
   return scan(part);
 }
 

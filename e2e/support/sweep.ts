@@ -1,12 +1,11 @@
 // The layout sweep: looks for faults in the open screen at every size, with time stopped.
 
-import type { JSHandle, Page } from 'playwright/test';
+import type { Page, ViewportSize } from 'playwright/test';
 import type { Exercise } from '../../src/exercises/exercise.ts';
 import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
-import { isWholeMatrix } from '../../src/testing/harness/whole-matrix.ts';
-import { layoutInspector, type Fault } from './layout-faults.ts';
-import type { Moment } from './moments.ts';
+import { layoutFaults, type Fault } from './layout-faults.ts';
 import { hidePaint } from './live-page.ts';
+import { settled } from './settled.ts';
 
 export const SIZES = [
   { width: 1440, height: 900 },
@@ -24,75 +23,49 @@ interface Panel {
 }
 
 export const PANELS: readonly Panel[] = [
-  { name: 'no panel', press: [], shows: '.learn .stage' },
   { name: 'Timeline', press: ['Timeline'], shows: '.deck' },
   { name: 'Events', press: ['Timeline', 'Events'], shows: '.learn-events section' },
   { name: 'the workbench', press: ['Events', 'Workbench'], shows: '.bench .stage' },
 ];
 
-export type Inspector = JSHandle<() => Fault[]>;
-
-/** Presses the panel's buttons, and waits until the page has stopped changing. Any handle of the page will do. */
-export function settle(inPage: JSHandle<unknown>, panel: Omit<Panel, 'name'>): Promise<void> {
-  return inPage.evaluate(async (_, { press, shows }) => {
-    let changed = false;
-    // For a while after each change, the animation sets the same attributes again in every frame.
-    const isNews = ({ target, attributeName, oldValue }: MutationRecord) =>
-      attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
-    const observer = new MutationObserver((records) => (changed ||= records.some(isNews)));
-    observer.observe(document.body, { subtree: true, childList: true, attributeOldValue: true });
-    const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-    for (const words of press) {
-      // Not by its position: a covered button is a finding, and must not end the sweep.
-      const buttons = document.querySelectorAll<HTMLElement>('.learn-parts button, .lesson-link');
-      const button = [...buttons].find(({ textContent }) => textContent.trim() === words);
-      if (button === undefined) throw new Error(`There is no button “${words}”.`);
-      button.click();
-      await Promise.resolve();
-    }
-    // A picture learns its new size in one frame, and is drawn again in the next.
-    for (let frames = 0, quiet = 0; quiet < 2; frames++) {
-      if (frames > 600) throw new Error(`The page does not come to rest with ${shows}.`);
-      if (window.lab.status().playing) await window.lab.stop();
-      changed = false;
-      await frame();
-      await document.fonts.ready;
-      const isThere =
-        document.querySelector(shows)?.checkVisibility() &&
-        !document.querySelector('[data-loading], .cluster-picture[data-gliding]');
-      quiet = changed || !isThere ? 0 : quiet + 1;
-    }
-    observer.disconnect();
-  }, panel);
+export async function openPanel(page: Page, { press, shows }: Panel): Promise<void> {
+  await page.setViewportSize(SIZES[0]);
+  await settled(page);
+  const buttons = page.locator('.learn-parts button, .lesson-link');
+  // A real click would fail on a covered button, which is a finding and must not end the sweep.
+  for (const words of press)
+    await buttons
+      .filter({ hasText: RegExp(`^\\s*${words}\\s*$`) })
+      .first()
+      .dispatchEvent('click');
+  await settled(page);
+  await page.locator(shows).first().waitFor();
 }
 
-export async function faultsWith(
-  inspector: Inspector,
-  panel: Panel = PANELS[0]!,
-): Promise<Fault[]> {
-  await settle(inspector, panel);
-  return inspector.evaluate((inspect) => inspect());
+export async function faultsNow(page: Page): Promise<Fault[]> {
+  await settled(page);
+  return page.evaluate(layoutFaults);
 }
 
-/** The moments of one picture share their panels, so only the last one tries them all. */
-export const panelsFor = (moment: Moment, ofPicture: readonly Moment[]): readonly Panel[] =>
-  isWholeMatrix || moment === ofPicture.at(-1) ? PANELS : PANELS.slice(0, 1);
+interface Sweep {
+  readonly sizes?: readonly ViewportSize[];
+  readonly hasCluster?: boolean;
+}
 
-/** Every fault of the open moment, each as one line that says where it is. `say` gives a button's words in the page's language. */
-export async function sweep(
+/** Every fault of the open screen, each as one line that says at which size it appears. */
+export async function faultsAtEverySize(
   page: Page,
-  panels: readonly Panel[],
-  say = (english: string): string => english,
+  { sizes = SIZES, hasCluster = true }: Sweep = {},
 ): Promise<string[]> {
-  const inspector = await page.evaluateHandle(layoutInspector);
+  await settled(page);
+  await page.evaluate(() => window.lab.stop());
   const found: string[] = [];
-  for (const panel of panels)
-    for (const [i, size] of SIZES.entries()) {
-      await page.setViewportSize(size);
-      const press = i === 0 ? panel.press.map(say) : [];
-      for (const { kind, what } of await faultsWith(inspector, { ...panel, press }))
-        found.push(`${size.width}×${size.height} with ${panel.name}: ${kind}: ${what}`);
-    }
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    for (const { kind, what } of await faultsNow(page))
+      if (hasCluster || kind !== 'missing cluster')
+        found.push(`${size.width}×${size.height}: ${kind}: ${what}`);
+  }
   return found;
 }
 
@@ -101,17 +74,11 @@ export async function sweepRule(page: Page, { name, answer }: Exercise): Promise
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);
   await hidePaint(page);
-  const inspector = await page.evaluateHandle(layoutInspector);
   const found: string[] = [];
   const look = async (screen: string): Promise<void> => {
-    const shows = `.rules[data-screen=${screen}]`;
-    await page.locator(shows).waitFor();
-    for (const size of SIZES) {
-      await page.setViewportSize(size);
-      const faults = await faultsWith(inspector, { name: screen, press: [], shows });
-      for (const { kind, what } of faults.filter(({ kind }) => kind !== 'missing cluster'))
-        found.push(`${size.width}×${size.height} on the screen “${screen}”: ${kind}: ${what}`);
-    }
+    await page.locator(`.rules[data-screen=${screen}]`).waitFor();
+    for (const fault of await faultsAtEverySize(page, { hasCluster: false }))
+      found.push(`On the screen “${screen}” at ${fault}`);
   };
   await look('write');
   const unsafe = RULE_ANSWERS.find(({ exercise, kind }) => exercise === name && kind === 'unsafe');

@@ -10,8 +10,12 @@ import {
 } from 'playwright/test';
 import { drawFewerFrames } from './fewer-frames.ts';
 import { BLANK } from './live-page.ts';
+import { slowDownImports } from './slow-imports.ts';
 
 export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
+
+/** Give this to a test that `.ci/run` leaves to `.ci/run --all`. (testing.md#samples) */
+export const NOT_IN_SAMPLE = { tag: '@not-in-sample' };
 
 /** After one of these calls a tab is no longer like a new one, so it is closed when the test ends. */
 const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
@@ -26,6 +30,7 @@ interface Tab {
 
 async function openTab(context: BrowserContext): Promise<Tab> {
   await context.addInitScript(drawFewerFrames);
+  await slowDownImports(context);
   const page = await context.newPage();
   await page.goto(BLANK);
   const tab = { context, page, devtools: await context.newCDPSession(page), reusable: true };
@@ -77,6 +82,10 @@ async function prepareTab(
 
 /** Gives each test a new context, as Playwright's own `test` does, but needs no new worker and browser for that. */
 export const freshTest = base.extend<object, { tabs: Map<string, Tab> }>({
+  context: async ({ context }, give) => {
+    await slowDownImports(context);
+    await give(context);
+  },
   tabs: [
     async ({ browser }, give) => {
       await give(new Map());

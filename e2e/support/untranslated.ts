@@ -1,7 +1,8 @@
 // Finds the words that a page in the pseudo-language still shows in English. That language has no Latin letters.
 
-import type { JSHandle, Page } from 'playwright/test';
+import type { JSHandle, Page, ViewportSize } from 'playwright/test';
 import { PEOPLE } from '../../src/base/people.ts';
+import { settled } from './settled.ts';
 
 export interface Text {
   /** The element's class or tag, with the attribute if the text is in one. */
@@ -9,7 +10,7 @@ export interface Text {
   readonly text: string;
 }
 
-export type TextReader = JSHandle<() => Text[]>;
+type TextReader = JSHandle<() => Text[]>;
 
 /** Returns the function that lists what the page shows or tells a screen reader. It runs in the page. */
 function textReader(): () => Text[] {
@@ -54,6 +55,21 @@ function textReader(): () => Text[] {
 }
 
 export const readTexts = (page: Page): Promise<TextReader> => page.evaluateHandle(textReader);
+
+/** A narrow window has other words than a wide one. */
+export async function textsAt(
+  page: Page,
+  reader: TextReader,
+  sizes: readonly ViewportSize[],
+): Promise<Text[]> {
+  const texts: Text[] = [];
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    await settled(page);
+    texts.push(...(await reader.evaluate((read) => read())));
+  }
+  return texts;
+}
 
 /** What stays as it is in every language. */
 const ALLOWED: readonly RegExp[] = [

@@ -1,0 +1,120 @@
+// One visit to each lesson and challenge checks its layout, its marks, its languages and its hash.
+
+import { CHALLENGES, SCENES, SCRIPTED } from '../src/lessons/catalogue.ts';
+import { placeOf } from '../src/lessons/road.ts';
+import type { SceneSource } from '../src/scenes/scene-format.ts';
+import { hasChineseFont } from '../src/scripts/system-tools.mjs';
+import { expectWordsOf, goldenOf, playUntil } from './support/lesson.ts';
+import { expectMarks } from './support/marks.ts';
+import { openMoment, PICTURED } from './support/moments.ts';
+import { settled } from './support/settled.ts';
+import { faultsAtEverySize, openPanel, PANELS, SIZES } from './support/sweep.ts';
+import { expect, NOT_IN_SAMPLE, test, type Page } from './support/test.ts';
+import { dataOf, readTexts, textsAt, untranslated } from './support/untranslated.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.').toBe(true));
+
+const [WIDE, , , , PHONE] = SIZES;
+
+const isStop = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop);
+
+/** A challenge has another frame around its picture, so it counts as another kind. */
+function kindOf({ script, picture, challenge }: SceneSource): string {
+  const last = script.at(-1)?.picture ?? picture ?? 'regions';
+  return challenge === undefined ? last : `${last} in a challenge`;
+}
+
+/** How many steps come before the middle question. Only the course's own lessons and challenges are checked there. */
+function stepsBeforeQuestion(scene: SceneSource): number | undefined {
+  if (!SCENES.includes(scene) && !CHALLENGES.includes(scene)) return undefined;
+  const asked = scene.script.flatMap(({ ask }, i) => (ask === undefined ? [] : i));
+  return asked[Math.ceil(asked.length / 2) - 1];
+}
+
+async function expectFit(page: Page, where: string): Promise<void> {
+  expect.soft(await faultsAtEverySize(page), where).toEqual([]);
+}
+
+async function speak(page: Page, language: string): Promise<void> {
+  await page.evaluate((code) => window.loomTest!.chooseLanguage(code), language);
+  await settled(page);
+}
+
+/** The screen fits in English and in Chinese, and the pseudo-language leaves no word in English. */
+async function expectEveryLanguage(page: Page, where: string): Promise<void> {
+  await expectFit(page, where);
+  await speak(page, 'zh');
+  await expectFit(page, `${where} in Chinese`);
+  const reader = await readTexts(page);
+  await speak(page, 'scrambled');
+  const texts = await textsAt(page, reader, [PHONE, WIDE]);
+  expect.soft(untranslated(texts, await dataOf(page)), where).toEqual([]);
+  await speak(page, 'en');
+}
+
+/** Opens the lesson at the first step that has something to check, and presses Next from there to the end. */
+async function playLesson(page: Page, scene: SceneSource): Promise<void> {
+  const { id, script } = scene;
+  const question = stepsBeforeQuestion(scene);
+  const hasHandles = (step: number) => PICTURED.includes(id) && script[step - 1]?.try !== undefined;
+  const steps = script
+    .map((_, i) => i + 1)
+    .filter((n) => isStop(scene) || hasHandles(n) || n === question || n === script.length);
+  await openMoment(page, { scene: id, place: `step=${steps[0]}` });
+  for (const step of steps) {
+    const where = `?scene=${id}&step=${step}`;
+    await playUntil(page, page.locator(`.lesson[data-step="${step}"]`));
+    if (isStop(scene)) {
+      await page.setViewportSize(WIDE);
+      await expectMarks(page, where);
+    }
+    if (hasHandles(step) && step < script.length) await expectFit(page, where);
+    if (step === question) {
+      await playUntil(page, page.locator('.lesson-show'));
+      await expectFit(page, `${where}, at its question`);
+    }
+  }
+  await expectWordsOf(page, id);
+  expect.soft(await page.evaluate(() => window.lab.hash()), id).toBe(goldenOf(id).hash);
+}
+
+async function openChallenge(page: Page, scene: SceneSource): Promise<void> {
+  if (stepsBeforeQuestion(scene) !== undefined) {
+    await openMoment(page, { scene: scene.id, place: 'question=1' });
+    await expectFit(page, `?scene=${scene.id}&question=1`);
+  }
+  await openMoment(page, { scene: scene.id, place: `step=${scene.script.length}` });
+  await expect(page.locator('.challenge-tools')).toBeVisible();
+}
+
+async function visit(page: Page, scene: SceneSource): Promise<void> {
+  await (scene.challenge === undefined ? playLesson : openChallenge)(page, scene);
+  await expectEveryLanguage(page, `?scene=${scene.id}&step=${scene.script.length}`);
+}
+
+const EVERY_SCENE = [...SCRIPTED, ...CHALLENGES];
+const namesOf = (scenes: readonly SceneSource[]): string => scenes.map(({ id }) => id).join(', ');
+
+for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
+  const scenes = EVERY_SCENE.filter((scene) => kindOf(scene) === kind);
+  const sample = scenes.some(isStop) ? scenes.filter(isStop) : scenes.slice(-1);
+  const rest = scenes.filter((scene) => !sample.includes(scene));
+
+  test(`${kind} with its panels: ${namesOf(sample)}`, async ({ page }) => {
+    test.slow();
+    for (const scene of sample) await visit(page, scene);
+    // The scenes of one kind share their panels, so only one tries them.
+    for (const panel of PANELS) {
+      await openPanel(page, panel);
+      await expectEveryLanguage(page, `?scene=${sample.at(-1)!.id} with ${panel.name}`);
+    }
+  });
+
+  if (rest.length > 0)
+    test(`${kind}: ${namesOf(rest)}`, NOT_IN_SAMPLE, async ({ page }) => {
+      test.slow();
+      for (const scene of rest) await visit(page, scene);
+    });
+}

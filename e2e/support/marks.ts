@@ -1,0 +1,31 @@
+// The rule for every step of the road's twelve stops: what a step highlights is in its picture, its words have the same
+// mark, and a verdict is below the picture except while a question is open.
+
+import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';
+import { expect, type Page } from './test.ts';
+import { settled } from './settled.ts';
+
+/** Figures name their own things, and the other pictures have a table. */
+const thingsOf = (page: Page, ref: string) =>
+  page
+    .locator(`.figure [data-ref~="${ref}"], ${selectorOf(ref) ?? ':not(*)'}`)
+    .filter({ visible: true });
+
+export async function expectMarks(page: Page, where: string): Promise<void> {
+  await settled(page);
+  const highlight = await page.locator('style[data-highlight]').getAttribute('data-highlight');
+  const refs = highlight?.split(' ') ?? [];
+  const chips = await page
+    .locator('.mark-chip')
+    .evaluateAll((all) => all.map((chip) => chip.getAttribute('data-ref') ?? ''));
+  expect
+    .soft(
+      chips.filter((ref) => refs.includes(ref)),
+      `${where} has a chip`,
+    )
+    .not.toEqual([]);
+  for (const ref of new Set([...refs, ...chips]))
+    await expect.soft(thingsOf(page, ref).first(), `${where} shows ${ref}`).toBeVisible();
+  const isAsking = await page.locator('.answers').isVisible();
+  await expect.soft(page.locator('.picture-verdict'), where).toHaveText(isAsking ? '' : /\w/);
+}

@@ -1,0 +1,28 @@
+// With LOOM_SLOW_IMPORTS=SEED, each lazy import takes up to 400 ms longer. That exposes a test that races the page's code.
+
+import type { BrowserContext } from 'playwright/test';
+
+const SEED = process.env['LOOM_SLOW_IMPORTS'];
+
+/** Runs in a page or a worker, which fetches each file before it imports it. (src/browser/protocol/downloads.ts) */
+function delayScripts(seed: number): void {
+  const MOST_MS = 400;
+  const fetchNow = fetch;
+  let state = seed;
+  globalThis.fetch = async (address, options) => {
+    if (typeof address === 'string' && address.endsWith('.js')) {
+      state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+      await new Promise((resolve) => setTimeout(resolve, (MOST_MS * state) / 2 ** 32));
+    }
+    return fetchNow(address, options);
+  };
+}
+
+export async function slowDownImports(context: BrowserContext): Promise<void> {
+  if (SEED === undefined) return;
+  await context.addInitScript(delayScripts, Number(SEED));
+  context.on('page', (page) =>
+    // A worker may end before it gets the script.
+    page.on('worker', (worker) => worker.evaluate(delayScripts, Number(SEED)).catch(() => {})),
+  );
+}
