@@ -30,6 +30,8 @@ interface Tab {
 
 async function openTab(context: BrowserContext): Promise<Tab> {
   await context.addInitScript(drawFewerFrames);
+  // Prefetching the rest of Loom costs as much as opening it, and would hide a test that races an import.
+  await context.addInitScript(() => (window.loomOnDemand = true));
   await slowDownImports(context);
   const page = await context.newPage();
   await page.goto(BLANK);

@@ -152,7 +152,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
       root.render(<App live={live} />);
     });
     session.loadRest();
-    if (!isPackaged() && !isPlayground())
+    if (!isPackaged() && !isPlayground() && !window.loomOnDemand)
       void import('../platform/offline.ts').then(({ keepPage }) => keepPage());
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')

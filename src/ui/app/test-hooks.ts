@@ -9,5 +9,7 @@ export const TEST_HOOKS = { settled, chooseLanguage };
 declare global {
   interface Window {
     loomTest?: typeof TEST_HOOKS;
+    /** A test sets this before the page opens. The page then loads only the parts that it shows, and keeps no offline copy. */
+    loomOnDemand?: true;
   }
 }
