@@ -18,9 +18,13 @@ const LINTED = ['src', 'e2e', 'vite.config.ts'];
 
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
-  types: check('typescript', ['-b'], 'tsc'),
+  // Each further checker would work out the shared types again. The compiler may use 2 GiB, so it seldom collects garbage.
+  types: check('typescript', ['-b', '--checkers', '1'], {
+    program: 'tsc',
+    env: { GOGC: '400', GOMEMLIMIT: '2GiB' },
+  }),
   lint: check('oxlint', LINTED),
-  // The linter works out all types again for these rules, which takes five times as long as all others.
+  // The linter works out all types again for these rules, which takes much longer than all others.
   'lint with types': check('oxlint', ['--type-aware', ...LINTED]),
   format: check('oxfmt', ['--check']),
   'dead code': check('knip', ['--no-progress', '--no-config-hints']),
@@ -29,12 +33,12 @@ export const STEPS = {
   'other browsers': { isTest: true, run: runOtherBrowsers },
 };
 
-/** A check counts as one. @param {string} name @param {string[]} args @returns {Step} */
-function check(name, args, program = name) {
+/** A check counts as one. @type {(...tool: Parameters<typeof runTool>) => Step} */
+function check(name, args, options) {
   return {
     isTest: false,
     run: async ({ print }) =>
-      sum((await runTool(name, args, { program, print })) === 0 ? { passed: 1 } : { failed: 1 }),
+      sum((await runTool(name, args, { ...options, print })) === 0 ? { passed: 1 } : { failed: 1 }),
   };
 }
 

@@ -4,7 +4,12 @@ import type { JournalRecord, LoomEvent } from '../record.ts';
 
 export type EventType = LoomEvent['type'];
 
-/** A record whose event is one of these types. */
-export type RecordOf<T extends EventType> = Omit<JournalRecord, 'event'> & {
-  readonly event: Extract<LoomEvent, { readonly type: T }>;
-};
+type EventsByType = { [Event in LoomEvent as Event['type']]: Event };
+
+/**
+ * A record whose event is one of these types. An intersection with `JournalRecord` would make the compiler pair every event
+ * with every other, which is very slow.
+ */
+export interface RecordOf<T extends EventType> extends JournalRecord {
+  readonly event: EventsByType[T];
+}

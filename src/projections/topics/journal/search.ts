@@ -3,16 +3,13 @@
 import { countWhile } from '../../../base/sorted.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Violation } from '../../../sim/judges/judge.ts';
-import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
 import { sameId, type RecordId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
+import type { EventType as Type, RecordOf } from '../../../sim/judges/record-of.ts';
 
-type Type = LoomEvent['type'];
-
-export type RecordOf<T extends Type> = JournalRecord & {
-  readonly event: Extract<LoomEvent, { type: T }>;
-};
+export type { RecordOf };
 
 /** The records that are kept, by type, oldest first. */
 interface Records {

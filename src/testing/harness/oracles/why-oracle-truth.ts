@@ -6,6 +6,7 @@ import type { RecordId } from '../../../sim/record-id.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { isOfLoad, type EventOf } from './journal-facts.ts';
+import type { RecordOf } from '../../../sim/judges/record-of.ts';
 
 /** `to` is infinite while the stretch lasts. */
 export interface Stretch {
@@ -124,7 +125,7 @@ export class Truth {
   #command = -1;
 
   all<Type extends LoomEvent['type']>(type: Type) {
-    return (this.#byType.get(type) ?? []) as (JournalRecord & { event: EventOf<Type> })[];
+    return (this.#byType.get(type) ?? []) as RecordOf<Type>[];
   }
 
   hopAt(n: number): Hop | undefined {
