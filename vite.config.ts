@@ -4,7 +4,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
-import { root } from './src/scripts/house.mjs';
+import { NODE_FLAGS, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { licenseList } from './src/scripts/licenses.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
@@ -62,7 +62,6 @@ export default defineConfig(({ isSsrBuild }) => ({
   build: {
     outDir: '../dist',
     emptyOutDir: true,
-    sourcemap: true,
     chunkSizeWarningLimit: 2000,
     // Node runs a program faster whose constants stay constants.
     rolldownOptions: isSsrBuild ? { output: { topLevelVar: false } } : {},
@@ -80,7 +79,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     execArgv: [
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,
-      '--min-semi-space-size=32',
+      ...NODE_FLAGS,
     ],
     server: { deps: { external: [PURE_FLOORS] } },
     setupFiles: [join(root, 'src/testing/harness/property-seed.ts')],

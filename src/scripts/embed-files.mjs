@@ -3,9 +3,9 @@
 // None of them is in `files.json`, so the offline copy and the single file do not grow.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress } from 'node:zlib';
-import { runnerImport } from 'vite';
 import { isDrawing, stylesFor, withImports, withoutFirstScreen } from './first-screen.mjs';
 import { root } from './house.mjs';
 import { isForEmbeds } from './page-parts.mjs';
@@ -45,7 +45,12 @@ export const embedFiles = (build) => ({
 
 /** They are read here, so that an embed needs no reader. */
 async function builtInScenes() {
-  /** @type {{ module: typeof import('../lessons/read-built-in.ts') }} */
-  const { module } = await runnerImport(join(root, 'src/lessons/read-built-in.ts'));
-  return module.readBuiltIn();
+  // Node loads the engine faster than Vite's module runner does.
+  await importSource('scripts/strip-types.mjs');
+  /** @type {typeof import('../lessons/read-built-in.ts')} */
+  const { readBuiltIn } = await importSource('lessons/read-built-in.ts');
+  return readBuiltIn();
 }
+
+/** A computed address keeps the module out of Vite's bundled configuration. @param {string} path relative to `src` */
+const importSource = (path) => import(pathToFileURL(join(root, 'src', path)).href);

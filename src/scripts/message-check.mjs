@@ -132,12 +132,18 @@ function untranslatedOffsets(source) {
   return new Set([...comments].map((comment) => comment.index + comment[0].length));
 }
 
+/** @param {Node | null} value @returns {boolean} */
+const isNode = (value) => typeof value === 'object' && typeof value?.type === 'string';
+
 /** @param {Node} node @returns {Node[]} */
 function childrenOf(node) {
   if (node.type === 'TSLiteralType') return [];
-  return Object.values(node)
-    .flat()
-    .filter((value) => typeof value?.type === 'string');
+  // This runs for every node of every source, and `flat` is too slow for that.
+  const children = [];
+  for (const value of Object.values(node))
+    if (Array.isArray(value)) children.push(...value.filter(isNode));
+    else if (isNode(value)) children.push(value);
+  return children;
 }
 
 /** @param {Node} node @returns {string} */
