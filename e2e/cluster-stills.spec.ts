@@ -13,38 +13,43 @@ import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
 import { fromMore, fromPanels, menuEntry, sidePanel, thingBar } from './support/bench.ts';
 import { press } from './support/gestures.ts';
+import { settled } from './support/settled.ts';
 
 async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Promise<void> {
   const { records, at } = await fixture;
   await showStaticPage(page, { records, at });
+  await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
 }
 
-const FIXTURES = {
-  'a dead store': deadStoreFixture,
-  partition: partitionFixture,
-  split: splitFixture,
-  '300 Regions': bigFixture,
-} as const;
+async function backToDesk(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await settled(page);
+}
 
-for (const [title, fixture] of Object.entries(FIXTURES))
-  test(`${title} fits every size`, async ({ page }) => {
-    await show(page, fixture());
-    await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
-    await fitsEverySize(page, title);
-    // The last size is a phone's.
-    if (title === 'a dead store') expect(await axeFindings(page)).toEqual([]);
-  });
+async function expectAccessibleWithDetails(page: Page): Promise<void> {
+  expect(await axeFindings(page)).toEqual([]);
+  await page.locator('[data-cell]').first().dispatchEvent('click');
+  await expect(thingBar(page)).toBeVisible();
+  await fromPanels(page, 'Details');
+  await page.getByRole('region', { name: 'Inspector' }).waitFor();
+  expect(await axeFindings(page, sidePanel(page))).toEqual([]);
+}
 
-for (const title of ['a dead store', '300 Regions'] as const)
-  test(`axe: ${title}`, async ({ page }) => {
-    await show(page, FIXTURES[title]());
-    expect(await axeFindings(page)).toEqual([]);
-    await page.locator('[data-cell]').first().dispatchEvent('click');
-    await expect(thingBar(page)).toBeVisible();
-    await fromPanels(page, 'Details');
-    await page.getByRole('region', { name: 'Inspector' }).waitFor();
-    expect(await axeFindings(page, sidePanel(page))).toEqual([]);
-  });
+test('a dead store fits every size, and passes axe', async ({ page }) => {
+  await show(page, deadStoreFixture());
+  await fitsEverySize(page, 'a dead store');
+  // The last size is a phone's.
+  expect(await axeFindings(page)).toEqual([]);
+  await backToDesk(page);
+  await expectAccessibleWithDetails(page);
+});
+
+test('300 Regions fit every size, and pass axe', async ({ page }) => {
+  await show(page, bigFixture());
+  await fitsEverySize(page, '300 Regions');
+  await backToDesk(page);
+  await expectAccessibleWithDetails(page);
+});
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
   await show(page, deadStoreFixture());
@@ -108,8 +113,10 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
   expect(await page.evaluate(() => document.querySelectorAll('*').length)).toBeLessThan(1500);
 });
 
-test('a torn network says which side can write', async ({ page }) => {
+test('a torn network fits every size, and says which side can write', async ({ page }) => {
   await show(page, partitionFixture());
+  await fitsEverySize(page, 'partition');
+  await backToDesk(page);
   await expect(page.getByText('S1 and S4 reach each other, but no other store.')).toBeVisible();
   await expect(page.locator('.store-group')).toHaveText([
     /a majority in 2 of 8 Regions/,
@@ -120,9 +127,10 @@ test('a torn network says which side can write', async ({ page }) => {
   await expect(thingBar(page)).toHaveAccessibleName(/S1.*S2/);
 });
 
-test('a split says who has applied it', async ({ page }) => {
+test('a split says who has applied it, and fits every size', async ({ page }) => {
   await show(page, splitFixture());
   await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
+  await fitsEverySize(page, 'split');
 });
 
 test('clients and PD can be selected', async ({ page }) => {
@@ -144,7 +152,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
 }) => {
   await show(page, txnFixture());
   await fitsEverySize(page, 'transactions');
-  await page.setViewportSize({ width: 1440, height: 900 });
+  await backToDesk(page);
   await expect(page.getByText('A is committed. C waits for B, which is about')).toBeVisible();
   const transactions = page.getByRole('button', { name: /^Its transaction/ });
   await expect(transactions).toHaveCount(3);

@@ -68,9 +68,7 @@ test('saving tells of hand-ins that wait, and a student’s dialog takes a pick 
       .locator('main input[type=file]')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   const week = assignmentWith([{ rule: 'vote' }]);
-  await page.goto('/?host=one&storage=memory');
-  await openDoor(page, 'teachers');
-  await button(/^Gradebook/).click();
+  await page.goto('/?teachers=gradebook&host=one&storage=memory');
   await add('week.yaml', writeAssignmentText(week));
   await button('Add the roster').click();
   await page.getByRole('dialog').getByRole('textbox').fill('Ann Lee\nAnn Lee');
@@ -128,9 +126,7 @@ test('equal runs are marked in both rows, and open from the cell and the button'
   const [, student] = await generateClass(week, { size: 2, every: 1 });
   const work = Buffer.from(student?.file?.bytes ?? []).toString();
   const begun = { 'lesson:who-can-win': { kind: 'lesson', answers: {} } } as const;
-  await page.goto('/?host=one&storage=memory');
-  await openDoor(page, 'teachers');
-  await button(/^Gradebook/).click();
+  await page.goto('/?teachers=gradebook&host=one&storage=memory');
   await addFiles(page, { 'week.yaml': writeAssignmentText(week) });
   await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
   await addFiles(page, {
@@ -152,16 +148,13 @@ test('equal runs are marked in both rows, and open from the cell and the button'
 test('a classmate’s link in a student’s folder is a copy with and without an assignment', async ({
   page,
 }) => {
-  const button = (name: string | RegExp) => page.getByRole('button', { name });
   const add = (name: string, bytes: Uint8Array) =>
     page
       .locator('input[type=file]')
       .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) });
   const link = readFileSync('src/testing/testdata/820c564/hand-in-link.txt', 'utf8');
   const signed = strToU8(link.replace(/by=[^&#]*/, 'by=Ann+Lee'));
-  await page.goto('/?host=one&storage=memory');
-  await openDoor(page, 'teachers');
-  await button(/^Gradebook/).click();
+  await page.goto('/?teachers=gradebook&host=one&storage=memory');
   await add('class.zip', zipSync({ 'Bo Kim_2_assignsubmission_onlinetext/text.txt': signed }));
   await expect(page.getByRole('row', { name: /^Bo Kim .* Copied/ })).toBeVisible();
   await add('ann.zip', zipSync({ 'Ann Lee_1_assignsubmission_onlinetext/text.txt': signed }));

@@ -1,12 +1,13 @@
 // Merges on the page: by mouse, store by store in the cluster's picture, and hundreds of them by PD's own decision.
 
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
-import { devices, expect, test, type Page } from './support/test.ts';
+import { expect, test, type Page } from './support/test.ts';
 import { complete, hidePaint, openStopped, reload, run } from './support/live-page.ts';
-import { shoot, shootThemes, takesShots } from './support/shots.ts';
+import { shoot, shootThemes } from './support/shots.ts';
 import { fromBar, menuEntry } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { playUntil } from './support/lesson.ts';
+import { settled } from './support/settled.ts';
 
 async function until(page: Page, condition: string, within = '20s'): Promise<void> {
   const answer = await page.evaluate(([text, time]) => window.lab.until(text, { within: time }), [
@@ -38,23 +39,32 @@ test('a click merges a Region, and its cards join store by store', async ({ page
   await expect(page.getByText('Region 1005 merged into Region 1009.').first()).toBeAttached();
 });
 
-for (const [name, device] of [
-  ['wide', { viewport: { width: 1440, height: 900 } }],
-  ['low', { viewport: { width: 1280, height: 720 } }],
-  ['phone', { viewport: { width: 390, height: 844 }, hasTouch: devices['Pixel 7'].hasTouch }],
+const DESKS = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+] as const;
+const PHONES = [{ width: 390, height: 844 }] as const;
+
+for (const [name, sizes] of [
+  ['desk', DESKS],
+  ['phone', PHONES],
 ] as const)
   test.describe(name, () => {
-    test.use(device);
+    test.use({ viewport: sizes[0], hasTouch: name === 'phone' });
     test('the lesson shows two stores merged and one waiting', async ({ page }) => {
       await openStopped(page, '?scene=merge&host=one&storage=memory');
       await playUntil(page, page.getByRole('heading', { name: /^Each store merges/ }));
       const figure = page.getByRole('figure', { name: 'Who serves each key?' });
-      await expect(figure.locator('figcaption')).toContainText('S3 has not applied it');
-      await expect(figure.locator('[data-done=true] .store-card')).toHaveText([/^S1/, /^S2/]);
-      await expect(
-        figure.locator('[data-done=false] [data-ref="store:s3"] .store-card'),
-      ).toBeVisible();
-      if (takesShots) await shootThemes(page, `merge-${name}`);
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        await settled(page);
+        await expect(figure.locator('figcaption')).toContainText('S3 has not applied it');
+        await expect(figure.locator('[data-done=true] .store-card')).toHaveText([/^S1/, /^S2/]);
+        await expect(
+          figure.locator('[data-done=false] [data-ref="store:s3"] .store-card'),
+        ).toBeVisible();
+        await shootThemes(page, `merge-${size.width}`);
+      }
     });
   });
 

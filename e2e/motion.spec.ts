@@ -25,7 +25,9 @@ test('messages are drawn, and nothing takes time', async ({ page }) => {
   expect(await textsInTheWay(page)).toEqual([]);
 });
 
-test('with motion, nothing loops', async ({ page }) => {
+test('with motion, nothing loops, and an unchanged picture is not drawn again', async ({
+  page,
+}) => {
   await showStaticPage(page, still);
   const looping = await page.evaluate(
     () =>
@@ -34,10 +36,6 @@ test('with motion, nothing loops', async ({ page }) => {
         .filter((animation) => animation.effect?.getTiming().iterations === Infinity).length,
   );
   expect(looping).toBe(0);
-});
-
-test('a picture in which nothing changes is not drawn again', async ({ page }) => {
-  await showStaticPage(page, still);
   // Comes to an end only where thirty frames in a row change nothing of the document.
   await page.evaluate(
     () =>

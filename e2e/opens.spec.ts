@@ -10,12 +10,6 @@ test('the server answers under any host name', async ({ request }) => {
   expect(answer.status()).toBe(200);
 });
 
-test('the page opens and says its name', async ({ page }) => {
-  await page.goto('/');
-  await expect(page).toHaveTitle(/Loom/);
-  await expect(page.locator('#root')).not.toBeEmpty();
-});
-
 test('no view needs anything but the page’s own files, and nothing else can be loaded', async ({
   page,
 }) => {
@@ -25,6 +19,8 @@ test('no view needs anything but the page’s own files, and nothing else can be
   });
   page.on('pageerror', (error) => complaints.push(String(error)));
   await openLoom(page, '?seed=7');
+  await expect(page).toHaveTitle(/Loom/);
+  await expect(page.locator('#root')).not.toBeEmpty();
   await clusterCrumb(page).click();
   await type(page, 'help');
   await expect(answers(page)).toContainText('kill');

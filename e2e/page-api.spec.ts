@@ -45,7 +45,9 @@ test('while time is stopped, awaited calls are exact: the same calls, the same j
   expect((await inNode(recording)).hash).toBe(first);
 });
 
-test('the opening stands shortly before the first election', async ({ page }) => {
+test('the opening is shortly before the first election, and a wait can be canceled', async ({
+  page,
+}) => {
   await stoppedAtOpening(page);
   const opening = await page.evaluate(() => window.lab.now());
   const first = await page.evaluate(async () => {
@@ -54,6 +56,13 @@ test('the opening stands shortly before the first election', async ({ page }) =>
     return records.find(({ event }) => event.type === 'raft/became-pre-candidate')?.at;
   });
   expect(first).toBe(opening * 1000 + 150_000);
+
+  const answer = await page.evaluate(async () => {
+    const waiting = window.lab.until("leader('r1') == 's9'", { within: 80_000_000 });
+    await window.lab.cancel();
+    return waiting;
+  });
+  expect(answer).toMatchObject({ met: false, why: expect.stringContaining('stopped waiting') });
 });
 
 test('a write is read back, and every record of it can be looked up', async ({ page }) => {
@@ -79,35 +88,6 @@ test('a write is read back, and every record of it can be looked up', async ({ p
   });
 });
 
-test('looking, moving time and refused commands are not recorded', async ({ page }) => {
-  await stoppedAtOpening(page);
-  const commands = async () => {
-    const text = await page.evaluate(() => window.lab.export());
-    return (JSON.parse(text) as Recording).commands.length;
-  };
-  await page.evaluate(async () => {
-    await window.lab.state();
-    await window.lab.run('help');
-    await window.lab.run('wait 100ms');
-    await window.lab.run('restart s1');
-    await window.lab.run('kil s1');
-  });
-  // Programs rely on these shapes, and a mistyped method must not seem to exist.
-  const offered = await page.evaluate(async () => ({
-    freshStart: await window.lab.clusters.freshStart(),
-    mistyped: typeof Reflect.get(window.lab.clusters, 'freshStrat'),
-    flightsAreList: Array.isArray((await window.lab.state()).flights),
-  }));
-  expect(offered).toEqual({
-    freshStart: { ok: false, kind: 'nothing-damaged', reason: 'Nothing is damaged.' },
-    mistyped: 'undefined',
-    flightsAreList: true,
-  });
-  expect(await commands()).toBe(0);
-  await run(page, 'kill s1');
-  expect(await commands()).toBe(1);
-});
-
 test('a recording that is exported opens elsewhere with the same journal, and goes on', async ({
   page,
 }) => {
@@ -123,7 +103,7 @@ test('a recording that is exported opens elsewhere with the same journal, and go
   expect(await complete(page, 'get zoe')).toMatchObject({ result: { value: '1' } });
 });
 
-test('bad input is refused in words, and nothing is lost', async ({ page }) => {
+test('bad input is refused in words, and only accepted commands are recorded', async ({ page }) => {
   await stoppedAtOpening(page);
   const before = await page.evaluate(async () => [
     await window.lab.hash(),
@@ -172,14 +152,30 @@ test('bad input is refused in words, and nothing is lost', async ({ page }) => {
   }
   await waitForPhase(page, 'running');
   expect(await page.evaluate(() => window.lab.status().cluster?.id)).toBe(before[1]);
-});
 
-test('a condition that waits can be ended', async ({ page }) => {
-  await stoppedAtOpening(page);
-  const answer = await page.evaluate(async () => {
-    const waiting = window.lab.until("leader('r1') == 's9'", { within: 80_000_000 });
-    await window.lab.cancel();
-    return waiting;
+  const commands = async () => {
+    const text = await page.evaluate(() => window.lab.export());
+    return (JSON.parse(text) as Recording).commands.length;
+  };
+  await page.evaluate(async () => {
+    await window.lab.state();
+    await window.lab.run('help');
+    await window.lab.run('wait 100ms');
+    await window.lab.run('restart s1');
+    await window.lab.run('kil s1');
   });
-  expect(answer).toMatchObject({ met: false, why: expect.stringContaining('stopped waiting') });
+  // Programs rely on these shapes, and a mistyped method must not seem to exist.
+  const offered = await page.evaluate(async () => ({
+    freshStart: await window.lab.clusters.freshStart(),
+    mistyped: typeof Reflect.get(window.lab.clusters, 'freshStrat'),
+    flightsAreList: Array.isArray((await window.lab.state()).flights),
+  }));
+  expect(offered).toEqual({
+    freshStart: { ok: false, kind: 'nothing-damaged', reason: 'Nothing is damaged.' },
+    mistyped: 'undefined',
+    flightsAreList: true,
+  });
+  expect(await commands()).toBe(0);
+  await run(page, 'kill s1');
+  expect(await commands()).toBe(1);
 });

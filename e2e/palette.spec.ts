@@ -172,9 +172,11 @@ test('an error is marked and runs nothing; help and why stay open, and can be cl
   page,
 }) => {
   await openBench(page);
+  const hash = await page.evaluate(() => window.lab.hash());
   await type(page, 'partition s1|s9');
   await expect(page.locator('.palette-wrong')).toHaveText('s9');
   await expect(answers(page)).toContainText('There is no store s9. Stores: s1 to s3.');
+  await expect(promptOf(page)).toBeVisible();
   await type(page, 'kil s1');
   await expect(answers(page)).toContainText('Did you mean kill?');
   await type(page, 'put a');
@@ -182,6 +184,7 @@ test('an error is marked and runs nothing; help and why stay open, and can be cl
   await page.keyboard.type(' 1');
   await expect(page.locator('.palette-missing')).toBeHidden();
   expect(await commands(page)).toEqual([]);
+  expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 
   await type(page, 'help');
   await expect(answers(page).getByRole('heading', { name: 'Network' })).toBeAttached();

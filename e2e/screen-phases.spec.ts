@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
-import { axeFindings, showStaticPage, smallTexts, sendStaticPage } from './support/screen-page.ts';
+import { axeFindings, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { statusLine } from './support/bench.ts';
 
@@ -78,9 +78,4 @@ test('records that cannot be folded end in a page that says so', async ({ page }
   await expect(page.getByRole('heading', { name: 'This screen could not be shown' })).toBeVisible();
   await page.getByText('Details for a bug report').click();
   await expect(page.getByText(/record \d+ is folded where/)).toBeVisible();
-});
-
-test('a picture is drawn in a still only once records have come', async ({ page }) => {
-  await showStaticPage(page, { records, at });
-  await expect(page.locator('.store-head')).toHaveCount(3);
 });

@@ -7,11 +7,6 @@ import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('the picture fits every size', async ({ page }) => {
-  await showStaticPage(page, still);
-  await fitsEverySize(page, 'ring');
-});
-
 test('the picture shows what the journal says, and Logs add Raft’s numbers', async ({ page }) => {
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
@@ -50,7 +45,7 @@ test('selecting a store moves nothing, and a double-click inspects it', async ({
   await expect(inspector).toBeHidden();
 });
 
-test('those who listen hear the same picture', async ({ page }) => {
+test('the picture can be heard, and fits every size', async ({ page }) => {
   await showStaticPage(page, still);
   const words = page.getByRole('region', { name: 'The cluster in words' });
   await expect(words.getByRole('list', { name: 'Stores' }).getByRole('listitem')).toHaveText([
@@ -65,4 +60,6 @@ test('those who listen hear the same picture', async ({ page }) => {
     'aria-live',
     'polite',
   );
+  await expect(page.locator('.store-head')).toHaveCount(3);
+  await fitsEverySize(page, 'ring');
 });

@@ -10,7 +10,7 @@ import {
   sidePanel,
   statusLine,
 } from './support/bench.ts';
-import { answers, press, promptOf, type } from './support/gestures.ts';
+import { answers, press, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
@@ -152,15 +152,6 @@ test('starting over can be undone', async ({ page }) => {
   await statusLine(page).getByRole('button', { name: 'Undo start over' }).click();
   await expect(statusLine(page)).toContainText('is back');
   expect(await page.evaluate(() => window.lab.now())).toBeGreaterThanOrEqual(before);
-});
-
-test('a bad line teaches, and changes nothing', async ({ page }) => {
-  await openStopped(page, '?seed=7');
-  const hash = await page.evaluate(() => window.lab.hash());
-  await type(page, 'kill s9');
-  await expect(answers(page)).toContainText('s9');
-  await expect(promptOf(page)).toBeVisible();
-  expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
 test('a message’s place is a function of the instant shown', async ({ page }) => {

@@ -115,10 +115,17 @@ script:
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 
-test('a handout fits one sheet of paper, with its answers and without', async ({ page }) => {
-  await page.goto(`/${fast}`);
-  await openDoor(page, 'teachers');
-  await page.getByRole('button', { name: /^Handouts/ }).click();
+test('a handout has the cluster as a table, and fits one sheet with or without its answers', async ({
+  page,
+}) => {
+  await page.goto(`/${fast}&teachers=handouts`);
+  await page.getByRole('combobox', { name: 'Lesson' }).selectOption('txn-two-keys');
+  const table = page.getByRole('article').getByRole('table').nth(1);
+  await expect(table.getByRole('columnheader')).toHaveText(['S1', 'S2', 'S3']);
+  await expect(table.getByRole('rowheader')).toHaveText([/^before bob/, /^from bob on/]);
+  await expect(table).toContainText('ann = 100 → 70, locked by A, primary');
+  expect(await axeFindings(page)).toEqual([]);
+
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption('who-can-win');
   const sheet = page.getByRole('article', { name: 'Who can be elected?' });
   await expect(sheet.getByText('2. Who will be the next leader?')).toBeVisible();
@@ -139,21 +146,10 @@ test('a handout fits one sheet of paper, with its answers and without', async ({
   await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
 });
 
-test('a handout prints the cluster as a table of Regions by stores', async ({ page }) => {
-  await page.goto(`/${fast}&teachers=handouts`);
-  await page.getByRole('combobox', { name: 'Lesson' }).selectOption('txn-two-keys');
-  const table = page.getByRole('article').getByRole('table').nth(1);
-  await expect(table.getByRole('columnheader')).toHaveText(['S1', 'S2', 'S3']);
-  await expect(table.getByRole('rowheader')).toHaveText([/^before bob/, /^from bob on/]);
-  await expect(table).toContainText('ann = 100 → 70, locked by A, primary');
-  expect(await axeFindings(page)).toEqual([]);
-});
-
 test('a lesson is written beside its cluster: completion, a mistake in its place, and played', async ({
   page,
 }) => {
-  await page.goto(`/${fast}`);
-  await openDoor(page, 'teachers');
+  await page.goto(`/${fast}&teachers`);
   await page.getByRole('button', { name: 'Write a lesson' }).click();
   const editor = page.getByRole('textbox', { name: 'Lesson' });
   await editor.getByText('do: isolate s3').click();
@@ -192,8 +188,7 @@ script:
   - id: later
     ask: { question: And later?, options: ${options}, answer: leader('r1') }
     say: S1 still does.`;
-  await page.goto(`/${fast}`);
-  await openDoor(page, 'teachers');
+  await page.goto(`/${fast}&teachers`);
   await page.getByRole('button', { name: 'Write a lesson' }).click();
   const editor = page.getByRole('textbox', { name: 'Lesson' });
   const messages = page.locator('.editor-message');

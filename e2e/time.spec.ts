@@ -67,7 +67,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('keys move through time: by 100 ms, by a second, by an event, to the beginning', async ({
+test('keys move through the past, which stays while the cluster runs and can be played up to now', async ({
   page,
 }) => {
   const now = (await playScript(page)) / 1000;
@@ -95,19 +95,15 @@ test('keys move through time: by 100 ms, by a second, by an event, to the beginn
   await expect(slider).toHaveAttribute('aria-valuetext', /ago/);
   await page.keyboard.press('End');
   await expect(slider).toHaveAttribute('aria-valuetext', /now/);
-});
 
-test('the cluster goes on while one looks back, and the past can be played up to now', async ({
-  page,
-}) => {
-  await playScript(page);
+  await slider.blur();
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(statusLine(page)).toContainText(PAST);
   const shown = await clockOf(page);
-  const now = () => page.evaluate(() => window.lab.now());
-  const before = await now();
+  const present = () => page.evaluate(() => window.lab.now());
+  const stoppedAt = await present();
   await fromSpeedMenu(page, 'Run the cluster');
-  await expect.poll(now).toBeGreaterThan(before);
+  await expect.poll(present).toBeGreaterThan(stoppedAt);
   expect(await clockOf(page)).toBe(shown);
   await fromSpeedMenu(page, 'Stop the cluster');
   await page.evaluate(() => window.lab.play(2000));
