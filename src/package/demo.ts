@@ -129,7 +129,6 @@ export class Demo {
     await this.loom
       .locator(isLarge(view) ? '.present-words' : '.bench')
       .waitFor({ state: 'attached' });
-    await this.#stage.remote('settle');
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */

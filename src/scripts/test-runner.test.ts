@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { planTests } from './test-plan.mjs';
+import { slowestRows } from './slowest-files.mjs';
 
 const EVERY_STEP = 'types, lint with types, format, dead code, unit tests, page tests';
 
@@ -53,4 +54,11 @@ test('a part of CI fails if it counts nothing, or ends badly', () => {
       'crash\t1\t1\t3 passed, 0 failed',
     ),
   ).toMatchObject({ status: 1, last: '3 passed, 3 failed, 0 skipped, 0 flaky, 0 known' });
+});
+
+test('the list of slow files adds up each file’s tests, and keeps the ten slowest', () => {
+  const others = Array.from({ length: 12 }, (_, i): [string, number] => [`${i}.test.ts`, i]);
+  const rows = slowestRows([['a.spec.ts', 6], ...others, ['a.spec.ts', 6.5]]);
+  expect(rows).toHaveLength(10);
+  expect(rows.slice(0, 2)).toEqual(['  12.5 s  a.spec.ts', '  11.0 s  11.test.ts']);
 });

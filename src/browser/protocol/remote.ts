@@ -20,8 +20,8 @@ export interface ScenePlace {
 }
 
 export interface Remote {
-  /** Returns why the view cannot be shown, or null. */
-  view(view: DemoView, keys: readonly string[]): string | null;
+  /** Resolves with null once the view is drawn, or with the reason why it cannot be shown. */
+  view(view: DemoView, keys: readonly string[]): Promise<string | null>;
   /** Null if no scene is open. */
   scene(): ScenePlace | null;
   /** What the Page Down key does in a talk. */

@@ -34,7 +34,11 @@ let stopFollowing: (() => void) | null = null;
 export function remoteOf(home: Live): Remote {
   const live = useScene.getState().live ?? home;
   return {
-    view: (view, keys) => show(home, view, keys.map(bytesOf)),
+    async view(view, keys) {
+      const problem = show(home, view, keys.map(bytesOf));
+      await settled();
+      return problem;
+    },
     scene: scenePlace,
     onward: () => onward(live),
     refusal: () => refusalOf(live),

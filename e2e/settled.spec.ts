@@ -1,0 +1,33 @@
+// What the other page tests rely on: once the page has settled, its result is there. So no assertion here waits.
+
+import { openStopped, run } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test } from './support/test.ts';
+
+test('settled() waits for calls, glides and imports, but not for running time', async ({
+  page,
+}) => {
+  const count = (selector: string) => page.locator(selector).count();
+  await openStopped(page, '?bench&seed=1&host=one&storage=memory');
+  expect(await count('.store-head')).toBe(3);
+
+  await page.evaluate(() => void window.lab.run('wait 30s').then(() => window.lab.run('join s4')));
+  await settled(page);
+  expect(await count('.store-head')).toBe(4);
+  expect(await count('[data-gliding]')).toBe(0);
+
+  let sendScripts = (): void => {};
+  const sent = new Promise<void>((resolve) => (sendScripts = resolve));
+  await page.route(/\.js$/, (route) => sent.then(() => route.continue()));
+  await page.getByRole('button', { name: 'Messages', exact: true }).click();
+  await expect(
+    page.evaluate(() => window.loomTest!.settled(AbortSignal.timeout(500))),
+  ).rejects.toThrow(/still waits for: .*import/);
+  sendScripts();
+  await settled(page);
+  expect(await count('.st')).toBe(1);
+
+  await run(page, 'run');
+  await settled(page);
+  expect(await page.evaluate(() => window.lab.status().playing)).toBe(true);
+});

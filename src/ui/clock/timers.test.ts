@@ -1,0 +1,60 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { pendingWork } from '../../browser/protocol/pending-work.ts';
+import { manualClock, type ManualClock } from './manual-clock.ts';
+import { every, hurryPostponed, inNextTask, postpone, throttled } from './timers.ts';
+import { BROWSER_CLOCK, replaceClock, wallClock } from './wall-clock.ts';
+
+let clock: ManualClock;
+const nextTask = () => new Promise<void>(inNextTask);
+const pendingTasks = () => pendingWork().filter((name) => name === 'task').length;
+
+beforeEach(() => replaceClock((clock = manualClock())));
+afterEach(() => replaceClock(BROWSER_CLOCK));
+
+test('a manual clock runs each timer at its own time, and none that was canceled', () => {
+  const began = wallClock.now();
+  const ran: string[] = [];
+  const note = (name: string) => () => ran.push(`${name} ${wallClock.now() - began}`);
+  wallClock.after(150, note('once'));
+  wallClock.after(120, note('canceled'))();
+  const stop = every(100, note('every'));
+  clock.advance(250);
+  stop();
+  clock.advance(250);
+  expect(ran).toEqual(['every 100', 'once 150', 'every 200']);
+  expect(wallClock.now() - began).toBe(500);
+});
+
+test('postponed work that is hurried is pending, and runs once', async () => {
+  const [run, canceled] = [vi.fn(), vi.fn()];
+  postpone(500, run);
+  const cancel = postpone(500, canceled);
+  expect(pendingTasks()).toBe(0);
+  hurryPostponed();
+  expect(pendingTasks()).toBeGreaterThanOrEqual(2);
+  cancel();
+  await nextTask();
+  expect(run).toHaveBeenCalledOnce();
+  clock.advance(500);
+  hurryPostponed();
+  expect(pendingTasks()).toBe(0);
+  expect(run).toHaveBeenCalledOnce();
+  expect(canceled).not.toHaveBeenCalled();
+});
+
+test('a throttle serves later requests at the time of the first', () => {
+  const run = vi.fn();
+  const { request, cancel } = throttled(run);
+  request(100);
+  clock.advance(60);
+  request(100);
+  clock.advance(40);
+  expect(run).toHaveBeenCalledOnce();
+  request(100);
+  cancel();
+  clock.advance(1000);
+  expect(run).toHaveBeenCalledOnce();
+  request(100);
+  clock.advance(100);
+  expect(run).toHaveBeenCalledTimes(2);
+});
