@@ -1,7 +1,7 @@
 // What Loom's own page tests need beyond `window.lab`. No other program may rely on it.
 
 import { chooseLanguage } from '../platform/language.ts';
-import { settled } from './settled.ts';
+import { settled } from '../state/settled.ts';
 
 /** No control offers the pseudo-language, so the sweeps have to choose it here. */
 export const TEST_HOOKS = { settled, chooseLanguage };

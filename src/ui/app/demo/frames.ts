@@ -5,7 +5,7 @@ import { manualClock, type ManualClock } from '../../clock/manual-clock.ts';
 import { replaceClock } from '../../clock/wall-clock.ts';
 import { stir } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { settled } from '../settled.ts';
+import { settled } from '../../state/settled.ts';
 
 /** Views have no use for the conductor's calls, so `Session` does not list them. */
 export const conductorOf = ({ session }: Live): ReturnType<PageSession['conductor']> =>

@@ -6,7 +6,7 @@ import type { Live } from '../../state/cluster/live.ts';
 import { setScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from '../../views/highlights/mark-places.ts';
 import { conductorOf } from './frames.ts';
-import { settled } from '../settled.ts';
+import { settled } from '../../state/settled.ts';
 
 /** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
 async function filledIn(live: Live, thing: string): Promise<string> {

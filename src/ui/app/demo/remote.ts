@@ -21,7 +21,7 @@ import { noticesNow } from '../../platform/notices.ts';
 import { conductorOf, drawFrame } from './frames.ts';
 import { clickTarget, point } from './pointing.ts';
 import * as time from './scripted-time.ts';
-import { settled } from '../settled.ts';
+import { settled } from '../../state/settled.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 

@@ -15,7 +15,7 @@ import { HEARTBEATS_FROM } from '../../state/cluster/tempo.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { conductorOf } from './frames.ts';
-import { settled } from '../settled.ts';
+import { settled } from '../../state/settled.ts';
 
 /** In virtual time per second of film. A message then takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;

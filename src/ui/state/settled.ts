@@ -6,7 +6,7 @@ import { isStalled } from '../../browser/protocol/downloads.ts';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { hurryPostponed } from '../clock/timers.ts';
 import { wallClock } from '../clock/wall-clock.ts';
-import { isAnythingPlaying } from '../state/cluster/frame-loop.ts';
+import { isAnythingPlaying } from './cluster/frame-loop.ts';
 
 /**
  * Resolves once no work is pending and the result is drawn. Unless something is playing, the picture has also stopped changing.
