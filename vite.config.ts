@@ -4,7 +4,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
-import { NODE_FLAGS, root } from './src/scripts/house.mjs';
+import { OPTIMIZE_LATE, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { licenseList } from './src/scripts/licenses.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
@@ -79,7 +79,9 @@ export default defineConfig(({ isSsrBuild }) => ({
     execArgv: [
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,
-      ...NODE_FLAGS,
+      '--min-semi-space-size=32',
+      // Slow tests run the engine for long enough to gain from optimizing it early.
+      ...(process.env['LOOM_TIER'] === 'quick' ? OPTIMIZE_LATE : []),
     ],
     server: { deps: { external: [PURE_FLOORS] } },
     setupFiles: [join(root, 'src/testing/harness/property-seed.ts')],

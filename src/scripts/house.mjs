@@ -12,13 +12,12 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
 /**
- * Tests and tools run much code only briefly, so V8 spends more on optimizing it than it gains. A larger budget makes it wait
+ * Quick tests and tools run much code only briefly, so V8 spends more on optimizing it than it gains. A larger budget makes it wait
  * until code is really hot. Node 22 no longer has that option.
  */
-export const NODE_FLAGS = [
-  '--min-semi-space-size=32',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
-];
+export const OPTIMIZE_LATE = process.version.startsWith('v20.')
+  ? ['--interrupt-budget=600000']
+  : [];
 
 /** @param {string} path */
 const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
@@ -99,7 +98,11 @@ export function runTool(name, args, { env = {}, program = name, print } = {}) {
   const home = join(root, 'node_modules', name);
   const { bin } = readJson(join(home, 'package.json'));
   const file = typeof bin === 'string' ? bin : bin[program];
-  return run(process.execPath, [...NODE_FLAGS, join(home, file), ...args], { env, print });
+  return run(
+    process.execPath,
+    ['--min-semi-space-size=32', ...OPTIMIZE_LATE, join(home, file), ...args],
+    { env, print },
+  );
 }
 
 /**
