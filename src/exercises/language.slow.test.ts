@@ -5,12 +5,12 @@ import { must } from '../base/assert.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
-import { isWholeMatrix } from '../testing/harness/whole-matrix.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { checkExercise } from './check-exercise.ts';
 import { readExerciseText } from './exercise-text.ts';
 import { judgeRule } from './referee.ts';
 import type { RuleVerdict } from './verdict.ts';
+import { everyNth, isWholeMatrix } from '../testing/harness/whole-matrix.ts';
 
 async function verdictOn(name: string, text: string): Promise<RuleVerdict> {
   const judged = await judgeRule(must(findExercise(name), name), text);
@@ -32,11 +32,11 @@ const factsOf = ({ kind, wrongCase, story: reproduction, progress }: RuleVerdict
   },
 });
 
-const answers = builtInExercises().flatMap(({ name, answer }, i) => {
+const answers = everyNth(3, builtInExercises()).flatMap(({ name, answer }) => {
   const unsafe = RULE_ANSWERS.find(({ exercise, kind }) => exercise === name && kind === 'unsafe');
   return [
-    // A right answer runs every storm to its end, so the first exercise stands for all.
-    ...(isWholeMatrix || i === 0 ? [{ name, kind: 'right', text: answer }] : []),
+    // A right answer runs every storm to its end, which is too slow for the sample.
+    ...(isWholeMatrix ? [{ name, kind: 'right', text: answer }] : []),
     { name, kind: 'unsafe', text: must(unsafe, 'an unsafe answer').text },
   ];
 });

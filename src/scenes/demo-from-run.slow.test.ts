@@ -16,6 +16,7 @@ import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of
 import { firstVisit, undoNewest } from '../testing/harness/drivers/visitor.ts';
 import { FIRST_STALE_SEED, whyRun } from '../testing/harness/drivers/why-runs.ts';
 import { demoFromRun } from './demo-from-run.ts';
+import { sampled } from '../testing/harness/whole-matrix.ts';
 
 async function opened(address: string): Promise<Lab> {
   const link = readLink(address);
@@ -57,7 +58,7 @@ async function after(...lines: string[]): Promise<Lab> {
 
 const seeds = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
 
-test.each(seeds(40))('free play with seed %i becomes lines alone', async (seed) => {
+test.each(seeds(sampled(8, 40)))('free play with seed %i becomes lines alone', async (seed) => {
   const rng = newRng(seed, 'free-play');
   const lab = await (seed % 2
     ? firstVisit(seed)
@@ -73,7 +74,7 @@ test.each(seeds(40))('free play with seed %i becomes lines alone', async (seed) 
   expect((await exported(lab)).text).not.toContain('#m=');
 });
 
-test.each([...seeds(4), ...seeds(2, FIRST_STALE_SEED)])(
+test.each([...seeds(sampled(1, 4)), ...seeds(sampled(1, 2), FIRST_STALE_SEED)])(
   'so do the requests and faults of seed %i',
   async (seed) => {
     for await (const { lab, isOver } of whyRun(seed))

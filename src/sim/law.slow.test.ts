@@ -9,6 +9,7 @@ import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import type { JournalRecord, LoomEvent } from './record.ts';
 import { replay } from './replay.ts';
+import { everyNth } from '../testing/harness/whole-matrix.ts';
 
 const cluster = { stores: 3, clients: 2, settings: {} };
 
@@ -96,30 +97,29 @@ async function session(seed: number, grows: boolean, told: LoomEvent[]): Promise
   return conductor;
 }
 
-test.each([
-  [1, false],
-  [2, false],
-  [3, false],
-  [4, true],
-  [5, true],
-  [6, true],
-] as const)(
-  'one recording, one journal, over real nodes (seed %i, growing: %s)',
-  async (seed, grows) => {
-    const told: LoomEvent[] = [];
-    const live = await session(seed, grows, told);
-    if (grows) expect(told.some(({ type }) => type === 'raftstore/region-split')).toBe(true);
-    const recording = live.recording();
-    expect(recording.commands.length).toBeGreaterThan(20);
-    expect(live.records).toBeGreaterThan(600);
-    const hashes = {
-      again: (await replay(recording, { hosts: memoryHosts() })).hash(),
-      cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
-      frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
-      cut: await inCuts(recording, seed),
-      saved: await withSaves(recording, seed),
-    };
-    const hash = live.hash();
-    expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
-  },
-);
+test.each(
+  everyNth(3, [
+    [1, false],
+    [2, false],
+    [3, false],
+    [4, true],
+    [5, true],
+    [6, true],
+  ] as const),
+)('one recording, one journal, over real nodes (seed %i, growing: %s)', async (seed, grows) => {
+  const told: LoomEvent[] = [];
+  const live = await session(seed, grows, told);
+  if (grows) expect(told.some(({ type }) => type === 'raftstore/region-split')).toBe(true);
+  const recording = live.recording();
+  expect(recording.commands.length).toBeGreaterThan(20);
+  expect(live.records).toBeGreaterThan(600);
+  const hashes = {
+    again: (await replay(recording, { hosts: memoryHosts() })).hash(),
+    cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
+    frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
+    cut: await inCuts(recording, seed),
+    saved: await withSaves(recording, seed),
+  };
+  const hash = live.hash();
+  expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
+});

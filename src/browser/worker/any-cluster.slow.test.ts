@@ -30,6 +30,7 @@ import { completionsOf, wantsAt } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
 import type { Names } from '../../lab/syntax/line-args.ts';
 import type { Want } from '../../lab/syntax/line-wants.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 // Generates console lines of every kind, word by word from the completions, so a new word, option or setting is covered
 // as soon as the console has it. Names and numbers are drawn from existing ones, bounds, and values just past a bound.
@@ -221,7 +222,7 @@ function anyCluster(rng: Rng): ClusterConfig {
   return { ...cluster, settings };
 }
 
-const CLUSTERS = Number(process.env['LOOM_CLUSTERS'] ?? 6);
+const CLUSTERS = Number(process.env['LOOM_CLUSTERS'] ?? sampled(2, 6));
 const FIRST = Number(process.env['LOOM_FIRST'] ?? 1);
 const LINES = 60;
 /** Some clusters have much to do. */

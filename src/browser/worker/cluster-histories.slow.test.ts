@@ -13,6 +13,7 @@ import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.t
 import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -50,7 +51,7 @@ const HOSTS: readonly Partial<OpenRequest>[] = [
   { host: 'workers' },
   { memory: 'A test.' },
 ];
-const RUNS = Number(process.env['LOOM_HISTORY_RUNS'] ?? 3);
+const RUNS = Number(process.env['LOOM_HISTORY_RUNS'] ?? sampled(1, 3));
 
 /** The page's records and world are those of a fresh run of the live recording. */
 async function expectFresh(page: FakePage, world: () => unknown): Promise<void> {

@@ -24,6 +24,7 @@ import { disksOf, startAgain } from './start-again.ts';
 import { DisksDiffer } from '../storage/lost-disks.ts';
 import { SessionDb } from '../storage/session-db.ts';
 import { noLocks } from '../storage/locks.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
@@ -182,7 +183,7 @@ async function bothDisks({ conductor }: LiveCluster, at: Home): Promise<[unknown
   return [digests, lives.map(([node]) => [node, imageDigest(images.get(node) ?? {})])];
 }
 
-test.each(Array.from({ length: 30 }, (_, i) => i + 1))(
+test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
   'seed %i: a tab that dies again and again, in the midst of things, comes back with the disks that its recording says',
   async (seed) => {
     const rng = newRng(seed, 'deaths');

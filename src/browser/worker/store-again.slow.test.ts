@@ -8,6 +8,7 @@ import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs
 import type { OpenRequest } from '../protocol/protocol.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
+import { everyNth } from '../../testing/harness/whole-matrix.ts';
 
 type Page = FakePage & { readonly tab: FakeTab };
 
@@ -189,7 +190,7 @@ test.each(['another cluster', 'the history before a start over'])(
   'a clearing while %s opens leaves one of the two whole',
   async (what) => {
     const outcomes = new Set<boolean>();
-    for (const turns of [0, 5, 10, 15, 20, 30, 45, 60, 90, 140, 300, Infinity]) {
+    for (const turns of [...everyNth(3, [0, 5, 10, 15, 20, 30, 45, 60, 90, 140, 300]), Infinity]) {
       startBrowser(true);
       const page = await load('one');
       const { call } = page;

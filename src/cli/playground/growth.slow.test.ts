@@ -14,6 +14,7 @@ import { Judged } from '../judged.ts';
 import { summaryOf } from '../summary.ts';
 import { MIB, PLAYGROUND_SETTINGS } from './limits.ts';
 import { getReady, nextSegment, startSegment } from './segment.ts';
+import { everyNth } from '../../testing/harness/whole-matrix.ts';
 
 type Request = RawRequest | TxnRequest;
 
@@ -169,7 +170,7 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
 /** A range delete looks at each key that the judge of raw answers remembers. Their limit is above these sizes. */
 const BOUNDED = /^base\/bytes.ts (?:isInRange|get)?@/;
 
-test.each(Object.entries(WORKLOADS))(
+test.each(everyNth(3, Object.entries(WORKLOADS)))(
   'work grows with the keys: %s',
   async (_, workload) => {
     const few = await countCalls(() => run(workload(keysOf(1200))));

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Route } from '../../testing/playground/door-client.ts';
 import {
   replayProblem,
@@ -20,6 +20,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await running.close();
+  vi.restoreAllMocks();
   for (const { file, problem } of running.segments)
     expect([problem, await replayProblem(file)]).toEqual([null, null]);
 });
@@ -92,6 +93,10 @@ test('a request that is lost fails alone, while the store can still be reached',
     const { responses } = client.codec.decode('tikvpb.BatchCommandsResponse', bytes);
     return responses[0]!.length > 0;
   };
+  // Two requests have to time out, after ten seconds each, so the playground's clock runs five times as fast.
+  const now = performance.now.bind(performance);
+  const began = now();
+  vi.spyOn(performance, 'now').mockImplementation(() => began + 5 * (now() - began));
   await playground.run('hold all from c2');
   expect(await isAnswered(putOf(route, 'lost'))).toBe(false);
   await playground.run('release all');

@@ -19,6 +19,7 @@ import { searchOdds } from './search.ts';
 import { outcomeBehind } from './why-outcome.ts';
 import { recordContinuation } from './work/continuations.ts';
 import { surveyRun, type Survey } from './work/survey.ts';
+import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 
 const LONG = { timeout: 300_000 };
 
@@ -88,23 +89,31 @@ function expectSteps(
   }
 }
 
-test('a split vote is decided in three steps, the biggest long before the kill', LONG, async () => {
-  const odds = await measured(await played(SPLIT_VOTE, { seed: 7 }), 'split-vote', 400);
-  expect(usualRuns(odds.survey)).toBe(400);
-  expectSteps(
-    odds,
-    [
-      [1911, 9, 57, 'S1 draws a timeout of 11 ticks'],
-      [3903, 59, 73, 'S3’s heartbeat to S1 takes 37 ms'],
-      [5027, 73, 100, 'S1’s pre-vote request is 2 ms too slow'],
-    ],
-    8,
+// Its three steps show only with 400 runs from each moment. The lost write below tries the same search with fewer.
+if (isWholeMatrix)
+  test(
+    'a split vote is decided in three steps, the biggest long before the kill',
+    LONG,
+    async () => {
+      const odds = await measured(await played(SPLIT_VOTE, { seed: 7 }), 'split-vote', 400);
+      expect(usualRuns(odds.survey)).toBe(400);
+      expectSteps(
+        odds,
+        [
+          [1911, 9, 57, 'S1 draws a timeout of 11 ticks'],
+          [3903, 59, 73, 'S3’s heartbeat to S1 takes 37 ms'],
+          [5027, 73, 100, 'S1’s pre-vote request is 2 ms too slow'],
+        ],
+        8,
+      );
+      expect(said(odds)).toMatch(
+        /^The odds jumped 2.1 s before you killed S3.*S2 had drawn 12.*26 ms apart.*all 400 runs/,
+      );
+      expect(holds(await otherRun(odds), "seen('raft/became-leader', e => e.term == 7)")).toBe(
+        true,
+      );
+    },
   );
-  expect(said(odds)).toMatch(
-    /^The odds jumped 2.1 s before you killed S3.*S2 had drawn 12.*26 ms apart.*all 400 runs/,
-  );
-  expect(holds(await otherRun(odds), "seen('raft/became-leader', e => e.term == 7)")).toBe(true);
-});
 
 test('a lost write is decided before it is made', LONG, async () => {
   const start = [
@@ -229,17 +238,19 @@ describe('the answer stays honest', LONG, () => {
     expect(draws).not.toContainEqual(expect.objectContaining({ delay: null }));
   });
 
-  test('when the run is long', async () => {
-    const lab = await played(['wait 3s', 'kill s1', 'wait 900s']);
-    const survey = await surveyed(lab, "!store('s1').up");
-    expect(gridOf(survey).length).toBeLessThanOrEqual(50);
-    expect(usualRuns(survey)).toBe(50);
-    expect(runsProblem(10_000, survey)).toMatch(/not 10,000/);
-    const odds = await searchOdds(survey, { threads: THIS_THREAD, runs: 1 });
-    expect(verdictOf(odds).kind).toBe('earlier');
-    expect(said(odds)).toContain('the search began at');
-    expect(usualRuns(await surveyed(lab, 'elected:r1:6'))).toBe(400);
-  });
+  // This plays a quarter of an hour several times, which is too slow for the sample.
+  if (isWholeMatrix)
+    test('when the run is long', async () => {
+      const lab = await played(['wait 3s', 'kill s1', 'wait 900s']);
+      const survey = await surveyed(lab, "!store('s1').up");
+      expect(gridOf(survey).length).toBeLessThanOrEqual(50);
+      expect(usualRuns(survey)).toBe(50);
+      expect(runsProblem(10_000, survey)).toMatch(/not 10,000/);
+      const odds = await searchOdds(survey, { threads: THIS_THREAD, runs: 1 });
+      expect(verdictOf(odds).kind).toBe('earlier');
+      expect(said(odds)).toContain('the search began at');
+      expect(usualRuns(await surveyed(lab, 'elected:r1:6'))).toBe(400);
+    });
 });
 
 describe('other recordings', LONG, () => {

@@ -5,8 +5,9 @@ import type { SettingChanges } from '../../tikv/config.ts';
 import { StoreNode } from '../../tikv/node/store-node.ts';
 import { startInMemory } from '../in-memory.ts';
 import type { Lab } from '../lab.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-const SEEDS = 8;
+const SEEDS = sampled(2, 8);
 
 function denseCluster(seed: number, fixed: SettingChanges = {}): Promise<Lab> {
   const rng = newRng(seed, 'settings');

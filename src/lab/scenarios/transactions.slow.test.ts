@@ -8,6 +8,7 @@ import type { ClientOutcome } from '../../tikv/client/request.ts';
 import { operation } from '../../projections/topics/cluster/questions.ts';
 import type { Lab } from '../lab.ts';
 import { startInMemory } from '../in-memory.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 async function labOf(seed = 7): Promise<Lab> {
   const lab = await startInMemory({ seed, cluster: { clients: 3 } });
@@ -306,7 +307,7 @@ const rowsOn = (lab: Lab, store: string) =>
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
 
 describe('the bank', () => {
-  test.each([1, 2])(
+  test.each(sampled([2], [1, 2]))(
     'storm %i: the sum is always the same',
     async (seed) => {
       const { lab, sums } = await bank(seed);

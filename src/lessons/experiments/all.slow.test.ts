@@ -6,8 +6,11 @@ import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
 import { summarize } from '../../experiments/results.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
 import { labOfRecording } from '../../testing/harness/drivers/lab-of.ts';
-import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
+
+/** The words of an experiment hold only for all its runs, so the sample has fewer experiments and not fewer seeds. */
+const TRIED: readonly string[] = sampled(['replicas', 'distance', 'commit-paths'], EXPERIMENT_IDS);
 
 const played = new Map<string, Promise<unknown>>();
 
@@ -36,34 +39,40 @@ const FROM_THE_RECORDING: Record<string, string> = {
 };
 
 describe('the built-in experiments', { timeout: 300_000 }, () => {
-  test.each(EXPERIMENT_IDS)('%s bears out all its words', async (id) => {
+  test.each(TRIED)('%s bears out all its words', async (id) => {
     const { experiment, runs } = await resultsOf(id);
     expect(checkExperiment(experiment, runs).filter(({ ok }) => !ok)).toEqual([]);
   });
 
-  test('elections with equal logs have the expected medians', async () => {
-    const { estimates } = await resultsOf('election-range');
-    const [at5, , at25, at50, at150] = estimates.filter((_, point) => point % 2 === 0);
-    expectNear(at5, 1150, 200);
-    expectNear(at25, 210, 60);
-    expectNear(at50, 152.5, 12.5);
-    expectNear(at150, 166.5, 8.5);
-  });
+  if (TRIED.includes('election-range'))
+    test('elections with equal logs have the expected medians', async () => {
+      const { estimates } = await resultsOf('election-range');
+      const [at5, , at25, at50, at150] = estimates.filter((_, point) => point % 2 === 0);
+      expectNear(at5, 1150, 200);
+      expectNear(at25, 210, 60);
+      expectNear(at50, 152.5, 12.5);
+      expectNear(at150, 166.5, 8.5);
+    });
 
-  test.each([
+  const CHANCES: [id: string, chances: number[]][] = [
     ['split-chance', [0.014, 0.0523, 0.1808, 0.3483]],
     ['replicas', [0.8, 0.64, 0.896, 0.8192, 0.9421, 0.9011, 0.9667]],
-  ])('%s is within three standard errors of its formula', async (id, chances) => {
-    const { experiment, estimates, theory } = await resultsOf(id);
-    for (const [point, chance] of chances.entries()) {
-      expect(theory[point]).toBeCloseTo(chance, 4);
-      expectNear(
-        estimates[point],
-        chance,
-        3 * Math.sqrt((chance * (1 - chance)) / experiment.seeds),
-      );
-    }
-  });
+  ];
+
+  test.each(CHANCES.filter(([id]) => TRIED.includes(id)))(
+    '%s is within three standard errors of its formula',
+    async (id, chances) => {
+      const { experiment, estimates, theory } = await resultsOf(id);
+      for (const [point, chance] of chances.entries()) {
+        expect(theory[point]).toBeCloseTo(chance, 4);
+        expectNear(
+          estimates[point],
+          chance,
+          3 * Math.sqrt((chance * (1 - chance)) / experiment.seeds),
+        );
+      }
+    },
+  );
 
   test('a write succeeds exactly if a majority is up', async () => {
     const { runs } = await resultsOf('replicas');
@@ -83,17 +92,18 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
     for (const { point, values } of runs) expect(values[1]).toBe([2, 2, 1][point % 3]);
   });
 
-  test('growing keys stay on one store, and scattered ones spread', async () => {
-    const { runs, estimates } = await resultsOf('hot-keys');
-    expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
-    for (const [column, share] of [0.41, 0.25, 0.2].entries())
-      expectNear(estimates[2 * column + 1], share, 0.05);
-  });
+  if (TRIED.includes('hot-keys'))
+    test('growing keys stay on one store, and scattered ones spread', async () => {
+      const { runs, estimates } = await resultsOf('hot-keys');
+      expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
+      for (const [column, share] of [0.41, 0.25, 0.2].entries())
+        expectNear(estimates[2 * column + 1], share, 0.05);
+    });
 
   test('random dots replay to their hash, and to the plotted value', async () => {
     const rng = newRng(1, 'dots');
-    for (let dot = 0; dot < (isWholeMatrix ? 100 : 20); dot++) {
-      const { experiment, runs } = await resultsOf(pick(rng, EXPERIMENT_IDS));
+    for (let dot = 0; dot < sampled(20, 100); dot++) {
+      const { experiment, runs } = await resultsOf(pick(rng, TRIED));
       const { point, seed, values } = pick(rng, runs);
       const { recording } = await threads.work('recording', { experiment, run: { point, seed } });
       const lab = await labOfRecording(recording);

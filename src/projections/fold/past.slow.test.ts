@@ -11,6 +11,7 @@ import { foldRecord } from './fold.ts';
 import { Past, recordsUntil } from './past.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
+import { everyNth } from '../../testing/harness/whole-matrix.ts';
 
 async function lively(): Promise<JournalRecord[]> {
   const records: JournalRecord[] = [];
@@ -32,7 +33,7 @@ async function lively(): Promise<JournalRecord[]> {
   return records;
 }
 
-test.each(['messages', 'regions', 'power'] as const)(
+test.each(everyNth(3, ['regions', 'messages', 'power'] as const))(
   'no fold changes a world that was kept: %s',
   async (profile) => {
     const plan = { seed: 5, stores: 5, clients: 2, profile, seconds: 12 };

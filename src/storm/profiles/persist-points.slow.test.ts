@@ -7,9 +7,10 @@ import type { Recording } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { runStorm } from './kinds.ts';
 import { Storm, type Breach } from '../run/storm-run.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 // The default tries a sample of the points. LOOM_POINTS=1 tries every point, and LOOM_SEEDS sets the number of seeds.
-const EVERY = Number(process.env['LOOM_POINTS'] ?? 12);
+const EVERY = Number(process.env['LOOM_POINTS'] ?? sampled(60, 12));
 const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => 11 + i);
 
 interface PersistPoint {

@@ -1,3 +1,9 @@
 // Tests that try a sample of their combinations try them all with LOOM_MATRIX=all. (testing.md#samples)
 
 export const isWholeMatrix: boolean = process.env['LOOM_MATRIX'] === 'all';
+
+export const sampled = <T>(few: T, all: T): T => (isWholeMatrix ? all : few);
+
+/** The sample is the first item and every nth after it. */
+export const everyNth = <T>(n: number, all: readonly T[]): T[] =>
+  all.filter((_, i) => isWholeMatrix || i % n === 0);

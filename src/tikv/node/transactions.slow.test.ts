@@ -7,6 +7,7 @@ import type { ClientRequest } from '../client/request.ts';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { TxnKvResponse } from '../txn/message.ts';
 import type { TxnRequest } from '../txn/request.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 const begin: ClientRequest = { type: 'begin', name: null };
 const commit: ClientRequest = { type: 'commit', name: null };
@@ -37,18 +38,21 @@ async function quarrel(seed: number): Promise<TestCluster> {
   return world;
 }
 
-test.each([1, 2, 3])('saved and loaded at any moment, storm %i is the same', async (seed) => {
-  const plain = await quarrel(seed);
-  expect(await plain.isSameWhenSaved()).toBe(true);
-  const ended = plain.eventsOf(null, 'client/txn-ended').map(({ status }) => status);
-  expect(ended).toContain('committed');
-  // Every store that applies an entry reports the same events for it.
-  const states = new Map<string, number>();
-  for (const { region, index, state } of plain.eventsOf(null, 'raftstore/applied')) {
-    const place = `r${region} ${index}`;
-    expect(states.set(place, states.get(place) ?? state).get(place), place).toBe(state);
-  }
-});
+test.each(sampled([1], [1, 2, 3]))(
+  'saved and loaded at any moment, storm %i is the same',
+  async (seed) => {
+    const plain = await quarrel(seed);
+    expect(await plain.isSameWhenSaved()).toBe(true);
+    const ended = plain.eventsOf(null, 'client/txn-ended').map(({ status }) => status);
+    expect(ended).toContain('committed');
+    // Every store that applies an entry reports the same events for it.
+    const states = new Map<string, number>();
+    for (const { region, index, state } of plain.eventsOf(null, 'raftstore/applied')) {
+      const place = `r${region} ${index}`;
+      expect(states.set(place, states.get(place) ?? state).get(place), place).toBe(state);
+    }
+  },
+);
 
 test('client:X11 a circle of waiting is found though Regions split and their leaders move', async () => {
   const cluster = new TxnCluster({ stores: 3, splitAt: ['m'], clients: 2 });

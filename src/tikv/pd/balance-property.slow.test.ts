@@ -5,9 +5,13 @@ import { below, between, newRng, pick } from '../../base/rng.ts';
 import { evennessProblems } from '../../storm/profiles/balance-invariants.ts';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 /** `LOOM_SEEDS=400` tries many. */
-const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 12) }, (_, i) => i + 1);
+const SEEDS = Array.from(
+  { length: Number(process.env['LOOM_SEEDS'] ?? sampled(4, 12)) },
+  (_, i) => i + 1,
+);
 
 function grown(seed: number): { pd: PdHarness; stores: number } {
   const rng = newRng(seed, 'cluster');

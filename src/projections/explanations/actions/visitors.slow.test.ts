@@ -16,8 +16,9 @@ import {
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const VISITORS = Number(process.env['LOOM_VISITORS'] ?? 500);
+const VISITORS = Number(process.env['LOOM_VISITORS'] ?? sampled(50, 500));
 const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
 const PER_TEST = 25;
 const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'];

@@ -12,6 +12,7 @@ import {
 import { nodeName } from '../../state/format.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
+import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
 
 /** S1 leads ann's Region, and S3 leads nothing. */
 async function twoRegions(joesLeader: string): Promise<Listener> {
@@ -35,7 +36,7 @@ const CASES = ['s1', 's2'].flatMap((leader) =>
   ),
 );
 
-test.each(CASES)(
+test.each(everyNth(7, CASES))(
   '$leader leads joe, and $victim dies $ms ms into $step',
   async ({ leader, victim, step, ms }) => {
     const { lab, hear, problems } = await twoRegions(leader);
@@ -84,7 +85,7 @@ const MODES = ['async', '1pc', 'pessimistic'].map((mode) => `move 1 bob ann ${mo
 const FAULTS = ['kill', 'kill', 'pause', 'isolate'];
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
 const SEEDS = Array.from(
-  { length: Number(process.env['LOOM_NARRATOR_RUNS'] ?? 10) },
+  { length: Number(process.env['LOOM_NARRATOR_RUNS'] ?? sampled(3, 10)) },
   (_, i) => i + 1,
 );
 

@@ -15,6 +15,7 @@ import { regionWords } from '../../pictures/cluster/region-words.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
 import { narrate } from './narrate.ts';
 import type { Claim } from './told.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const isLocked = ({ kind }: Heard): boolean => kind === 'locked';
 
@@ -31,7 +32,7 @@ function expectStory({ lab, problems }: Listener, heard: readonly Heard[], kinds
   return textOf(heard.at(-1));
 }
 
-test.each([1, 2, 3])(
+test.each(sampled([1], [1, 2, 3]))(
   'the tour is told in few sentences, whose endings last (seed %i)',
   async (seed) => {
     const visit = await listener(seed);

@@ -15,8 +15,9 @@ import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { blamedIn } from '../../../testing/harness/oracles/why-oracle.ts';
 import { Truth, type Operation } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import { askedOf } from '../../../lab/why-asked.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
+const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** These runs have rare cases, such as a second fault that the first made needless, or a refusal that never arrived. */
 const RARE = process.env['LOOM_WHY_RUNS']

@@ -14,8 +14,9 @@ import {
 import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import { FIRST_STALE_SEED, subjectsOf, whyRun } from '../../../testing/harness/drivers/why-runs.ts';
 import { askedOf } from '../../../lab/why-asked.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
+const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** These runs have rare cases, such as a read beside the queue, retries after a lock, or a lock in an answer on its way. */
 const RARE = process.env['LOOM_WHY_RUNS']

@@ -14,6 +14,7 @@ import { runToBreach, type StormPlan } from '../../../storm/profiles/kinds.ts';
 import type { StormResult } from '../../../storm/run/storm-run.ts';
 import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
 import { comparePicture } from '../../../testing/harness/oracles/picture-oracle.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const KINDS = [
   'swarm',
@@ -40,7 +41,7 @@ function runKind(
 const count = process.env['LOOM_STORMS'];
 const first = Number(process.env['LOOM_SEED'] ?? 1);
 const storms = Array.from(
-  { length: Number(count ?? 6) },
+  { length: Number(count ?? sampled(2, 6)) },
   (_, i) => [KINDS[(first + i) % KINDS.length]!, first + i] as const,
 );
 // In these two, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.

@@ -6,8 +6,9 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { firstVisit, pressNext, tourNow } from '../../../testing/harness/drivers/visitor.ts';
 import { LEARN_SPEED } from './learn-time.ts';
 import { speedFor } from './narrator-pace.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const SEEDS = Number(process.env['LOOM_SEEDS'] ?? 30);
+const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(5, 30));
 const FRAME_MS = 25;
 
 async function play(seed: number) {

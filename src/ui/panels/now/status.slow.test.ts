@@ -23,8 +23,9 @@ import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
 import { StatusOracle } from '../../../testing/harness/oracles/status-oracle.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { stateOf } from '../../screens/what-if/what-if-model.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const STORMS = Number(process.env['LOOM_STATUS_STORMS'] ?? 10);
+const STORMS = Number(process.env['LOOM_STATUS_STORMS'] ?? sampled(4, 10));
 const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
 
 const PROFILES = [

@@ -7,9 +7,13 @@ import { why } from '../why.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { mergeStepOf } from '../../../../tikv/pd/operator.ts';
+import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 
 /** `LOOM_SEEDS=200` tries many. */
-const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 5) }, (_, i) => i + 1);
+const SEEDS = Array.from(
+  { length: Number(process.env['LOOM_SEEDS'] ?? sampled(2, 5)) },
+  (_, i) => i + 1,
+);
 const ROUNDS = 8;
 const DUE_WITHIN = 15_000_000;
 

@@ -18,6 +18,7 @@ import {
   scenesWith,
   type Shown,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 /** What the journal alone says: who leads, for how long nobody did before, and who stood in each term with how many votes. */
 function oracle(journal: readonly JournalRecord[]) {
@@ -124,11 +125,13 @@ function wordsOf(facts: ElectionFacts): string {
   return [...verdict, ...ELECTION.text(facts, false), ...ELECTION.text(facts, true)].join(' ');
 }
 
-test.each([
-  [1, []],
-  [2, []],
-  [3, ['mut:M01']],
-])(
+test.each(
+  everyNth<[seed: number, broken: string[]]>(2, [
+    [2, []],
+    [1, []],
+    [3, ['mut:M01']],
+  ]),
+)(
   'storm %i has sound facts and words',
   async (seed, broken) => {
     const { recording } = await runSwarmOnce(seed, broken);

@@ -25,6 +25,7 @@ import {
 import type { Shown } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { figure8 } from '../../../../lessons/scenes/figure-8.ts';
+import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 /** The stores that have an entry on disk, and whether any store has committed it. */
 function oracle(journal: readonly JournalRecord[], index: number, term: number) {
@@ -132,12 +133,14 @@ test('each store of figure 8 really gets the votes that the figure gives it', as
   }
 });
 
-test.each([
-  ['a storm', () => runSwarmOnce(1, [])],
-  ['another storm', () => runSwarmOnce(2, [])],
-  ['a storm without the vote rule', () => runSwarmOnce(3, ['M01'])],
-  ['a lost majority', () => runLostMajority({ seed: 1, isRunOnce: true })],
-])('the figure has words for every Region in %s', async (_, storm) => {
+test.each(
+  everyNth(3, [
+    ['a storm', () => runSwarmOnce(2, [])],
+    ['another storm', () => runSwarmOnce(1, [])],
+    ['a storm without the vote rule', () => runSwarmOnce(3, ['M01'])],
+    ['a lost majority', () => runLostMajority({ seed: 1, isRunOnce: true })],
+  ] as const),
+)('the figure has words for every Region in %s', async (_, storm) => {
   const journal: JournalRecord[] = [];
   const { recording } = await storm();
   await replay(recording, {

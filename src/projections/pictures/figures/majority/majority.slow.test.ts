@@ -19,6 +19,7 @@ import {
   scenesWith,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
+import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 /** What the journal alone says about one Region. */
 function oracle(journal: readonly JournalRecord[], region: number) {
@@ -153,7 +154,7 @@ test('the oracle notices a failure that the figure does not show', async () => {
   expect.hasAssertions();
 });
 
-test.each(['messages', 'regions', 'power'] as const)(
+test.each(everyNth(3, ['messages', 'regions', 'power'] as const))(
   'every moment of a storm has words: %s',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 5, clients: 2, profile, seconds: 10 });

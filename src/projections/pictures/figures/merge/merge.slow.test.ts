@@ -13,6 +13,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
 import { runSwarmOnce } from '../../../../storm/mixed/mixed-storm.ts';
 import { atEachMove, scenesWith } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 
 /** Each try has at most one merge, and ends with the operation that the verdict is about. */
 function oracle(journal: readonly JournalRecord[]) {
@@ -73,25 +74,28 @@ test.each(scenesWith('merge').map((scene) => [scene.id, scene] as const))(
   },
 );
 
-test.each([1, 2, 3])('the figure has words for each moment of storm %i', async (seed) => {
-  const journal: JournalRecord[] = [];
-  const { recording } = await runSwarmOnce(seed, []);
-  await replay(recording, {
-    hosts: memoryHosts(),
-    onRecords: (more) => void journal.push(...more),
-  });
-  const world = newWorld();
-  const records: JournalRecord[] = [];
-  const stride = Math.ceil(journal.length / 150);
-  for (const [i, record] of journal.entries()) {
-    foldRecord(world, record);
-    if (isDrawnFrom(record)) records.push(record);
-    if (i % stride !== 0) continue;
-    const ask = { region: 1, show: Object.keys(MERGE.parts), highlight: [] };
-    const facts = MERGE.facts({ world, records, now: world.at }, ask);
-    const words = [textOfParts(MERGE.verdict(facts).parts), ...MERGE.text(facts, false)];
-    expect(words.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
-    expect(facts.rows.length).toBeLessThanOrEqual(7);
-    expect(hasOverlap(facts), `at ${world.at}`).toBe(false);
-  }
-});
+test.each(sampled([2], [1, 2, 3]))(
+  'the figure has words for each moment of storm %i',
+  async (seed) => {
+    const journal: JournalRecord[] = [];
+    const { recording } = await runSwarmOnce(seed, []);
+    await replay(recording, {
+      hosts: memoryHosts(),
+      onRecords: (more) => void journal.push(...more),
+    });
+    const world = newWorld();
+    const records: JournalRecord[] = [];
+    const stride = Math.ceil(journal.length / 150);
+    for (const [i, record] of journal.entries()) {
+      foldRecord(world, record);
+      if (isDrawnFrom(record)) records.push(record);
+      if (i % stride !== 0) continue;
+      const ask = { region: 1, show: Object.keys(MERGE.parts), highlight: [] };
+      const facts = MERGE.facts({ world, records, now: world.at }, ask);
+      const words = [textOfParts(MERGE.verdict(facts).parts), ...MERGE.text(facts, false)];
+      expect(words.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
+      expect(facts.rows.length).toBeLessThanOrEqual(7);
+      expect(hasOverlap(facts), `at ${world.at}`).toBe(false);
+    }
+  },
+);

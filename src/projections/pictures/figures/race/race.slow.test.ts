@@ -16,6 +16,7 @@ import {
   scenesWith,
   type Shown,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 const eventsOf = <Type extends LoomEvent['type']>(journal: readonly JournalRecord[], type: Type) =>
   journal.flatMap(({ at, id, event }) =>
@@ -124,7 +125,7 @@ test.each(scenesWith('race').map((scene) => [scene.id, scene] as const))(
   },
 );
 
-test.each(['bank', 'late', 'garbage'] as const)(
+test.each(everyNth(3, ['bank', 'late', 'garbage'] as const))(
   'a %s storm has sound facts and words',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 3, clients: 4, profile, seconds: 15 });

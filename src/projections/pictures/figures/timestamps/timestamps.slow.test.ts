@@ -12,6 +12,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
 import { runStorm } from '../../../../storm/profiles/kinds.ts';
 import { atEachMove, scenesWith } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 type Journal = readonly JournalRecord[];
 
@@ -97,7 +98,7 @@ function expectSound(run: FigureRun, ask: FigureAsk): void {
   expect(facts.oracle?.stamps.filter(({ isBack }) => isBack) ?? []).toEqual([]);
 }
 
-test.each(['messages', 'regions', 'leases', 'bank'] as const)(
+test.each(everyNth(2, ['messages', 'regions', 'leases', 'bank'] as const))(
   'a storm of %s never confuses the figure',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 5, clients: 2, profile, seconds: 8 });

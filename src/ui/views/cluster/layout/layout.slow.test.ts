@@ -19,6 +19,7 @@ import { nextOpened } from './open-rows.ts';
 import { planRing } from './ring-layout.ts';
 import { routesOf } from './routes.ts';
 import { spreadZones } from './zones-layout.ts';
+import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 
 const DESK = { width: 1040, height: 624 };
 const SIZES = [
@@ -87,32 +88,39 @@ function sweep(world: World, name: string) {
     }
 }
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', async (stores) => {
-  const isCrowded = stores % 2 === 1;
-  const settings = { 'pd.members': isCrowded ? 3 : 1, 'raftstore.hibernate-regions': true };
-  const lab = await labOf(7, { stores: Math.min(stores, 7), clients: isCrowded ? 4 : 1, settings });
-  const names = Array.from({ length: stores }, (_, i) => `s${i + 1}`);
-  const keys = Array.from({ length: 39 }, (_, i) => `k${i + 10}`);
-  const split = (from: number, to: number) =>
-    `operator add split-region r1 ${keys
-      .slice(from, to)
-      .map((key) => `--keys ${key}`)
-      .join(' ')}`;
-  await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
-  for (const [regions, ...lines] of [
-    [1, 'batch-put a 1 b 1 c 1 x 1 y 1 z 1'],
-    [2, split(0, 1)],
-    [5, split(1, 4)],
-    [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],
-    [40, split(4, 39)],
-    [40, 'begin', 'put ann 1', 'commit'],
-    [40, 'isolate s1', `cut c1 s${stores}`],
-  ] as const) {
-    await runAll(lab, [...lines, 'wait 1500ms']);
-    expect(Object.keys(lab.world.regions)).toHaveLength(regions);
-    sweep(lab.world, lines[0] ?? '');
-  }
-});
+test.each(sampled([1, 4, 9], [1, 2, 3, 4, 5, 6, 7, 8, 9]))(
+  '%i stores have room for everything',
+  async (stores) => {
+    const isCrowded = stores % 2 === 1;
+    const settings = { 'pd.members': isCrowded ? 3 : 1, 'raftstore.hibernate-regions': true };
+    const lab = await labOf(7, {
+      stores: Math.min(stores, 7),
+      clients: isCrowded ? 4 : 1,
+      settings,
+    });
+    const names = Array.from({ length: stores }, (_, i) => `s${i + 1}`);
+    const keys = Array.from({ length: 39 }, (_, i) => `k${i + 10}`);
+    const split = (from: number, to: number) =>
+      `operator add split-region r1 ${keys
+        .slice(from, to)
+        .map((key) => `--keys ${key}`)
+        .join(' ')}`;
+    await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
+    for (const [regions, ...lines] of [
+      [1, 'batch-put a 1 b 1 c 1 x 1 y 1 z 1'],
+      [2, split(0, 1)],
+      [5, split(1, 4)],
+      [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],
+      [40, split(4, 39)],
+      [40, 'begin', 'put ann 1', 'commit'],
+      [40, 'isolate s1', `cut c1 s${stores}`],
+    ] as const) {
+      await runAll(lab, [...lines, 'wait 1500ms']);
+      expect(Object.keys(lab.world.regions)).toHaveLength(regions);
+      sweep(lab.world, lines[0] ?? '');
+    }
+  },
+);
 
 test.each([3, 5, 7])(
   'a ring of %i has room for every detail, whole and in two sides',
