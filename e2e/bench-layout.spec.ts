@@ -1,6 +1,6 @@
 // The layout sweep of the workbench: small and large clusters, with their panels and views, at every size.
 
-import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
+import { sampled } from '../src/testing/harness/whole-matrix.ts';
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
@@ -72,8 +72,7 @@ async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
 for (const stores of [3, 5, 7])
   test(`${stores} stores fit every size`, async ({ page }) => {
     await openBench(page, stores, SLOW_WRITE);
-    // The three clusters have the same picture, so only the most crowded one tries every panel.
-    const states = isWholeMatrix || stores === 7 ? STATES : STATES.slice(0, 2);
+    const states = sampled(stores === 3, true) ? STATES : STATES.slice(0, 2);
     expect(await sweep(page, states)).toEqual([]);
   });
 

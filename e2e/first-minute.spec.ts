@@ -3,7 +3,7 @@
 import { statusLine } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { complete, openLoom, reload, run } from './support/live-page.ts';
-import { expect, freshTest as test, type Page } from './support/test.ts';
+import { expect, test, type Page } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

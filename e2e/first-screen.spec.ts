@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { root } from '../src/scripts/house.mjs';
 import { waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
+import { drawFewerFrames } from './support/fewer-frames.ts';
 
 /** If a change exceeds this, load its code later (src/manual/architecture.md#loading). */
 const BUDGET_KB = 500;
@@ -41,6 +42,7 @@ const PRESSES: Record<string, [address: string, press: (page: Page) => Promise<v
 
 for (const [name, [address, press]] of Object.entries(PRESSES))
   test(`${name} before the scripts arrive kills the leader once`, async ({ page }) => {
+    await page.addInitScript(drawFewerFrames);
     const release = await openEarly(page, address);
     await press(page);
     await expect(page.getByText('The leader will be killed as soon as')).toBeVisible();
@@ -54,7 +56,8 @@ test('a click that spans the start of the cluster is not lost', async ({ page })
   await killButton(page).hover();
   await page.mouse.down();
   release();
-  await waitForPhase(page, 'running');
+  // The page cannot settle before the button is released.
+  await page.waitForFunction(() => window.lab?.status().phase.name === 'running');
   await page.mouse.up();
   await expect.poll(() => killsIn(page)).toBe(1);
 });

@@ -9,8 +9,9 @@ import { expectMarks } from './support/marks.ts';
 import { openMoment, PICTURED } from './support/moments.ts';
 import { settled } from './support/settled.ts';
 import { faultsAtEverySize, openPanel, PANELS, SIZES } from './support/sweep.ts';
-import { expect, NOT_IN_SAMPLE, test, type Page } from './support/test.ts';
+import { expect, test, type Page } from './support/test.ts';
 import { dataOf, readTexts, textsAt, untranslated } from './support/untranslated.ts';
+import { sampled } from '../src/testing/harness/whole-matrix.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -76,6 +77,8 @@ async function playLesson(page: Page, scene: SceneSource): Promise<void> {
       await expectFit(page, `${where}, at its question`);
     }
   }
+  // A case to solve plays like a lesson, but has no golden hash.
+  if (!SCRIPTED.includes(scene)) return;
   await expectWordsOf(page, id);
   expect.soft(await page.evaluate(() => window.lab.hash()), id).toBe(goldenOf(id).hash);
 }
@@ -102,18 +105,18 @@ for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
   const sample = scenes.some(isStop) ? scenes.filter(isStop) : scenes.slice(-1);
   const rest = scenes.filter((scene) => !sample.includes(scene));
 
-  test(`${kind} with its panels: ${namesOf(sample)}`, async ({ page }) => {
+  test(`${kind}: ${namesOf(sample)}`, async ({ page }) => {
     test.slow();
     for (const scene of sample) await visit(page, scene);
     // The scenes of one kind share their panels, so only one tries them.
-    for (const panel of PANELS) {
+    for (const panel of sampled(kind.startsWith('cards') ? PANELS : [], PANELS)) {
       await openPanel(page, panel);
       await expectEveryLanguage(page, `?scene=${sample.at(-1)!.id} with ${panel.name}`);
     }
   });
 
   if (rest.length > 0)
-    test(`${kind}: ${namesOf(rest)}`, NOT_IN_SAMPLE, async ({ page }) => {
+    test(`more of ${kind}: ${namesOf(rest)}`, async ({ page }) => {
       test.slow();
       for (const scene of rest) await visit(page, scene);
     });

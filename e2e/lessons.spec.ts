@@ -4,7 +4,7 @@ import { problemWords } from '../src/lab/syntax/field-path.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
 import { readScene } from '../src/scenes/scene-reader.ts';
-import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
+import { CHALLENGES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
@@ -264,13 +264,9 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a third of the lessons and challenges give the same journal here as in Node', async ({
-  page,
-}) => {
+test('the challenges’ solutions give the same journal here as in Node', async ({ page }) => {
   await openStopped(page, fast);
-  const chosen = [...SCENES, ...CHALLENGES].filter((_, i) => i % 3 === 0);
-  expect(chosen.length).toBeGreaterThan(12);
-  for (const source of chosen) {
+  for (const source of CHALLENGES) {
     const read = readScene(source);
     if (!read.ok) throw new Error(problemWords(read.problem, source));
     const { lab } = await playScene(read.scene);

@@ -7,7 +7,7 @@ import { chooseWith } from './support/files.ts';
 import { takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { fileOf } from './support/live-page.ts';
-import { look } from './support/screen-page.ts';
+import { look, axeFindingsNow } from './support/screen-page.ts';
 
 const week = assignmentWith([{ rule: 'vote' }]);
 const ROSTER = [
@@ -107,7 +107,7 @@ test('nothing is missing, scored or saved while hand-ins are being checked', asy
   await expect.soft(page.getByRole('button', { name: /^Save/ })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(page.locator('.book')).not.toContainText(/missing|%|0 of/);
-  await look(page, 'checking');
+  expect(await axeFindingsNow(page.locator('html'))).toEqual([]);
   await page.getByRole('button', { name: 'checking' }).first().click();
   await expect(dialog).toContainText('Loom is checking the hand-ins.');
   await gate.evaluate((held) => held.dispatchEvent(new Event('open')));

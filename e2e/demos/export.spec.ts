@@ -7,7 +7,7 @@ import { anyLine, runDemoText } from '../../src/testing/fixtures/free-play.ts';
 import { fromClusterMenu, statusLine } from '../support/bench.ts';
 import { press } from '../support/gestures.ts';
 import { frames, openLoom, reload, run } from '../support/live-page.ts';
-import { expect, freshTest as test, type Page } from '../support/test.ts';
+import { expect, loadOnDemand, test, type Page } from '../support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -87,6 +87,7 @@ for (let seed = first; seed <= last; seed++) {
     const text = readFileSync(file, 'utf8');
     if (seed % STARTS.length < 2) expect(text).toContain(`seed=${seed}&`);
     const stage = await browser.newPage();
+    await stage.addInitScript(loadOnDemand);
     const demo = new Demo(stage, baseURL ?? '', Infinity);
     await runDemoText(text, demo, expect);
     expect(await demo.hash()).toBe(hash);

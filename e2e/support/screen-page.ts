@@ -109,12 +109,18 @@ const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
  * so one test scans each screen, and the others scan only the `part` that they opened.
  */
 export async function axeFindings(page: Page, part = page.locator('html')): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window)))
-    await page.evaluate(`${readFileSync(AXE, 'utf8')};undefined`);
   await part.first().waitFor();
   await settled(page);
   // If time is running, a settled page may still have cards that glide, and those overlap and fade.
   await page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
+  return axeFindingsNow(part);
+}
+
+/** For a test that keeps the page from settling. */
+export async function axeFindingsNow(part: Locator): Promise<string[]> {
+  const page = part.page();
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(`${readFileSync(AXE, 'utf8')};undefined`);
   return scan(part);
 }
 

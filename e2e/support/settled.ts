@@ -1,7 +1,7 @@
 // Waits until the page says that it is done. The drivers that open a screen or press something end with this.
 
 import type { Frame, Page } from 'playwright/test';
-import type {} from '../../src/ui/app/test-hooks.ts';
+import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';
 
 const PATIENCE_MS = 90_000;
 
@@ -10,6 +10,7 @@ export function settled(page: Page | Frame): Promise<void> {
   return page.evaluate(async (ms) => {
     // This tells fewer-frames.ts that somebody needs the next frames.
     dispatchEvent(new Event('awaited'));
-    await window.loomTest!.settled(AbortSignal.timeout(ms));
+    const hooks: typeof TEST_HOOKS = window.loomTest!;
+    await hooks.settled(AbortSignal.timeout(ms));
   }, PATIENCE_MS);
 }

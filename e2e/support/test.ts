@@ -14,12 +14,12 @@ import { slowDownImports } from './slow-imports.ts';
 
 export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
 
-/** Give this to a test that `.ci/run` leaves to `.ci/run --all`. (testing.md#samples) */
-export const NOT_IN_SAMPLE = { tag: '@not-in-sample' };
-
 /** After one of these calls a tab is no longer like a new one, so it is closed when the test ends. */
 const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
 const LASTING_IN_CONTEXT = [...LASTING, 'newCDPSession', 'grantPermissions', 'setOffline'];
+
+/** Prefetching the rest of Loom costs as much as opening it, and would hide a test that races an import. */
+export const loadOnDemand = (): void => void (window.loomOnDemand = true);
 
 interface Tab {
   readonly context: BrowserContext;
@@ -30,8 +30,7 @@ interface Tab {
 
 async function openTab(context: BrowserContext): Promise<Tab> {
   await context.addInitScript(drawFewerFrames);
-  // Prefetching the rest of Loom costs as much as opening it, and would hide a test that races an import.
-  await context.addInitScript(() => (window.loomOnDemand = true));
+  await context.addInitScript(loadOnDemand);
   await slowDownImports(context);
   const page = await context.newPage();
   await page.goto(BLANK);
@@ -84,7 +83,9 @@ async function prepareTab(
 
 /** Gives each test a new context, as Playwright's own `test` does, but needs no new worker and browser for that. */
 export const freshTest = base.extend<object, { tabs: Map<string, Tab> }>({
-  context: async ({ context }, give) => {
+  context: async ({ context, serviceWorkers }, give) => {
+    // A test that allows service workers is about the offline copy.
+    if (serviceWorkers !== 'allow') await context.addInitScript(loadOnDemand);
     await slowDownImports(context);
     await give(context);
   },

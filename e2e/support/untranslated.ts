@@ -76,15 +76,15 @@ const ALLOWED: readonly RegExp[] = [
   // Expressions and the names of settings.
   /\{\{.*?\}\}|\b\w+\(.*\)|\b[a-z-]+(?:\.[a-z][\w-]*)+/g,
   // A client's console lines.
-  /\b(?:txn-)?(?:put|get|delete|scan|move|lock|limit|as) (?=\S)|(?<!-)\b(?:begin|commit|rollback)\b/g,
+  /\b(?:txn-|batch-)?(?:put|get|delete|scan|move|lock|limit|as) (?=\S)|(?<!-)\b(?:begin|commit|rollback)\b/g,
   // Addresses, TiKV's issues, and the names of PD's schedulers and of messages.
-  /http:\S+|\btikv\/\w+#|\b[a-z-]+-scheduler\b|\bkv-[a-z-]+/g,
+  /http:\S+|\b(?:tikv|pingcap)\/[\w-]+#|\b[a-z-]+-scheduler\b|\bkv-[a-z-]+/g,
   // The keys that a load makes, and those of drawings that have no cluster.
-  /\b[a-z]+\d{6}\b|\b(?:ann|bob|eve|gus|joe|kim)\b/g,
+  /\b[a-z]+\d{6}\b|\bkey\d{4}\b|\b(?:ann|bob|eve|gus|joe|kim)\b/g,
   // TiKV's identifiers have an underscore or a capital inside, as `start_ts` and `NotLeader` do.
   /\b\w*(?:_|[a-z][A-Z])\w*/g,
   // Names and units.
-  /\b(?:Loom|Raft(?: Engine)?|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
+  /\b(?:Loom|Tso|Raft(?: Engine)?|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
   // One letter is a key or a unit. With a number, it names a node, a Region or a transaction.
   /(?<![a-z])[a-z](?![a-z])/gi,
 ];
@@ -97,8 +97,8 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^locks-record$/, /^(?:primary|secondaries)$/],
   [/^field-pair$/, /^(?:term|applied|tick)$/],
   [/^inspector-table$/, /^(?:Up|Disconnected|Down|Offline|Tombstone)$/],
-  // The lines that pd-ctl takes.
-  [/^input/, /^(?:store|operator|scheduler)\b/],
+  // The lines that a drill's console offers.
+  [/^input/, /^(?:store|region|operator|scheduler|config|unsafe|join)\b/],
   // The names in a rule's expression.
   [/^rule-(?:tag|sign|handle|steps)/, /(?:index|term|null)$/],
   // The keyboard's shortcuts.

@@ -11,7 +11,11 @@ import { messageLabel } from '../../projections/topics/network/message-label.ts'
 import { momentOf } from '../../projections/topics/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
-import { actorLines, linkLines, storeLines } from '../../projections/pictures/cluster/picture-text.ts';
+import {
+  actorLines,
+  linkLines,
+  storeLines,
+} from '../../projections/pictures/cluster/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import type { Looking } from '../state/cluster/look-back.ts';
 import { useScene } from '../state/lesson/scene-store.ts';

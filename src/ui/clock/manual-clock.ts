@@ -1,6 +1,6 @@
 // A clock that moves only when it is told to. A film advances it by one frame at a time, however long the frame takes to draw.
 
-import { BROWSER_CLOCK, type Clock } from './wall-clock.ts';
+import type { Clock } from './wall-clock.ts';
 
 export interface ManualClock extends Clock {
   /** Runs the timers that become due, each at its own time. */
@@ -12,25 +12,25 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** It starts at the browser's present time, so that whatever is moving does not jump. */
-export function manualClock(): ManualClock {
-  let now = Math.ceil(BROWSER_CLOCK.now());
-  const origin = BROWSER_CLOCK.date() - now;
+/** It gets its frames from `real`, and starts at that clock's time, so that whatever is moving does not jump. */
+export function manualClock(real: Clock): ManualClock {
+  let now = Math.ceil(real.now());
+  const origin = real.date() - now;
   const timers = new Set<Timer>();
   const firstDueBy = (end: number): Timer | undefined =>
     [...timers].filter(({ at }) => at <= end).toSorted((a, b) => a.at - b.at)[0];
   return {
-    ...BROWSER_CLOCK,
+    ...real,
     now: () => now,
     date: () => Math.floor(origin + now),
     after(ms, run) {
       // Such a timer only yields to other tasks, so it must not wait for the clock to move.
-      if (ms <= 0) return BROWSER_CLOCK.after(0, run);
+      if (ms <= 0) return real.after(0, run);
       const timer = { at: now + ms, run };
       timers.add(timer);
       return () => void timers.delete(timer);
     },
-    nextFrame: (draw) => BROWSER_CLOCK.nextFrame(() => draw(now)),
+    nextFrame: (draw) => real.nextFrame(() => draw(now)),
     advance(ms) {
       const end = now + ms;
       for (let timer = firstDueBy(end); timer !== undefined; timer = firstDueBy(end)) {

@@ -14,7 +14,8 @@ export interface Clock {
   whenIdle(withinMs: number, run: () => void): void;
 }
 
-export const BROWSER_CLOCK: Clock = {
+/** It is the browser's own until it is replaced. */
+export let wallClock: Clock = {
   now: () => performance.now(),
   date: () => Date.now(),
   after(ms, run) {
@@ -31,8 +32,6 @@ export const BROWSER_CLOCK: Clock = {
     else setTimeout(run, withinMs);
   },
 };
-
-export let wallClock: Clock = BROWSER_CLOCK;
 
 /** Timers that are already set stay on the clock that set them. */
 export function replaceClock(clock: Clock): void {

@@ -2,7 +2,7 @@
 
 import type { PageSession } from '../../../browser/page/page-session.ts';
 import { manualClock, type ManualClock } from '../../clock/manual-clock.ts';
-import { replaceClock } from '../../clock/wall-clock.ts';
+import { replaceClock, wallClock } from '../../clock/wall-clock.ts';
 import { stir } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { settled } from '../../state/settled.ts';
@@ -18,7 +18,7 @@ export function drawFrame(ms: number): Promise<void> {
   for (const animation of document.getAnimations())
     if (animation.playState === 'running')
       animation.currentTime = Number(animation.currentTime) + ms;
-  filmClock ??= manualClock();
+  filmClock ??= manualClock(wallClock);
   replaceClock(filmClock);
   filmClock.advance(ms);
   stir();

@@ -3,7 +3,12 @@
 
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import { familyOf, isFigure, named, replacesCluster } from '../../../projections/pictures/views/names.ts';
+import {
+  familyOf,
+  isFigure,
+  named,
+  replacesCluster,
+} from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
