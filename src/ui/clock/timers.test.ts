@@ -27,7 +27,8 @@ test('a manual clock runs each timer at its own time, and none that was canceled
 });
 
 test('postponed work that is hurried is pending, and runs once', async () => {
-  const [run, canceled] = [vi.fn(), vi.fn()];
+  const run = vi.fn();
+  const canceled = vi.fn();
   postpone(500, run);
   const cancel = postpone(500, canceled);
   expect(pendingTasks()).toBe(0);
