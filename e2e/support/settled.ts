@@ -1,4 +1,4 @@
-// Waits until the page says that it is done. The drivers that open a screen or press something end with this.
+// Waits until the page says that it is done. The functions here that open a screen or press something end with this.
 
 import type { Frame, Page } from 'playwright/test';
 import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';

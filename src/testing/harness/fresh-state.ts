@@ -5,10 +5,14 @@ import { afterAll, afterEach, vi } from 'vitest';
 import { measureWith } from '../../language/text-width.ts';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { resetStores } from './fresh-stores.ts';
+import { replaceClock, wallClock } from '../../ui/clock/wall-clock.ts';
 
 globalThis.indexedDB = new IDBFactory();
 
+const realClock = wallClock;
+
 afterEach(() => {
+  replaceClock(realClock);
   resetStores();
   setLanguage(ENGLISH);
   measureWith(null);

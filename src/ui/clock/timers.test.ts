@@ -1,16 +1,14 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { manualClock, type ManualClock } from './manual-clock.ts';
 import { every, hurryPostponed, inNextTask, postpone, throttled } from './timers.ts';
 import { replaceClock, wallClock } from './wall-clock.ts';
 
-const real = wallClock;
 let clock: ManualClock;
 const nextTask = () => new Promise<void>(inNextTask);
 const pendingTasks = () => pendingWork().filter((name) => name === 'task').length;
 
-beforeEach(() => replaceClock((clock = manualClock(real))));
-afterEach(() => replaceClock(real));
+beforeEach(() => replaceClock((clock = manualClock(wallClock))));
 
 test('a manual clock runs each timer at its own time, and none that was canceled', () => {
   const began = wallClock.now();
