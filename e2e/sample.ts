@@ -19,7 +19,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   'split-vote': ['nobody wins'],
   embed: ['two lessons and a moment'],
   'experiment-setup': ['varies any setting'],
-  experiments: ['a watched run', 'on a phone', 'a dropped file', 'guessed by keyboard'],
+  experiments: ['has Node’s runs', 'on a phone', 'a dropped file', 'guessed by keyboard'],
   'failed-parts': ['every later file'],
   figures: [
     'txn-lock-first',
@@ -32,7 +32,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   ],
   files: ['an old script'],
   'first-minute': ['each action', 'on a phone', 'reads raw ann'],
-  'first-screen': ['a tap before', 'the key K', '1239×720', '360×640'],
+  'first-screen': ['a double click', 'a tap before', 'the key K', '1239×720', '360×640'],
   gestures: [
     'links by hand',
     'messages and data',
@@ -49,11 +49,19 @@ const LEFT_OUT: Record<string, readonly string[]> = {
     'giving up',
     'without its verdict',
   ],
-  'homework-platforms': ['an experiment', 'own rule', 'touch screen', 'unsolved', 'picks tasks'],
-  hosting: ['slow files', 'every error', 'next service worker'],
+  'homework-platforms': [
+    'SCORM',
+    'an experiment',
+    'own rule',
+    'touch screen',
+    'unsolved',
+    'picks tasks',
+  ],
+  hosting: ['gets ready', 'slow files', 'every error', 'next service worker'],
   hosts: ['mixed storm', 'members, leaders', 'a store joins'],
   keys: ['in free play'],
   'language-sweep': [
+    'menus and dialogs',
     'teachers',
     'homework',
     'a rule exercise',
@@ -63,6 +71,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
     'an experiment',
     'workbench’s views',
   ],
+  language: ['in a Chinese browser'],
   layout: ['of conflict'],
   'lesson-sweep': ['(?:stores|regions|majority|bank) in a challenge', 'more of'],
   lessons: [
