@@ -27,17 +27,21 @@ test('a manual clock runs each timer at its own time, and none that was canceled
 test('postponed work that is hurried is pending, and runs once', async () => {
   const run = vi.fn();
   const canceled = vi.fn();
+  // Other test files share this process, and may have left work behind.
+  hurryPostponed();
+  const others = pendingTasks();
   postpone(500, run);
   const cancel = postpone(500, canceled);
-  expect(pendingTasks()).toBe(0);
+  expect(pendingTasks()).toBe(others);
   hurryPostponed();
-  expect(pendingTasks()).toBeGreaterThanOrEqual(2);
+  expect(pendingTasks()).toBe(others + 2);
   cancel();
+  expect(pendingTasks()).toBe(others + 1);
   await nextTask();
   expect(run).toHaveBeenCalledOnce();
   clock.advance(500);
   hurryPostponed();
-  expect(pendingTasks()).toBe(0);
+  await nextTask();
   expect(run).toHaveBeenCalledOnce();
   expect(canceled).not.toHaveBeenCalled();
 });

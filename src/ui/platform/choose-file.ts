@@ -1,4 +1,5 @@
-// The browser's file chooser, and the bytes of a chosen file. The chooser opens only right after a click, so this file loads nothing that it would wait for.
+// The browser's file chooser, and the bytes of a chosen file. The chooser opens only right after a click, so this file
+// loads nothing that it would wait for.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
