@@ -11,6 +11,7 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
+import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { isOwn } from '../../state/library/own-scenes.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -220,12 +221,8 @@ function BankTools({ allow }: { allow: readonly string[] }) {
         allow.includes('kill') &&
         allow.includes('move') &&
         pinsNow().length > 1 && (
-          <Button
-            icon="kill"
-
-            onClick={() => offerKillSteps(first.client)}
-          >
-            {t('Kill {client} at a step', { client: first.client })}
+          <Button icon="kill" onClick={() => offerKillSteps(first.client)}>
+            <Phrased text={t('Kill {client} at a step', { client: first.client })} />
           </Button>
         )}
     </>
