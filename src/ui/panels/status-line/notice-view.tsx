@@ -49,7 +49,7 @@ export function NoticeView({ notice, isLive, alwaysCloses = false, children }: P
               run();
             }}
           >
-            <span>{label}</span>
+            <span className="notice-label">{label}</span>
             {shortcut !== undefined && <kbd className="key">{shortcut}</kbd>}
           </Button>
         ))}

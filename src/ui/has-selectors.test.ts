@@ -1,0 +1,61 @@
+// When the contents of a `:has()` anchor change, Chromium restyles its descendants that could be the target of any rule with
+// `:has()`. One rule that targets `*`, `div` or `span`, even on another screen, thus restyles most of the picture at each step.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse, Rule, type Node } from 'postcss';
+import { expect, test } from 'vitest';
+import { filesUnder } from '../scripts/listing.mjs';
+
+/** The selectors that apply at this node, with their nesting resolved. */
+function selectorsAt(node: Node | undefined): string[] {
+  if (node === undefined) return [''];
+  const parents = selectorsAt(node.parent);
+  if (!(node instanceof Rule)) return parents;
+  return node.selectors.flatMap((own) =>
+    parents.map((parent) => (own.includes('&') ? own : `& ${own}`).replaceAll('&', parent).trim()),
+  );
+}
+
+/** Splits a selector at the combinators outside its parentheses. */
+function compoundsOf(selector: string): string[] {
+  const compounds = [''];
+  let depth = 0;
+  for (const char of selector) {
+    depth += Number(char === '(') - Number(char === ')');
+    if (depth === 0 && /[\s>+~]/.test(char)) compounds.push('');
+    else compounds[compounds.length - 1] += char;
+  }
+  return compounds;
+}
+
+const BROAD = /^(?:(?:\*|div|span)(?:$|:)|:(?!is\(|where\())/;
+
+function broadSelectors(css: string): string[] {
+  const selectors: string[] = [];
+  parse(css).walkRules((rule) => void selectors.push(...selectorsAt(rule)));
+  return selectors.filter((selector) => {
+    const compounds = compoundsOf(selector);
+    return BROAD.test(compounds.pop()!) && compounds.some((each) => each.includes(':has('));
+  });
+}
+
+test('no rule targets every element, div or span after :has()', () => {
+  const found = filesUnder(import.meta.dirname)
+    .filter((path) => path.endsWith('.css'))
+    .flatMap((path) => {
+      const css = readFileSync(join(import.meta.dirname, path), 'utf8');
+      return broadSelectors(css).map((selector) => `${path}: ${selector}`);
+    });
+  expect(found, 'Give the target a class, or move :has() onto it.').toEqual([]);
+});
+
+test('a broad target is found in nested rules, but not if it is the anchor itself', () => {
+  const css = `.a { &:has(> b) { @media print { > *, > :not(.x), span, .c, :is(.d, .e) {} } }
+    > :first-child:has(~ b) {} span {} }`;
+  expect(broadSelectors(css)).toEqual([
+    '.a:has(> b) > *',
+    '.a:has(> b) > :not(.x)',
+    '.a:has(> b) span',
+  ]);
+});
