@@ -111,8 +111,6 @@ test('a click goes to what was pressed, even if the picture moves before the rel
     await runAll(page, [line, 'wait 3s']);
     await expect(arrives).toBeVisible();
     await settled(page);
-    // The bar looks for its thing every 100 ms.
-    await page.waitForTimeout(250);
     await page.mouse.up();
   };
   const tile = (key: string) => page.locator(`[data-cell^="s3 "] [data-key=${key}]`);

@@ -7,17 +7,18 @@ import { inLanguage } from '../../src/language/authored.ts';
 import { SCRIPTED } from '../../src/lessons/catalogue.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
 import { stretchesOf } from '../../src/scenes/scene-words.ts';
+import { PATIENCE_MS } from './settled.ts';
 
 /** Waits until the lesson is between two steps. If a step has failed, it throws what the page says about that. */
 export async function stepEnded(within: Page | FrameLocator): Promise<void> {
-  const failure = await within.locator('.lesson').evaluate(async (column) => {
-    // The page also settles while a step is playing.
+  const failure = await within.locator('.lesson').evaluate(async (column, ms) => {
+    // The page also settles while a step is playing. Looping here saves a round trip for each frame.
     do {
       dispatchEvent(new Event('awaited'));
-      await window.loomTest!.settled();
+      await window.loomTest!.settled(AbortSignal.timeout(ms));
     } while (!document.querySelector('.lesson:is([data-phase=standing], [data-phase=failed])'));
     return column.matches('[data-phase=failed]') ? column.textContent : null;
-  });
+  }, PATIENCE_MS);
   if (failure !== null) throw new Error(failure);
 }
 

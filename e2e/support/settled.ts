@@ -3,7 +3,7 @@
 import type { Frame, Page } from 'playwright/test';
 import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';
 
-const PATIENCE_MS = 90_000;
+export const PATIENCE_MS = 90_000;
 
 /** If the page does not settle, the error names the work that is still pending. */
 export function settled(page: Page | Frame): Promise<void> {

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { manualClock, type ManualClock } from './manual-clock.ts';
-import { every, hurryPostponed, inNextTask, postpone, throttled } from './timers.ts';
+import { every, hurryPostponed, inNextTask, poll, pollNow, postpone, throttled } from './timers.ts';
 import { replaceClock, wallClock } from './wall-clock.ts';
 
 let clock: ManualClock;
@@ -44,6 +44,18 @@ test('postponed work that is hurried is pending, and runs once', async () => {
   await nextTask();
   expect(run).toHaveBeenCalledOnce();
   expect(canceled).not.toHaveBeenCalled();
+});
+
+test('a poll looks on time and on demand, until it is canceled', () => {
+  const look = vi.fn();
+  const cancel = poll(100, look);
+  pollNow();
+  expect(look).toHaveBeenCalledOnce();
+  clock.advance(100);
+  cancel();
+  pollNow();
+  clock.advance(100);
+  expect(look).toHaveBeenCalledTimes(2);
 });
 
 test('a throttle serves later requests at the time of the first', () => {

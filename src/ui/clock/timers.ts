@@ -14,6 +14,22 @@ export function every(ms: number, run: () => void): Cancel {
   return () => cancel();
 }
 
+const polls = new Set<() => void>();
+
+/** Like `every`, for code that follows the document by reading it. The page settles only after it has seen the last change. */
+export function poll(ms: number, look: () => void): Cancel {
+  const stop = every(ms, look);
+  polls.add(look);
+  return () => {
+    polls.delete(look);
+    stop();
+  };
+}
+
+export function pollNow(): void {
+  for (const look of polls) look();
+}
+
 /** Continues an action after the tasks that are already waiting. Until then, it is pending work. */
 export function inNextTask(run: () => void): Cancel {
   const end = beginWork('task');

@@ -4,7 +4,7 @@
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { isStalled } from '../../browser/protocol/downloads.ts';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
-import { hurryPostponed } from '../clock/timers.ts';
+import { hurryPostponed, pollNow } from '../clock/timers.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 import { isAnythingPlaying } from './cluster/frame-loop.ts';
 
@@ -22,6 +22,7 @@ export async function settled(signal?: AbortSignal): Promise<void> {
       const began = wallClock.now();
       const before = unfinishedWork();
       hasChanged = false;
+      pollNow();
       await frameRendered();
       // Whatever plays changes the picture and postpones new work in every frame, so neither would ever end.
       const isStill = !isAnythingPlaying();

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { THINGS } from '../../actions/thing-element.ts';
 import type { Box } from '../../drawing/geometry.ts';
-import { every } from '../../clock/timers.ts';
+import { poll } from '../../clock/timers.ts';
 
 /** Relative to the picture's frame, which the bar is positioned in. */
 export function boxIn(frame: Element, of: Element | Range): Box {
@@ -75,7 +75,7 @@ export function useMeasuring(frame: Element, measure: () => void): void {
   });
   useLayoutEffect(() => {
     const look = (): void => latest.current();
-    const stopLooking = every(LOOK_MS, look);
+    const stopLooking = poll(LOOK_MS, look);
     const observer = new ResizeObserver(look);
     // The cluster's picture gets its new layout only after its frame has a new size.
     for (const part of [frame, ...frame.querySelectorAll('.cluster-picture')])

@@ -5,31 +5,35 @@ import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { JobFrame } from '../job-frame/job-frame.tsx';
 import { markGroups, type Mark } from './legend-marks.tsx';
-import { every } from '../../clock/timers.ts';
+import { poll } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
 
 const PICTURE = '.bench-picture';
 const LOOK_EVERY_MS = 250;
-/** Messages come and go within a moment. While time runs, their marks stay listed for so many looks, so that the list is calm. */
-const LOOKS_KEPT = 16;
+/** Messages come and go within a moment. Their marks stay listed for this long, so that the list does not flicker. */
+const KEPT_MS = 4000;
 
 /** The names of the marks that are drawn. It asks the document, so it is right for every view and density. */
 function useMarksDrawn(): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
-    const lastSeen = new Map<string, number>();
-    let looks = 0;
+    const keptUntil = new Map<string, number>();
     const look = (): void => {
-      looks += 1;
+      const now = wallClock.now();
+      const seen = new Set<string>();
       for (const element of document.querySelectorAll(`${PICTURE} [data-mark]`)) {
-        const isMessage = element.matches('[data-message]');
         const name = element.getAttribute('data-mark') ?? '';
-        lastSeen.set(name, Math.max(lastSeen.get(name) ?? 0, looks + (isMessage ? LOOKS_KEPT : 0)));
+        const until = element.matches('[data-message]') ? now + KEPT_MS : 0;
+        keptUntil.set(name, Math.max(keptUntil.get(name) ?? 0, until));
+        seen.add(name);
       }
-      const drawn = [...lastSeen].filter(([, until]) => until >= looks).map(([name]) => name);
+      const drawn = [...keptUntil]
+        .filter(([name, until]) => seen.has(name) || until > now)
+        .map(([name]) => name);
       setNames((old) => (old.join() === drawn.join() ? old : drawn));
     };
     look();
-    return every(LOOK_EVERY_MS, look);
+    return poll(LOOK_EVERY_MS, look);
   }, []);
   return names;
 }
