@@ -1,7 +1,7 @@
 // What becomes of a cluster when the browser's storage is refused, full, damaged, newer than the page, or held by another
 // tab: never a blank page, and nothing lost that was there.
 
-import { expect, test, type Frame, type Page } from './support/test.ts';
+import { expect, freshTest, test, type Frame, type Page } from './support/test.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import {
   complete,
@@ -65,36 +65,36 @@ test('in memory everything works, and a reload starts anew', async ({ page }) =>
   expect(await complete(page, 'get ann')).toEqual(MISSING);
 });
 
-test('a sandboxed frame runs in memory if its server sends CORS headers', async ({
-  page,
-  baseURL,
-}) => {
-  await page.route('**/*', async (route) => {
-    const url = new URL(route.request().url());
-    if (url.pathname !== '/framed') {
-      const response = await route.fetch();
-      const headers = { ...response.headers(), 'access-control-allow-origin': '*' };
-      return route.fulfill({ response, headers });
-    }
-    const body = `<iframe sandbox="allow-scripts" src="${baseURL}/?seed=21" width="900" height="600"></iframe>`;
-    return route.fulfill({ contentType: 'text/html', body });
-  });
-  await page.goto('/framed');
-  const frame = page.frames().find((each) => each.parentFrame() !== null) as Frame;
-  await frame.waitForFunction(() => window.lab?.status().phase.name === 'running', null, {
-    polling: 50,
-  });
-  const { storage, host } = await frame.evaluate(() => window.lab.status());
-  expect([storage.kind, host]).toEqual(['memory', 'one']);
-  await frame.evaluate(() => window.lab.stop());
-  const ended = await frame.evaluate(async () => {
-    await window.lab.run('put ann 43');
-    return window.lab.until('op(1).ended', { within: '20s' });
-  });
-  expect(ended).toMatchObject({ met: true });
-  // The rest of the page may still be on its way.
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
-});
+freshTest(
+  'a sandboxed frame runs in memory if its server sends CORS headers',
+  async ({ page, baseURL }) => {
+    await page.route('**/*', async (route) => {
+      const url = new URL(route.request().url());
+      if (url.pathname !== '/framed') {
+        const response = await route.fetch();
+        const headers = { ...response.headers(), 'access-control-allow-origin': '*' };
+        return route.fulfill({ response, headers });
+      }
+      const body = `<iframe sandbox="allow-scripts" src="${baseURL}/?seed=21" width="900" height="600"></iframe>`;
+      return route.fulfill({ contentType: 'text/html', body });
+    });
+    await page.goto('/framed');
+    const frame = page.frames().find((each) => each.parentFrame() !== null) as Frame;
+    await frame.waitForFunction(() => window.lab?.status().phase.name === 'running', null, {
+      polling: 50,
+    });
+    const { storage, host } = await frame.evaluate(() => window.lab.status());
+    expect([storage.kind, host]).toEqual(['memory', 'one']);
+    await frame.evaluate(() => window.lab.stop());
+    const ended = await frame.evaluate(async () => {
+      await window.lab.run('put ann 43');
+      return window.lab.until('op(1).ended', { within: '20s' });
+    });
+    expect(ended).toMatchObject({ met: true });
+    // The rest of the page may still be on its way.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  },
+);
 
 test('a damaged disk is written again from the history, and a damaged recording costs no data', async ({
   page,

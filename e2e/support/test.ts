@@ -1,13 +1,15 @@
 // The `test` of page tests. Each worker keeps one browser tab and lends it to one test after another, because a tab that has
-// compiled Loom once opens it in less than half the time. Every test still loads the page anew, over empty storage.
+// compiled Loom once opens it in about half the time. Every test still loads the page anew, over empty storage.
 
 import {
   test as base,
+  type Browser,
   type BrowserContext,
   type BrowserContextOptions,
   type CDPSession,
   type Page,
 } from 'playwright/test';
+import { PLAIN_REQUESTS, skipTrialDownloads } from './compiled-scripts.ts';
 import { drawFewerFrames } from './fewer-frames.ts';
 import { BLANK } from './live-page.ts';
 import { slowDownImports } from './slow-imports.ts';
@@ -28,7 +30,10 @@ interface Tab {
   reusable: boolean;
 }
 
-async function openTab(context: BrowserContext): Promise<Tab> {
+async function openTab(browser: Browser): Promise<Tab> {
+  const storageState = { cookies: [], origins: [] };
+  const context = await browser.newContext({ ...PLAIN_REQUESTS, storageState });
+  await context.addInitScript(skipTrialDownloads);
   await context.addInitScript(drawFewerFrames);
   await context.addInitScript(loadOnDemand);
   await slowDownImports(context);
@@ -106,9 +111,7 @@ export const test = freshTest.extend<{ tab: Tab }>({
   ) => {
     // A context cannot become another device, so a phone has a tab of its own.
     const device = JSON.stringify([userAgent, hasTouch, isMobile, deviceScaleFactor]);
-    const tab =
-      tabs.get(device) ??
-      (await openTab(await browser.newContext({ storageState: { cookies: [], origins: [] } })));
+    const tab = tabs.get(device) ?? (await openTab(browser));
     tabs.delete(device);
     await prepareTab(tab, { viewport, ...(storageState && { storageState }) });
     await give(tab);
