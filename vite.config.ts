@@ -62,6 +62,8 @@ export default defineConfig(({ isSsrBuild }) => ({
   build: {
     outDir: '../dist',
     emptyOutDir: true,
+    // Vite would also copy such files as .DS_Store, so `pageFiles` copies the folder.
+    copyPublicDir: false,
     chunkSizeWarningLimit: 2000,
     // Node runs a program faster whose constants stay constants.
     rolldownOptions: isSsrBuild ? { output: { topLevelVar: false } } : {},

@@ -28,7 +28,6 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
       ssr: true,
       outDir: folder,
       emptyOutDir: true,
-      copyPublicDir: false,
       sourcemap: !isPackage,
       target: 'node20',
       rolldownOptions: {

@@ -1,7 +1,8 @@
-// Adds Loom's license and the service worker to the built page, with the list of files that it keeps for visits without a network.
+// Adds public/, Loom's license and the service worker to the built page, with the list of files that it keeps for visits without a network.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './house.mjs';
+import { filesUnder } from './listing.mjs';
 
 /** @returns {import('vite').Plugin} */
 export const pageFiles = () => ({
@@ -12,6 +13,9 @@ export const pageFiles = () => ({
     this.emitFile({ type: 'chunk', id, fileName: 'service-worker.js' });
     const license = readFileSync(join(root, 'LICENSE'));
     this.emitFile({ type: 'asset', fileName: 'license.txt', source: license });
+    const folder = join(root, 'public');
+    for (const fileName of filesUnder(folder))
+      this.emitFile({ type: 'asset', fileName, source: readFileSync(join(folder, fileName)) });
   },
   generateBundle: {
     order: 'post',
