@@ -4,8 +4,6 @@ import { timeRow } from './tally.mjs';
 
 /** A file may appear several times, such as once for each of its tests. @typedef {[file: string, seconds: number]} FileTime */
 
-const SHOWN = Number(process.env['LOOM_SLOWEST'] ?? 10);
-
 /** @type {FileTime[]} */
 export const fileTimes = [];
 
@@ -24,6 +22,6 @@ export function slowestRows(times) {
   for (const [file, seconds] of times) sums.set(file, (sums.get(file) ?? 0) + seconds);
   return [...sums]
     .toSorted(([, a], [, b]) => b - a)
-    .slice(0, SHOWN)
+    .slice(0, Number(process.env['LOOM_SLOWEST'] ?? 10))
     .map(([file, seconds]) => timeRow(seconds, file, 1));
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { planTests } from './test-plan.mjs';
 import { slowestRows } from './slowest-files.mjs';
 
@@ -58,6 +58,8 @@ test('a part of CI fails if it counts nothing, or ends badly', () => {
 
 test('the list of slow files adds up each file’s tests, and keeps the ten slowest', () => {
   const others = Array.from({ length: 12 }, (_, i): [string, number] => [`${i}.test.ts`, i]);
+  vi.stubEnv('LOOM_SLOWEST', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const rows = slowestRows([['a.spec.ts', 6], ...others, ['a.spec.ts', 6.5]]);
   expect(rows).toHaveLength(10);
   expect(rows.slice(0, 2)).toEqual(['  12.5 s  a.spec.ts', '  11.0 s  11.test.ts']);
