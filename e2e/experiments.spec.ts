@@ -200,15 +200,15 @@ test.describe('on a phone', () => {
       'the axes',
     );
     const finger = await page.context().newCDPSession(page);
-    await finger.send('Input.dispatchTouchEvent', {
-      type: 'touchStart',
-      touchPoints: [{ x: 70, y: box.y + 200 }],
-    });
-    await finger.send('Input.dispatchTouchEvent', {
-      type: 'touchMove',
-      touchPoints: [{ x: 360, y: box.y + 100 }],
-    });
-    await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    const stroke = [
+      { type: 'touchStart' as const, touchPoints: [{ x: 70, y: box.y + 200 }] },
+      { type: 'touchMove' as const, touchPoints: [{ x: 360, y: box.y + 100 }] },
+      { type: 'touchEnd' as const, touchPoints: [] },
+    ];
+    // Chromium takes a quick stroke for a fling, and swallows the next tap. So these events are dated a second apart.
+    const began = Date.now() / 1000 - stroke.length;
+    for (const [second, event] of stroke.entries())
+      await finger.send('Input.dispatchTouchEvent', { ...event, timestamp: began + second });
     await button(page, 'Run the experiment').tap();
     await expect(chartOn(page)).toHaveAttribute('data-dots', /\d\d/);
     await button(page, 'Cancel').press('Enter');
