@@ -7,7 +7,8 @@ export const PLAIN_REQUESTS: BrowserContextOptions = { extraHTTPHeaders: {} };
 
 /**
  * Runs in the page. Loom fetches each file before it imports it, only to learn whether the download works
- * (src/browser/protocol/downloads.ts), and that also prevents the reuse. This says yes at once. The import gets the real file.
+ * (src/browser/protocol/downloads.ts), and that also prevents the reuse. This answers that fetch with an empty response, and
+ * the import still gets the real file.
  */
 export function skipTrialDownloads(): void {
   const realFetch = fetch;
