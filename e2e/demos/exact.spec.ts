@@ -130,3 +130,18 @@ test('a lesson file beside the script plays to the hash that it has in Node', as
   const broken = new Demo(page, baseURL!, 1, { folder }).open('?scene=broken.yaml');
   await expect(broken).rejects.toThrow(/broken\.yaml.*line/is);
 });
+
+test('a demo stays in its edition, and a wrong one is refused', async ({ page, baseURL }) => {
+  const demo = new Demo(page, baseURL!, Infinity);
+  const editions = async () => {
+    await demo.wait('1s');
+    const text = await page.evaluate(() => window.lab.export());
+    return [...text.matchAll(/"edition": ?(\d+)/g)].map(([, edition]) => Number(edition));
+  };
+  await demo.open('', { exact });
+  expect(await editions()).toEqual([4]);
+  await demo.open('?scene=elect', { exact, edition: 2 });
+  expect(await editions()).toEqual([2]);
+  await expect(demo.open('?scene=elect', { edition: 99 })).rejects.toThrow('has no edition 99');
+  await expect(demo.open('?edition=new', { exact })).rejects.toThrow('`new` is not an edition');
+});

@@ -3,11 +3,12 @@
 import type { Locator } from 'playwright';
 import type { Demo } from '../package/demo.ts';
 import type { ViewName } from '../projections/pictures/views/names.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 
 /** Plays to the moment, and returns the part of the page that has the picture. */
 export type Moment = (demo: Demo) => Promise<Locator>;
 
-const EXACT = { exact: true, captions: false };
+const EXACT = { exact: true, edition: NEWEST_EDITION, captions: false };
 
 const inLesson =
   (id: string, step: number): Moment =>

@@ -21,6 +21,7 @@ import { printCommand } from '../lab/commands/print-command.ts';
 import {
   canonicalJson,
   clusterProblem,
+  readEdition,
   readRecording,
   seedProblem,
   type RecordingFile,
@@ -35,7 +36,6 @@ import { summaryOf } from './summary.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
 import {
-  readEdition,
   readScript,
   setSetting,
   stopWords,

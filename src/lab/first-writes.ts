@@ -20,12 +20,10 @@ const ANSWERED_WITHIN: Micros = 10_000_000;
 const SETTLED: Micros = 600_000;
 
 /** Writes them in memory, and returns the recording of that. */
-export async function firstWrites({
-  seed,
-  cluster,
-}: Pick<Plan, 'seed' | 'cluster'>): Promise<Recording> {
+export async function firstWrites({ edition, seed, cluster }: Plan): Promise<Recording> {
   let ended = 0;
   const conductor = await Conductor.start({
+    edition,
     seed,
     cluster,
     hosts: memoryHosts(),
@@ -49,9 +47,10 @@ const BEFORE_TIMEOUT: Micros = 150_000;
 const OPENING_AT_MOST: Micros = 10_000_000;
 
 /** Shortly before the first election of this cluster, found by running it in memory. */
-async function openingInstant({ seed, cluster }: Plan): Promise<Micros> {
+async function openingInstant({ edition, seed, cluster }: Plan): Promise<Micros> {
   let first: Micros | null = null;
   const conductor = await Conductor.start({
+    edition,
     seed,
     cluster,
     hosts: memoryHosts(),

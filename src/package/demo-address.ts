@@ -3,8 +3,12 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
+import { isLink } from '../lab/recording/is-link.ts';
 
-export function addressOf(loom: string, query: string, exact: boolean): URL {
+/** Exact demos were written for this edition before they could name one, so it never changes. */
+const UNNAMED_EDITION = 4;
+
+export function addressOf(loom: string, query: string, exact: boolean, edition?: number): URL {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
   const address = new URL(hash, loom);
   const { searchParams } = address;
@@ -20,8 +24,20 @@ export function addressOf(loom: string, query: string, exact: boolean): URL {
   for (const [name, value] of Object.entries(all)) searchParams.set(name, value);
   if (exact && searchParams.has('playground'))
     throw new Error('A playground follows the wall clock, so its demo cannot be exact.');
+  const named = new URLSearchParams(search).get('edition');
+  if (edition !== undefined && named !== null && named !== String(edition))
+    throw new Error(
+      `The query names edition ${named}, and the option names ${edition}. Keep only one.`,
+    );
+  if (edition !== undefined) searchParams.set('edition', String(edition));
+  else if (exact && !searchParams.has('edition') && opensCluster(address))
+    searchParams.set('edition', String(UNNAMED_EDITION));
   return address;
 }
+
+/** Whether it opens a new cluster or a moment. Lessons are written and checked for the newest edition. */
+const opensCluster = ({ searchParams, hash }: URL): boolean =>
+  !searchParams.has('scene') && (hash === '' || isLink(hash));
 
 /** If `scene` names a file that the server lacks, this looks in `folder` and the working directory, and changes the address. */
 export async function serveOwnLesson(page: Page, address: URL, folder: string): Promise<void> {

@@ -17,6 +17,8 @@ const QUESTION_SECONDS = 3;
 export interface OpenOptions {
   /** Only the script moves time, so every take is the same run. */
   readonly exact?: boolean;
+  /** The engine's edition. Without one, an exact demo of a cluster uses edition 4, and any other demo the newest. */
+  readonly edition?: number;
   /** Captions are in a band below the picture. With `headline` they replace Loom's own words, and with false they are only subtitles. */
   readonly captions?: boolean | 'headline';
 }
@@ -66,9 +68,12 @@ export class Demo {
   }
 
   /** Opens Loom in large type with this query, such as `?seed=7&stores=5`, `?scene=elect` or `?scene=mine.yaml`. */
-  async open(query = '', { exact = false, captions = true }: OpenOptions = {}): Promise<void> {
+  async open(
+    query = '',
+    { exact = false, edition, captions = true }: OpenOptions = {},
+  ): Promise<void> {
     const { folder = '.', fills = false } = this.#setup;
-    const address = addressOf(this.#address, query, exact);
+    const address = addressOf(this.#address, query, exact, edition);
     const given = address.searchParams;
     await serveOwnLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
@@ -85,10 +90,8 @@ export class Demo {
       if (given.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
       else if (given.get('present') !== '0') await this.view('auto');
     }
-    if (exact) {
-      await this.#stage.remote('begin');
-      throwIf(await this.#stage.remote('refusal'));
-    }
+    if (exact) await this.#stage.remote('begin');
+    if (exact || given.has('edition')) throwIf(await this.#stage.remote('refusal'));
     await this.#write('');
     await this.#take.begin(this.#stage);
   }

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { below, newRng } from '../base/rng.ts';
 import { runOpening } from '../lab/first-writes.ts';
 import { replayedLab } from '../lab/histories-in-memory.ts';
+import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import { readLink } from '../lab/recording/moment-link.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
@@ -15,10 +16,11 @@ import { anyLine, ODD_KEYS, runDemoText } from '../testing/fixtures/free-play.ts
 import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of.ts';
 import { firstVisit, undoNewest } from '../testing/harness/drivers/visitor.ts';
 import { FIRST_STALE_SEED, whyRun } from '../testing/harness/drivers/why-runs.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { demoFromRun } from './demo-from-run.ts';
 import { sampled } from '../testing/harness/whole-matrix.ts';
 
-async function opened(address: string): Promise<Lab> {
+async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
   const link = readLink(address);
   if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test' });
   const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
@@ -26,7 +28,7 @@ async function opened(address: string): Promise<Lab> {
     JSON.parse(text || 'true'),
   ]);
   const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
-  const lab = await labOf(seed, { stores, clients, settings });
+  const lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
   await runOpening(lab.conductor, !bench);
   return lab;
 }
@@ -40,7 +42,8 @@ async function exported(original: Lab) {
   if (!made.ok) expect.fail(made.reason);
   let lab!: Lab;
   const demo = {
-    open: async (address: string) => (lab = await opened(address)).conductor.goLive(),
+    open: async (address: string, { edition }: { edition: number }) =>
+      (lab = await opened(address, edition)).conductor.goLive(edition),
     run: (line: string) => runAll(lab, [line]),
     wait: (time: string) => runAll(lab, [`wait ${time}`]),
     hash: () => lab.hash(),
@@ -171,13 +174,13 @@ test('a start that no query gives is a link that skips nothing', async () => {
   }
 });
 
-test('an older edition is a link up to its upgrade', async () => {
+test('a demo names its edition, and is a link up to an upgrade', async () => {
   const file = new URL('../testing/testdata/820c564/raft-faults.json', import.meta.url);
   const lab = await labOfRecording(readFileSync(file, 'utf8'));
-  expect((await exported(lab)).text).not.toContain('demo.wait');
-  lab.conductor.goLive();
+  expect((await exported(lab)).text).toMatch(/edition: 1 .*demo.wait/s);
+  lab.conductor.goLive(3);
   await runAll(lab, ['wait 1s', 'put new 1', 'wait 1s']);
-  expect((await exported(lab)).text).toContain("run('put new 1')");
+  expect((await exported(lab)).text).toMatch(/#m=.*edition: 3 .*'put new 1'/s);
 });
 
 test('no demo is made for another hash, or with a link that Loom would not read', async () => {

@@ -21,7 +21,6 @@ import { actionAround, isSetup } from '../sim/mark.ts';
 import { keyAt, rebase, type Place } from '../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../sim/recording.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
 
 export interface MadeDemo {
@@ -78,21 +77,16 @@ async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | 
 
 /** The part of a run that ends with its last reload, crash or upgrade. Nobody can type those. */
 function startOfLines(recording: Recording): Recording {
-  const { edition, commands } = recording;
-  const isUpgraded = commands.some(
-    ({ command }) => command.type === 'upgrade' && command.edition === NEWEST_EDITION,
-  );
-  // The page would upgrade such a cluster before the demo's first line.
-  if (edition < NEWEST_EDITION && !isUpgraded) return recording;
+  const { commands } = recording;
   const last = commands.findLastIndex(({ command }) =>
     ['power-cut', 'crash', 'upgrade'].includes(command.type),
   );
   return { ...recording, commands: commands.slice(0, last + 1), end: null };
 }
 
-function fitsQuery({ edition, cluster, base, commands }: Recording): boolean {
+function fitsQuery({ cluster, base, commands }: Recording): boolean {
   const { stores, clients, settings } = cluster;
-  const isNew = edition === NEWEST_EDITION && base === undefined && commands.length === 0;
+  const isNew = base === undefined && commands.length === 0;
   return isNew && equalPlain(cluster, { stores, clients, settings });
 }
 

@@ -32,7 +32,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
     '// A demo plays at a viewer’s speed. To skip all waiting, add test.use({ pace: Infinity }) above.',
     'test.setTimeout(0);',
     ...(linkedAt === null ? [] : [linkRemark(linkedAt)]),
-    `await demo.open(${literal(address)}, { exact: true });`,
+    `await demo.open(${literal(address)}, { exact: true, edition: ${lastEdition(recording)} });`,
     ...steps.flatMap(statements),
     `expect(await demo.hash()).toBe('${hash}');`,
   ];
@@ -45,6 +45,13 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
     '',
   ].join('\n');
 }
+
+/** Every upgrade is in the opening link, so all steps run in this edition. */
+const lastEdition = ({ edition, commands }: Recording): number =>
+  commands.reduce(
+    (last, { command }) => (command.type === 'upgrade' ? command.edition : last),
+    edition,
+  );
 
 const linkRemark = (at: Micros): string =>
   at === 0

@@ -7,7 +7,7 @@
 import { assert } from '../base/assert.ts';
 import type { Plain } from '../base/plain.ts';
 import { settingsFrom, type Settings } from '../tikv/config.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { copyClock } from './clock.ts';
 import type { Command } from './command.ts';
@@ -59,7 +59,8 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  #isLive = false;
+  /** The edition that new history must have at least. A replay upgrades nothing by itself. */
+  #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {
     this.#options = options;
@@ -109,19 +110,19 @@ export class Conductor {
   }
 
   /**
-   * What follows is new history, not a replay. A cluster of an earlier edition is upgraded before its next command or
-   * input, so until then its hash stays that of its recording.
+   * What follows is new history, not a replay. A cluster of an earlier edition is upgraded to this one before its next
+   * command or input, so until then its hash stays that of its recording.
    */
-  goLive(): void {
-    this.#isLive = true;
+  goLive(edition: number): void {
+    this.#liveEdition = edition;
   }
 
   get #needsUpgrade(): boolean {
-    return this.#isLive && this.#sim.edition < NEWEST_EDITION;
+    return this.#sim.edition < this.#liveEdition;
   }
 
   async #upgrade(): Promise<void> {
-    await giveCommand(this.#sim, { type: 'upgrade', edition: NEWEST_EDITION });
+    await giveCommand(this.#sim, { type: 'upgrade', edition: this.#liveEdition });
     this.#flush();
   }
 

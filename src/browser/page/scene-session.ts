@@ -27,6 +27,7 @@ export function newSceneSession(
   session: PageSession,
   { call }: Caller<ConductorCalls>,
   close: () => void,
+  edition = NEWEST_EDITION,
 ) {
   const reach = async (expression: string, within: string | number) => {
     const answer = call.reach(expression, { within });
@@ -70,7 +71,7 @@ export function newSceneSession(
     /** The scene's cluster at its first instant, in place of what there was. */
     async begin(of: Scene): Promise<Done> {
       await session.stand();
-      return call.import(beginningOf(of), 'beginning');
+      return call.import(beginningOf(of, edition), 'beginning');
     },
     /** A run that was recorded elsewhere, at its end, in place of what there was. */
     async show(run: Recording): Promise<Done> {
@@ -89,9 +90,10 @@ export function newSceneSession(
   return scene;
 }
 
-const beginningOf = (scene: Scene): Recording => ({
+const beginningOf = (scene: Scene, edition: number): Recording => ({
   format: RECORDING_FORMAT,
-  edition: NEWEST_EDITION,
+  // A challenge is graded, so an address must not bring back a bug that wins it.
+  edition: scene.challenge === null ? edition : NEWEST_EDITION,
   seed: scene.seed,
   cluster: clusterOf(scene),
   commands: [],

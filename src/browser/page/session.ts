@@ -107,18 +107,23 @@ function connectTo({ port }: ConductorThread): Ends {
 }
 
 /** A thread of its own for a scene. `takeLab` makes `window.lab` the scene's, until the function that it returns is called. */
-export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: () => () => void }> {
+export async function openSceneSession(
+  search: string,
+): Promise<{ on: SceneSession; takeLab: () => () => void }> {
   const { newSceneSession } = await import('./scene-session.ts');
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const lab = newPageLab(session, caller, VERSION);
   let isOpen = true;
   void conductor.ended.then((reason) => isOpen && session.lose(reason));
-  const on = newSceneSession(session, caller, () => {
+  const close = (): void => {
     isOpen = false;
     caller.abandon();
     conductor.end();
-  });
+  };
+  const named = new URLSearchParams(search).get('edition');
+  const edition = named === null ? undefined : await caller.call.chooseEdition(named);
+  const on = newSceneSession(session, caller, close, edition);
   const takeLab = (): (() => void) => {
     const before = putLab(lab);
     return () => void putLab(before);
@@ -126,7 +131,7 @@ export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: (
   return { on, takeLab };
 }
 
-/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed` and settings. */
+/** What the query string asks for: `edition`, `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed` and settings. */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const whole = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
@@ -138,6 +143,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : null,
+    edition: query.get('edition'),
     first: {
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
       clients: Math.min(Math.max(whole('clients', zones), 1), 4),

@@ -71,6 +71,8 @@ export interface OpenRequest {
   readonly link: string | null;
   /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (whereabouts.ts). */
   readonly host: 'one' | 'workers' | null;
+  /** The address's `edition`, as it was written. */
+  readonly edition?: string | null;
   /** The cluster to make if there is none yet. */
   readonly first: ClusterPlan;
   /** The cluster to open; null: the one that was open last. */
@@ -102,6 +104,8 @@ export interface ConductorCalls
    * and time is stopped at its moment.
    */
   begin(request: OpenRequest): { readonly linked: boolean };
+  /** Gives the address's `edition` to a scene's thread, which gets no `begin`. Returns the edition that is now in use. */
+  chooseEdition(text: string): number;
   /** A link to this moment, or to a past one. */
   link(past: Cut | null): LinkMade;
   /** Opens a cluster of its own at the moment that a link leads to. */

@@ -33,8 +33,11 @@ export interface Home {
 }
 
 /** What the cluster begins from when it is made, or starts over. */
-export const freshPlan = ({ seed, stores, clients, settings }: ClusterEntry): Plan => ({
-  edition: NEWEST_EDITION,
+export const freshPlan = (
+  { seed, stores, clients, settings }: ClusterEntry,
+  edition = NEWEST_EDITION,
+): Plan => ({
+  edition,
   seed,
   cluster: { stores, clients, settings },
 });

@@ -30,6 +30,7 @@ import type { Outbox } from './outbox.ts';
 /** The `RunningCluster`, which loads this file and so cannot be imported here. */
 interface Cluster extends Rehearser {
   readonly running: Running | null;
+  readonly edition: number;
   readonly state: EngineState;
   readonly outbox: Outbox;
   set(change: Partial<EngineState>): void;
@@ -98,7 +99,7 @@ export class ClusterHistories extends Histories<Rehearsed> {
     const { lab, conductor } = made.draft;
     const before = conductor.commands.length;
     const fenced = this.#moves.fenceProblem(conductor.now, before);
-    conductor.goLive();
+    conductor.goLive(this.#cluster.edition);
     const answer = await answerOf(lab, act);
     const given = conductor.commands.slice(before).at(-1)?.command;
     if (answer !== null && (!answer.ok || given === undefined)) return { answer, switched: null };

@@ -362,7 +362,8 @@ export class ClusterSwitcher {
 
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
     return this.#begin(entry, (home) => {
-      const start = (around: Surroundings) => startNew(home, freshPlan(entry), around, filled);
+      const start = (around: Surroundings) =>
+        startNew(home, freshPlan(entry, this.#cluster.edition), around, filled);
       return filled ? this.#cluster.runAtOnce(start) : this.#cluster.run(start);
     });
   }
@@ -577,7 +578,9 @@ export class ClusterSwitcher {
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         await this.#cluster.run((around) =>
-          whole(startNew(empty, freshPlan(entry), around, filled), () => this.#flip(home, next)),
+          whole(startNew(empty, freshPlan(entry, this.#cluster.edition), around, filled), () =>
+            this.#flip(home, next),
+          ),
         );
       });
     return this.#instead(begin, () => clearGeneration(next));

@@ -6,6 +6,7 @@ import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import {
   clusterProblem,
+  readEdition,
   readRecording,
   refuse,
   writeRecording,
@@ -128,7 +129,9 @@ class ConductorService {
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
       // The lab asks during its own turn, which a change of history may be waiting for. So this must not queue behind one.
       copyOfLab: async () =>
-        (this.#cluster.running && (await this.#switcher.histories?.draftOfNow())?.lab) ?? null,
+        (this.#cluster.running &&
+          (await this.#switcher.histories?.draftOfNow(this.#cluster.edition))?.lab) ??
+        null,
     };
     this.#cluster.onInterrupted = (interruption) => {
       // Every turn begins with the recovery, and a failure is shown as the page's phase.
@@ -187,8 +190,10 @@ class ConductorService {
           cluster.spawn = request.host === 'one' ? null : this.#spawn;
           if (request.host === 'workers') cluster.mayGather = false;
           cluster.set({ host: cluster.spawn === null ? 'one' : 'workers' });
+          this.#chooseEdition(request.edition ?? null);
           return this.#open(request);
         }),
+      chooseEdition: (text) => this.#chooseEdition(text),
       'playground.rejoin': () => this.#inPlace(async () => void (await this.#follower?.join())),
       'playground.pause': async (on) =>
         (await this.#follower?.order({ type: 'pause', on })) ?? noCluster()['playground.pause'],
@@ -480,6 +485,13 @@ class ConductorService {
     if (error instanceof LogRefused) return;
     if (playback === null) throw this.#failed(error);
     await this.#inTurn(() => this.#switcher.leaveFollowed(error));
+  }
+
+  #chooseEdition(text: string | null): number {
+    const read = text === null ? null : readEdition(text);
+    if (read?.ok === true) this.#cluster.edition = read.edition;
+    if (read?.ok === false) this.#cluster.notice({ kind: 'link-refused', reason: read.reason });
+    return this.#cluster.edition;
   }
 
   /** Opens the URL's link, or the last cluster if that fails. */

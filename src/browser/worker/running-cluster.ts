@@ -32,6 +32,7 @@ import { Readers, type Known } from './readers.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { Savepoints } from './savepoints.ts';
 import { must } from '../../base/assert.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { RerunEnded } from './switch-refusals.ts';
 import { goLive, type Running } from './running.ts';
 
@@ -67,6 +68,8 @@ export class RunningCluster {
   spawn: (() => NodeThread) | null = null;
   /** Nodes may run together in this thread when time flies. */
   mayGather = true;
+  /** New clusters begin in this edition, and older ones are upgraded to it. */
+  edition = NEWEST_EDITION;
   running: Running | null = null;
   /** Carries out console lines about histories, for every lab of this thread. */
   historyLines: LabCore['histories'] = null;
@@ -190,6 +193,7 @@ export class RunningCluster {
       savepoints,
       readers,
       live,
+      edition: this.edition,
       movers: 0,
       playback,
       shown: null,
@@ -361,7 +365,9 @@ export class RunningCluster {
     const { dataOn, disksOf, lostAmong, startFromDisks, withoutRecording, withPd } =
       await this.loadSoon();
     const read = await readStored(home);
-    const known = read.ok ? read.stored : await withoutRecording(home, freshPlan(entry));
+    const known = read.ok
+      ? read.stored
+      : await withoutRecording(home, freshPlan(entry, this.edition));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
     const found = { stored, disks: await disksOf(home, stored, this.#options.locks) };
     const ended = read.ok
@@ -378,7 +384,7 @@ export class RunningCluster {
       return this.notice({ kind: 'disks-restored', nodes: gone });
     await this.#anew(anew, (next, around) =>
       data === 'none'
-        ? startNew(next, freshPlan(entry), around)
+        ? startNew(next, freshPlan(entry, this.edition), around)
         : startFromDisks(next, { stored, disks }, around),
     );
     const restored = gone.filter((node) => !lost.includes(node));

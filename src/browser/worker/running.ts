@@ -13,6 +13,8 @@ export interface Running {
   readonly lab: LabCore;
   /** It is replaced when a history that began in memory gets its disks. */
   live: LiveCluster;
+  /** An older history is upgraded to this edition when it goes on. */
+  readonly edition: number;
   /** How many calls are moving time. */
   movers: number;
   readonly readers: Readers;
@@ -28,7 +30,7 @@ export interface Running {
 /** From here on the history is the visitor's own: no recording is followed any more. */
 export function goLive(running: Running): void {
   running.playback = null;
-  running.live.conductor.goLive();
+  running.live.conductor.goLive(running.edition);
 }
 
 /** A call begins or ceases to move time. */
@@ -42,6 +44,6 @@ export function replaceLive(running: Running, live: LiveCluster): void {
   running.live = live;
   running.lab.attach(live.conductor);
   for (let mover = 0; mover < running.movers; mover++) live.moves(true);
-  if (running.playback === null) live.conductor.goLive();
+  if (running.playback === null) live.conductor.goLive(running.edition);
   else running.playback.attach(live.conductor);
 }

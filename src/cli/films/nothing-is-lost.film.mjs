@@ -2,7 +2,7 @@
 
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
-  await demo.open('?seed=7', { exact: true });
+  await demo.open('?seed=7', { exact: true, edition: 4 });
 
   await demo.chapter('Three computers, one database');
   await demo.say('Every write is copied to all three stores.');

@@ -124,11 +124,11 @@ export class Histories<D extends Draft = Draft> {
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
 
-  /** Runs aside to the present, for a caller that wants to try something out. */
-  async draftOfNow(): Promise<D | null> {
+  /** Runs aside to the present, for a caller that wants to try something out in this edition. */
+  async draftOfNow(edition: number): Promise<D | null> {
     const made = await this.#host.draft({ recording: this.#host.conductor().recording() });
     if (!made.ok) return null;
-    made.draft.conductor.goLive();
+    made.draft.conductor.goLive(edition);
     return made.draft;
   }
 

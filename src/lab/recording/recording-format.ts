@@ -286,6 +286,13 @@ export const seedProblem = (seed: number): string | null =>
     ? null
     : t('A seed must be a whole number from 0 to {most}, not {seed}.', { most: SEED_MAX, seed });
 
+/** The edition that a text such as `2` names. */
+export function readEdition(text: string): Read<{ readonly edition: number }> {
+  const edition = /^\d{1,9}$/.test(text) ? Number(text) : text;
+  const problem = editionProblem(edition);
+  return problem === null ? { ok: true, edition: Number(edition) } : refuse(problem);
+}
+
 /** Why this version of Loom cannot run an edition; null if it can. */
 export function editionProblem(given: unknown): string | null {
   if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;

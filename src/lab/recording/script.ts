@@ -18,7 +18,7 @@ import { durationOf } from '../syntax/read-duration.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import {
   clusterProblem,
-  editionProblem,
+  readEdition,
   pdsProblem,
   refuse,
   seedProblem,
@@ -138,13 +138,6 @@ const wordsOf = (line: string): string[] =>
     .replace(/\s#.*$/, '')
     .trim()
     .split(/\s+/);
-
-/** The edition that a text such as `2` names. */
-export function readEdition(text: string): Read<{ readonly edition: number }> {
-  const edition = /^\d{1,9}$/.test(text) ? Number(text) : text;
-  const problem = editionProblem(edition);
-  return problem === null ? { ok: true, edition: Number(edition) } : refuse(problem);
-}
 
 function readEditionLine(
   words: readonly string[],

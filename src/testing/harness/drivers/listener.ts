@@ -1,6 +1,7 @@
 // Plays a visitor's cluster and notes each thing that the narrator says, with what the oracle finds wrong in it.
 
 import { firstWrites } from '../../../lab/first-writes.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { Lab } from '../../../lab/lab.ts';
 import { narrate, type Narration } from '../../../projections/explanations/narrator/narrate.ts';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
@@ -27,7 +28,11 @@ export const textOf = (heard: Heard | undefined): string => `${heard?.what} / ${
 
 export async function listener(seed: number): Promise<Listener> {
   const oracle = new NarrationOracle();
-  const opening = await firstWrites({ seed, cluster: { stores: 3, clients: 1, settings: {} } });
+  const opening = await firstWrites({
+    edition: NEWEST_EDITION,
+    seed,
+    cluster: { stores: 3, clients: 1, settings: {} },
+  });
   const lab = new Lab({ loom: 'test', build: 'test', paced: true });
   const onRecords = (records: readonly JournalRecord[]): void => {
     lab.take(records);

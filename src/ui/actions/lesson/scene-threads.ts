@@ -4,7 +4,13 @@
 import type { SceneSession, Standing } from '../../../browser/page/scene-session.ts';
 import { openSceneSession } from '../../../browser/page/session.ts';
 import type { SceneRun } from '../../../scenes/scene-run.ts';
-import { isCurrent, onVisit, routeNow, useNavigation } from '../../navigation/navigate.ts';
+import {
+  isCurrent,
+  onVisit,
+  pageSearch,
+  routeNow,
+  useNavigation,
+} from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -144,7 +150,7 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
   const { visit } = useNavigation.getState();
   const request = { visit };
   starting = request;
-  const { on, takeLab } = await openSceneSession();
+  const { on, takeLab } = await openSceneSession(pageSearch());
   const isWanted = starting === request && isCurrent(visit);
   if (starting === request) starting = null;
   if (!isWanted) {

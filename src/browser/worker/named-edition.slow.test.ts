@@ -1,0 +1,53 @@
+// The page's address names an edition.
+
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Recording } from '../../sim/recording.ts';
+import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+
+async function pageIn(edition: string, link: string | null = null) {
+  vi.stubGlobal('navigator', {});
+  const page = await fakePage({ memory: 'A test.', edition, link });
+  onTestFinished(page.close);
+  /** The edition that the history began with, and each upgrade. */
+  const editionsAfter = async (...lines: string[]): Promise<number[]> => {
+    for (const line of lines) expect(await page.call.run(line)).toMatchObject({ ok: true });
+    const recording: Recording = JSON.parse(await page.call.export());
+    const upgrades = recording.commands.flatMap(({ command }) =>
+      command.type === 'upgrade' ? [command.edition] : [],
+    );
+    return [recording.edition, ...upgrades];
+  };
+  return { ...page, editionsAfter };
+}
+
+test('a cluster stays in the edition through other histories and a start over', async () => {
+  const { call, session, editionsAfter } = await pageIn('2');
+  expect(await editionsAfter('wait 3s', 'try write', 'wait 1s', 'step')).toEqual([2]);
+  expect(await editionsAfter('back to 3s', 'kill s1', 'wait 1s')).toEqual([2]);
+  await call.startOver(true);
+  expect(await editionsAfter('wait 1s')).toEqual([2]);
+  await call.create({ seed: 5, stores: 1, clients: 1, settings: {} });
+  expect(await editionsAfter('wait 1s')).toEqual([2]);
+  expect(session.state().notices).toEqual([]);
+});
+
+test('an older history is upgraded only that far, and a newer one stays as it is', async () => {
+  const file = new URL('../../testing/testdata/820c564/link.txt', import.meta.url);
+  const third = await pageIn('3', readFileSync(file, 'utf8').trim());
+  expect(await third.editionsAfter('wait 1s')).toEqual([1, 3]);
+  const second = await pageIn('2');
+  await second.call.import(await third.call.export(), 'end');
+  expect(await second.editionsAfter('wait 1s')).toEqual([1, 3]);
+});
+
+test.each([
+  ['0', 'is not an edition'],
+  ['2.5', 'is not an edition'],
+  [`${NEWEST_EDITION + 1}`, 'a newer version'],
+])('edition=%s is refused', async (edition, words) => {
+  const { session, editionsAfter } = await pageIn(edition);
+  expect(await editionsAfter()).toEqual([NEWEST_EDITION]);
+  expect(session.state().notices).toMatchObject([{ reason: expect.stringContaining(words) }]);
+});

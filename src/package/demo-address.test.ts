@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { addressOf } from './demo-address.ts';
+
+const editionOf = (query: string, exact: boolean, edition?: number): string | null =>
+  addressOf('http://localhost/', query, exact, edition).searchParams.get('edition');
+
+test('an exact demo of a cluster keeps edition 4 unless it names another', () => {
+  for (const query of ['', '?bench&seed=2', '#m=1.abc']) {
+    expect(editionOf(query, true)).toBe('4');
+    expect(editionOf(query, true, 2)).toBe('2');
+    expect(editionOf(query, false)).toBeNull();
+  }
+  for (const lesson of ['?scene=elect', '#s=1.abc']) {
+    expect(editionOf(lesson, true)).toBeNull();
+    expect(editionOf(lesson, false, 3)).toBe('3');
+  }
+  expect(editionOf('?edition=3', true)).toBe('3');
+  expect(editionOf('?edition=3', true, 3)).toBe('3');
+  expect(() => editionOf('?edition=3', true, 2)).toThrow('Keep only one');
+});
