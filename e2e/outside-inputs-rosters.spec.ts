@@ -1,7 +1,7 @@
 // Rosters from outside the project, each with its right result on the command line and in the page. `LOOM_INPUTS` names
 // their folder; without it there is nothing to test.
 
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { rawRows } from '../src/grading/files/table.ts';
@@ -11,14 +11,53 @@ import { namesIn } from '../src/scripts/listing.mjs';
 
 const folder = process.env['LOOM_INPUTS'];
 
-/** Each row's name and score. The only hand-in is Li Liu's, who gets an extra row if the roster lacks her. */
-const ROSTERS: Readonly<Record<string, readonly string[]>> = {
-  'first-name-a.csv': ['Li Liu 25', 'John Johnson 0'],
-  'heading-a.csv': ['Li Liu 25', 'Mia Park 0'],
-  'language-a.csv': ['Ana Ruiz 0', 'Ana Soler 0', 'Li Liu 25'],
-  'points-row-a.csv': ['Ana Ruiz 0', 'Li Liu 25'],
-  'return-a.csv': ['Lee, Ann 0', 'Liu, Li 25'],
+interface Right {
+  /** Each row's name and score. */
+  readonly scores: readonly string[];
+  /** The only column that changes in the returned table, from its heading down. */
+  readonly column?: readonly string[];
+  readonly note?: RegExp;
+}
+
+/** The only hand-in is Li Liu's, who gets an extra row if the roster lacks her. */
+const WORKSHOP: Readonly<Record<string, Right>> = {
+  'first-name-a.csv': { scores: ['Li Liu 25', 'John Johnson 0'] },
+  'heading-a.csv': { scores: ['Li Liu 25', 'Mia Park 0'] },
+  'language-a.csv': { scores: ['Ana Ruiz 0', 'Ana Soler 0', 'Li Liu 25'] },
+  'points-row-a.csv': { scores: ['Ana Ruiz 0', 'Li Liu 25'] },
+  'return-a.csv': {
+    scores: ['Lee, Ann 0', 'Liu, Li 25'],
+    column: ['Workshop (101)', 'Manual Posting', '10.00', '', '2.5', ''],
+  },
 };
+
+const BOTH = ['Ann Lee 50', 'Zoë Müller 100'];
+const CLASSROOM: Readonly<Record<string, Right>> = {
+  'brightspace.csv': {
+    scores: BOTH,
+    column: ['Day 1 Points Grade <Numeric MaxPoints:20 Weight:10>', '10', '20'],
+  },
+  'moved-column.csv': { scores: BOTH, column: ['Grade', '10', '20'] },
+  'signed-up-twice.csv': {
+    scores: BOTH,
+    column: ['Day 1', '50', '100', '50'],
+    note: /counted once: Ann Lee/,
+  },
+  'zoom.csv': { scores: BOTH, column: ['Day 1', '50', '100'] },
+};
+
+const SETS = [
+  ['workshop', 'workshop.yaml', WORKSHOP],
+  ['classroom', 'day-1.yaml', CLASSROOM],
+] as const;
+
+const cellsIn = (csv: string): (readonly string[])[] => rawRows(csv).map(({ cells }) => cells);
+
+function withColumn(csv: string, column: readonly string[]): string[][] {
+  const rows = cellsIn(csv);
+  const at = [...(rows[0] ?? []), column[0]].indexOf(column[0]);
+  return rows.map((cells, i) => cells.toSpliced(at, 1, column[i] ?? ''));
+}
 
 const scoresIn = (csv: string): string[] =>
   rawRows(csv)
@@ -28,39 +67,45 @@ const scoresIn = (csv: string): string[] =>
 const textOf = (path: string): string => readFileSync(path, 'utf8');
 
 if (folder !== undefined)
-  test('rosters', async ({ page }, info) => {
-    test.slow();
-    const place = resolve(folder, 'workshop');
-    const at = (name: string): string => join(place, name);
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
-    const out = info.outputPath('out.csv');
-    const back = info.outputPath('back.csv');
-    const grade = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', at('workshop.yaml')];
-    const tables = namesIn(place).filter((name) => name.endsWith('.csv'));
-    expect(tables.toSorted()).toEqual(Object.keys(ROSTERS));
-    await page.goto('/?teachers=gradebook&host=one&storage=memory');
-    await chooseWith(page, button('Choose files'), at('workshop.yaml'));
-    await expect(button('Add the roster')).toBeVisible();
-    await page
-      .locator('.inbox input[type=file]')
-      .first()
-      .setInputFiles(at('hand-ins/Li-Liu.loom.json'));
-    for (const [name, right] of Object.entries(ROSTERS)) {
-      const flags = ['--roster', at(name), '--out', out, '--return', back];
-      execFileSync(process.execPath, [...grade, at('hand-ins'), ...flags], { stdio: 'pipe' });
-      expect.soft(scoresIn(textOf(out)), name).toEqual(right);
-      await button('Change the roster').click();
-      await chooseWith(page, button('Open a table'), at(name));
-      await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(
-        textOf(at(name)).replaceAll('\r', ''),
-      );
-      await button('Keep the roster').click();
-      expect.soft(scoresIn(await savedTable(page)), name).toEqual(right);
-      await button('Save for my platform').click();
-      const download = page.waitForEvent('download');
-      await button('Save').click();
-      expect.soft(textOf(await (await download).path()), name).toBe(textOf(back));
-    }
-    const filled = textOf(at('return-a.csv')).replace('lliu,A,', 'lliu,A,2.5');
-    expect(rawRows(textOf(back))).toEqual(rawRows(filled));
-  });
+  for (const [set, assignment, rosters] of SETS)
+    test(`rosters of the ${set}`, async ({ page }, info) => {
+      test.slow();
+      const place = resolve(folder, set);
+      const at = (name: string): string => join(place, name);
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      const out = info.outputPath('out.csv');
+      const back = info.outputPath('back.csv');
+      const grade = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', at(assignment)];
+      const tables = namesIn(place).filter((name) => name.endsWith('.csv'));
+      expect(tables.toSorted()).toEqual(Object.keys(rosters));
+      await page.goto('/?teachers=gradebook&host=one&storage=memory');
+      await chooseWith(page, button('Choose files'), at(assignment));
+      await expect(button('Add the roster')).toBeVisible();
+      await page
+        .locator('.inbox input[type=file]')
+        .first()
+        .setInputFiles(namesIn(at('hand-ins')).map((name) => at(`hand-ins/${name}`)));
+      for (const [name, { scores, column, note }] of Object.entries(rosters)) {
+        const flags = ['--roster', at(name), '--out', out, '--return', back];
+        const run = spawnSync(process.execPath, [...grade, at('hand-ins'), ...flags], {
+          encoding: 'utf8',
+        });
+        expect(run.status, run.stderr).toBe(0);
+        if (note) expect.soft(run.stderr).toMatch(note);
+        if (column)
+          expect.soft(cellsIn(textOf(back)), name).toEqual(withColumn(textOf(at(name)), column));
+        expect.soft(scoresIn(textOf(out)), name).toEqual(scores);
+        await button('Change the roster').click();
+        await chooseWith(page, button('Open a table'), at(name));
+        await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(
+          textOf(at(name)).replaceAll('\r', ''),
+        );
+        if (note) await expect(page.getByRole('dialog')).toContainText(note);
+        await button('Keep the roster').click();
+        expect.soft(scoresIn(await savedTable(page)), name).toEqual(scores);
+        await button('Save for my platform').click();
+        const download = page.waitForEvent('download');
+        await button('Save').click();
+        expect.soft(textOf(await (await download).path()), name).toBe(textOf(back));
+      }
+    });

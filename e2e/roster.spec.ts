@@ -74,6 +74,20 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await button('Save').click();
   await button('Save for my platform').click();
   await expect(replace).not.toBeChecked();
+
+  await dialog.getByRole('button', { name: 'Change the roster' }).click();
+  const twice = '\nYes,Bo Kim,b@x.org,,'.repeat(2);
+  await dialog.getByRole('textbox').fill(`Guest,Name (as shown),Email,Grade /8,Score${twice}`);
+  await expect(dialog).toContainText('counted once: Bo Kim. 1 student:');
+  await look(page, 'repeated');
+  await button('Keep the roster').click();
+  await button('Save for my platform').click();
+  await expect(dialog).toContainText('grades: “Grade /8”, “Score” and a new column.');
+  await expect(dialog.getByRole('combobox')).toHaveValue('');
+  await expect(button('Save')).toBeDisabled();
+  await look(page, 'doubt');
+  await dialog.getByRole('combobox').selectOption('Grade /8');
+  await expect(dialog).toContainText('gets 1 grade, with a maximum of 8.');
 });
 
 test('the teacher makes a table of a list', async ({ page }) => {

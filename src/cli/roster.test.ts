@@ -60,6 +60,7 @@ test.each([
   'ID,Vollständiger Name,Bewertung,Bestwertung\nTeilnehmer/in7,Bo Kim,{>"3,33"},"10,00"',
   'Last Name,First Name,Total [Total Pts: up to 9 Score] |1,Raft [Total Pts: 9 Score] |2\nKim,Bo,,{Needs Grading>3}',
   'Last Name,First Name,Email Address,Raft\n,,Points,60\nKim,Bo,b@x.org,{>20}',
+  'Name,{>Raft,}End-of-Line Indicator\nBo Kim,{>33.33,}#',
   "Name,A,B,C,D,Raft\nPoints,,,,,3\nBo Kim,{>'}=1+1,{>'}-1+A1,+49 30 1,007,{->1}",
 ])('only the marked cells change in %j', async (marked) => {
   const side = (group: string): string => marked.replaceAll(/\{(.*?)>(.*?)\}/g, group);
@@ -82,12 +83,27 @@ test('a namesake’s grade goes into her own row, or waits', async () => {
   expect((await returned(roster)).notes).toMatch(/0 grades.*until you pick the student: Bo Kim\./);
 });
 
+test.each([
+  'Name,Email\nBo Kim,b@x.org\n"KIM, Bo",B@x.org\nBo Kim,c@x.org',
+  'Bo Kim <b@x.org>; Bo Kim <c@x.org>; Bo Kim <b@x.org>',
+])('a repeated student is counted once and named, and a namesake stays: %j', (roster) => {
+  const { students } = givenRoster('a.csv', roster);
+  expect(students.map(({ email }) => email)).toEqual(['b@x.org', 'c@x.org']);
+  expect(said.mock.calls.join()).toMatch(/counted once: Bo Kim\./);
+});
+
 test('Loom asks for a column or a maximum that the table does not settle', async () => {
   const two = canvas('Quiz (1),Essay (2)', ',');
   await expect(returned(canvas('Raft (1),Raft (2)', ','))).rejects.toThrow(/Several.*--into/);
   expect((await returned(two, { into: 'essay (2)' })).notes).toMatch(
     /maximum of 10\. Its heading is not/,
   );
+  await expect(returned('Name,Raft quiz,Notes\nBo Kim,,')).rejects.toThrow(
+    /grades: “Raft quiz” and a new column\..*--into.* 4 “Raft”/,
+  );
+  const long = 'Name,ID,Assignment,Points,Max points\nBo Kim,1,A,,3\nBo Kim,1,B,,3';
+  await expect(returned(long)).rejects.toThrow(/Export only this assignment\.$/);
+  expect((await returned(`${long}\nCy,2,Raft,,3`)).notes).toMatch(/no row for .*: Bo Kim/);
   const moodle = 'First name\tLast name\tAssignment: Raft (Real)\nBo\tKim\t-';
   await expect(returned(moodle)).rejects.toThrow(/--out-of/);
   expect((await returned(moodle, { 'out-of': '15' })).csv).toMatch(/Bo,Kim,5$/);

@@ -1,8 +1,8 @@
 // A roster on the command line: the columns that `--names` and `--into` mean, and the table for `--return`.
 
 import {
-  gradeColumnAt,
   gradeColumns,
+  judgedColumns,
   likelyColumn,
   numberIn,
   type GradeColumn,
@@ -11,12 +11,13 @@ import {
 import type { Gradebook } from '../grading/gradebook.ts';
 import {
   columnProblem,
+  doubtWords,
   noTableWords,
   returnedTable,
   type Returned,
 } from '../grading/returned-table.ts';
 import { someOf } from '../grading/concern.ts';
-import { guessWords, leftOutWords, noNamesWords } from '../grading/roster-words.ts';
+import { guessWords, leftOutWords, noNamesWords, repeatWords } from '../grading/roster-words.ts';
 import {
   asTable,
   readRoster,
@@ -70,7 +71,7 @@ function layoutOf(text: string, names?: string, headings?: string): Layout {
   return { hasHeader, nameColumns: [...new Set(chosen)] };
 }
 
-/** Says on standard error what Loom guessed, and which rows it left out. */
+/** Says on standard error what Loom guessed, and which rows it left out or counted once. */
 export function givenRoster(
   file: string,
   text: string,
@@ -88,7 +89,8 @@ export function givenRoster(
   const guess = guessWords(text, table);
   const read = someOf(students.map(({ name }) => name));
   if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${read}.\n${advice}\n`);
-  if (table?.leftOut.length) process.stderr.write(`${file}: ${leftOutWords(table)}\n`);
+  for (const note of [table && leftOutWords(table), repeatWords(students)])
+    if (note !== null) process.stderr.write(`${file}: ${note}\n`);
   return { students, table };
 }
 
@@ -103,7 +105,8 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   const offered = gradeColumns(table, title);
   const all = [...columnsOf(table), ...offered.filter(({ kind }) => kind === 'new')];
   const { at, heading } = columnNamed('--into', into, all, offered);
-  const column = offered.find((each) => each.at === at) ?? gradeColumnAt(table, title, at);
+  const column =
+    offered.find((each) => each.at === at) ?? judgedColumns(table, title)[at] ?? 'text';
   if (typeof column !== 'string') return column;
   throw new ExitError(
     2,
@@ -126,11 +129,14 @@ export function prepareReturn(
   if (column === null)
     throw new ExitError(
       2,
-      `--return: Several columns could take the grades. Choose one with --into. ${choices(columns)}`,
+      `--return: ${doubtWords(table, columns)} Choose one with --into. ${choices(columns)}`,
     );
   const maximum = numberIn(flags['out-of'] ?? column.maximum);
   const problem = columnProblem(column, maximum);
-  const advice = column.kind === 'scale' ? '' : ' Give it with --out-of, as in --out-of 10.';
+  const advice =
+    column.kind === 'scale' || column.rows.length === 0
+      ? ''
+      : ' Give it with --out-of, as in --out-of 10.';
   if (problem !== null) throw new ExitError(2, `--return: ${problem}${advice}`);
   return (book) => {
     const returned = returnedTable(book, table, column, {

@@ -1,17 +1,24 @@
 // The columns of a platform's table that can take an assignment's grades, and the one that is meant.
 
+import { filledCells } from './files/cells.ts';
 import { IDENTIFYING } from './files/columns.ts';
-import { nameWords } from './files/people.ts';
+import type { Row } from './files/table.ts';
+import { hasPhrase, readGradeHeading, type Subject } from './grade-headings.ts';
 import type { RosterTable } from './roster.ts';
 
 export interface GradeColumn {
-  /** Counted from 0. A new column follows the table's last. */
+  /** Counted from 0. A new column has the number after the table's last. */
   readonly at: number;
   readonly heading: string;
   /** The highest grade as the table writes it; empty if the table does not say. */
   readonly maximum: string;
   /** `own` has the assignment's title or is a worksheet's grade. `scale` takes words instead of points. */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
+  readonly subject: Subject;
+  /** Whether the table itself says that the column is for grades. */
+  readonly isForGrades: boolean;
+  /** The students' rows that are about this assignment. */
+  readonly rows: readonly Row[];
 }
 
 /** The last period or comma is the decimal sign, as it is for Canvas. Anything but a number gives NaN. */
@@ -22,83 +29,138 @@ export const numberIn = (cell: string): number =>
 export const isUngraded = (cell = ''): boolean =>
   /^(?:'?-|needs (?:grading|marking))?$/i.test(cell);
 
-const MOODLE_ACTIVITY = /^[^:]+:(.*)\((?:real|punkte|brut)\)$/i;
-/** Moodle writes `Course total (Real)`. An activity with such a word in its title has a colon. */
-const TOTAL = /^[^:]*(?:\b(?:totaa?le?|gesamt|summe)\b|总分|合計)[^:]*$/i;
 /** A longer number is an ID, or the time of the export. */
 const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
-
-/** Platforms write `Week 2 (101)`, `Assignment: Week 2 (Real)` and `Week 2 [Total Pts: 10 Score] |101`. */
-function hasTitle(heading: string, title: string): boolean {
-  const plain = heading.normalize('NFKC').replace(/\(\d+\)$|\[[^[]*\](?: ?\|\d+)?$/, '');
-  const moodle = MOODLE_ACTIVITY.exec(heading)?.[1] ?? heading;
-  return [heading, plain, moodle].some(
-    (text) => nameWords(text).join() === nameWords(title).join(),
-  );
-}
 
 /** Why a column cannot take grades. */
 export type Unfit = 'person' | 'total' | 'text' | 'worksheet';
 
-export function gradeColumnAt(table: RosterTable, title: string, at: number): GradeColumn | Unfit {
-  const { headings, meanings, names, students, pointsRow } = table;
-  const cellsAt = (i: number): string[] => students.map(({ columns }) => columns?.[i]?.[1] ?? '');
+/** Some tables have a row for each student and assignment. In any other, all rows count. */
+function rowsAbout({ students, meanings }: RosterTable, title: string): Row[] {
+  const all = students.flatMap(({ rows = [] }) => rows);
+  const titles = meanings.flatMap((meaning, at) => {
+    const differ = (rows: readonly Row[] = []): boolean => new Set(filledCells(rows, at)).size > 1;
+    return meaning === 'assignment' && students.some(({ rows }) => differ(rows)) ? [at] : [];
+  });
+  const isTitle = (cell = ''): boolean => readGradeHeading(cell, title).subject === 'title';
+  return titles.length === 0
+    ? all
+    : all.filter(({ cells }) => titles.some((at) => isTitle(cells[at])));
+}
+
+/** A worksheet has one grade, and a column with its maximum or its scale. */
+const limitsOf = ({ meanings }: RosterTable): number[] =>
+  meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
+
+/** Empty unless all rows agree. */
+function worksheetMaximum(table: RosterTable, rows: readonly Row[]): string {
+  const stated = limitsOf(table).flatMap((at) => filledCells(rows, at));
+  const [first = ''] = stated.toSorted();
+  return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
+}
+
+/** In French, a grade is a `Note`, which only `Note maximale` tells from an English note. */
+function isWorksheetGrade(table: RosterTable, heading: string, subject: Subject): boolean {
+  const isNamedBy = (at: number): boolean =>
+    table.meanings[at] === 'scale'
+      ? /^not[ae]$/i.test(heading)
+      : hasPhrase(table.headings[at] ?? '', heading);
+  return limitsOf(table).some((at) => subject === 'grade' || isNamedBy(at));
+}
+
+function columnAt(
+  table: RosterTable,
+  title: string,
+  at: number,
+  rows: readonly Row[],
+): GradeColumn | Unfit {
+  const { headings, meanings, names, pointsRow } = table;
   const heading = headings[at] ?? '';
   if (names.includes(at) || IDENTIFYING.some((each) => each === meanings[at])) return 'person';
-  // A Moodle worksheet has one grade, and the next column has its maximum or its scale.
-  const limit = meanings.findIndex((meaning) => meaning === 'maximum' || meaning === 'scale');
-  if (at === limit - 1) {
-    const kind = meanings[limit] === 'scale' ? 'scale' : 'own';
-    return { at, heading, maximum: cellsAt(limit).find(Boolean) ?? '', kind };
-  }
-  if (limit > 0 && gradeColumnAt(table, title, limit - 1) !== 'person') return 'worksheet';
-  const maximum = pointsRow?.cells[at] ?? /\[[^[]*: ?([^\s\]]+)[^[]*\]/.exec(heading)?.[1] ?? '';
-  // A computed column has words there: `(read only)` in Canvas, and `up to 100` in Blackboard.
-  if (maximum !== '' && Number.isNaN(numberIn(maximum))) return 'total';
-  if (hasTitle(heading, title)) return { at, heading, maximum, kind: 'own' };
-  const filled = cellsAt(at).filter((cell) => !isUngraded(cell));
-  const column: GradeColumn = {
-    at,
-    heading,
-    maximum,
-    kind: filled.length > 0 ? 'filled' : 'empty',
-  };
-  if (isForGrades(table, column)) return column;
+  if (limitsOf(table).includes(at)) return 'worksheet';
+  const { subject, isActivity, ...said } = readGradeHeading(heading, title);
+  const stated = pointsRow?.cells[at] || said.maximum;
+  // A computed column has words there, such as `(read only)` or `up to 100`.
+  if (stated !== '' && Number.isNaN(numberIn(stated))) return 'total';
+  const maximum = stated || worksheetMaximum(table, rows);
+  const isForGrades = stated !== '' || subject === 'grade' || isActivity;
+  const column = { at, heading, maximum, subject, isForGrades, rows };
+  if (subject === 'title') return { ...column, kind: 'own' };
+  if (isWorksheetGrade(table, heading, subject))
+    return { ...column, subject: 'grade', kind: meanings.includes('scale') ? 'scale' : 'own' };
+  const filled = filledCells(rows, at).filter((cell) => !isUngraded(cell));
+  const kind = filled.length > 0 ? 'filled' : 'empty';
+  if (isForGrades) return { ...column, kind };
   if (meanings[at] === 'group') return 'person';
-  if (TOTAL.test(heading)) return 'total';
-  return filled.length === 0 || filled.some((cell) => POINTS.test(cell)) ? column : 'text';
+  if (subject === 'total') return 'total';
+  return kind === 'empty' || filled.some((cell) => POINTS.test(cell))
+    ? { ...column, kind }
+    : 'text';
 }
 
-/** Whether the table itself says that the column is an assignment's. */
-const isForGrades = ({ meanings }: RosterTable, { at, heading, maximum }: GradeColumn): boolean =>
-  maximum !== '' || meanings[at] === 'grade' || MOODLE_ACTIVITY.test(heading);
+const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
+
+/** Each of the table's columns, or why it cannot take grades. */
+export function judgedColumns(table: RosterTable, title: string): (GradeColumn | Unfit)[] {
+  const rows = rowsAbout(table, title);
+  const all = table.headings.map((_, at) => columnAt(table, title, at, rows));
+  const isWorksheet = all.some(
+    (each) => typeof each !== 'string' && isOwn(each) && each.subject === 'grade',
+  );
+  return all.map((each) =>
+    isWorksheet && typeof each !== 'string' && !isOwn(each) ? 'worksheet' : each,
+  );
+}
 
 export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
-  const { headings } = table;
-  const columns = headings
-    .map((_, at) => gradeColumnAt(table, title, at))
-    .filter((column) => typeof column !== 'string');
-  // Canvas would take a second column with this title for the same assignment.
-  if (columns.some(({ kind }) => kind === 'own' || kind === 'scale')) return columns;
-  return [...columns, { at: headings.length, heading: title, maximum: '100', kind: 'new' }];
+  const columns = judgedColumns(table, title).filter((column) => typeof column !== 'string');
+  // A platform would take a second column with this title for the same assignment.
+  if (columns.some(isOwn)) return columns;
+  const added: GradeColumn = {
+    at: table.headings.length,
+    heading: title,
+    maximum: '100',
+    kind: 'new',
+    subject: 'title',
+    isForGrades: true,
+    rows: table.students.flatMap(({ rows = [] }) => rows),
+  };
+  return [...columns, added];
 }
 
-/** Null if several fit. `earlier` is the heading that the teacher last chose for this assignment. */
+/** Whether a column that is not surely this assignment's may still be meant for it. */
+function mayBeMeant({ subject, isForGrades, rows, at }: GradeColumn): boolean {
+  if (subject === 'longerTitle') return true;
+  const isUnassigned = subject === 'grade' || (subject === 'someGrade' && !isForGrades);
+  return isUnassigned && rows.some(({ cells }) => isUngraded(cells[at]));
+}
+
+/** The column that the headings mean, or else the several between which the teacher has to choose. */
+export function candidateColumns(
+  table: RosterTable,
+  columns: readonly GradeColumn[],
+): GradeColumn[] {
+  if (columns.some(isOwn)) return columns.filter(isOwn);
+  const added = columns.filter(({ kind }) => kind === 'new');
+  const existing = columns.filter(({ kind, subject }) => kind !== 'new' && subject !== 'comment');
+  if (limitsOf(table).length > 0) return [...existing, ...added];
+  const meant = existing.filter(mayBeMeant);
+  const [sole, rival] = existing.filter((each) => each.isForGrades || meant.includes(each));
+  // Among several assignments, an empty column may belong to one that is not due yet.
+  const isAlone =
+    rival === undefined &&
+    (sole?.subject === 'grade' || existing.every(({ kind }) => kind === 'empty'));
+  if (!isAlone || sole?.kind !== 'empty' || !sole.isForGrades) return [...meant, ...added];
+  return sole.subject === 'otherNumber' ? [sole, ...added] : [sole];
+}
+
+/** Null if it is in doubt. `earlier` is the heading that the teacher last chose for this assignment. */
 export function likelyColumn(
   table: RosterTable,
   columns: readonly GradeColumn[],
   earlier?: string,
 ): GradeColumn | null {
-  const graded = columns.filter(
-    (each) => each.kind === 'filled' || (each.kind === 'empty' && isForGrades(table, each)),
-  );
-  const [column = null, rival] =
-    [
-      columns.filter(({ heading }) => heading === earlier),
-      columns.filter(({ kind }) => kind === 'own' || kind === 'scale'),
-      // Among several assignments, an empty column may belong to one that is not due yet.
-      graded.filter(({ kind }) => kind === 'empty' && graded.length === 1),
-      columns.filter(({ kind }) => kind === 'new'),
-    ].find(({ length }) => length > 0) ?? [];
+  const chosen = columns.filter(({ heading }) => heading === earlier);
+  const [column = null, rival] = chosen.length > 0 ? chosen : candidateColumns(table, columns);
   return rival === undefined ? column : null;
 }

@@ -1,11 +1,18 @@
 // The roster's own table with the grades filled in, for a learning platform to import.
 
 import { t } from '../language/translate.ts';
+import { listed } from '../projections/state/format.ts';
 import { someOf } from './concern.ts';
 import { rawRows, separatorOf, writeRaw } from './files/table.ts';
-import { gradeColumns, isUngraded, numberIn, type GradeColumn } from './grade-columns.ts';
+import {
+  candidateColumns,
+  gradeColumns,
+  isUngraded,
+  numberIn,
+  type GradeColumn,
+} from './grade-columns.ts';
 import type { Gradebook } from './gradebook.ts';
-import { columnLabels } from './roster-words.ts';
+import { columnLabel, columnLabels } from './roster-words.ts';
 import type { RosterTable } from './roster.ts';
 import { pointsIn } from './tables.ts';
 
@@ -23,8 +30,23 @@ export const noTableWords = (): string =>
     'The roster must be your platform’s own table, with its headings: the gradebook’s export, or Moodle’s grading worksheet.',
   );
 
+/** Names the columns between which the teacher has to choose. */
+export function doubtWords(table: RosterTable, columns: readonly GradeColumn[]): string {
+  const labels = candidateColumns(table, columns).map(({ at, kind }) =>
+    kind === 'new' ? t('a new column') : `“${columnLabel(table, at)}”`,
+  );
+  return t('Several columns could take the grades: {columns}.', { columns: listed(labels) });
+}
+
 /** Why the column cannot take grades out of this maximum; null if it can. */
-export function columnProblem({ kind, heading }: GradeColumn, maximum: number): string | null {
+export function columnProblem(
+  { kind, heading, rows }: GradeColumn,
+  maximum: number,
+): string | null {
+  if (rows.length === 0)
+    return t(
+      'This table has rows for several assignments, and none has this assignment’s title. Export only this assignment.',
+    );
   if (kind === 'scale')
     return t(
       '“{heading}” uses a scale, and Loom gives points. Set the assignment to points on your platform, and export it again.',
@@ -39,6 +61,24 @@ export function columnProblem({ kind, heading }: GradeColumn, maximum: number): 
 const isFormula = (cell: string): boolean =>
   /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
 
+/** The table's rows with these cells in the column. */
+function rowsWith(
+  table: RosterTable,
+  { at, kind, rows }: GradeColumn,
+  cellByRow: ReadonlyMap<number | undefined, string>,
+): string[][] {
+  const raw = rawRows(table.text);
+  // Importers need rows of one length, and a workbook omits the empty cells at a row's end.
+  const length = raw.reduce((most, { cells }) => Math.max(most, cells.length), at + 1);
+  // A column of `#` marks the end of each line, so it has to stay last.
+  const isMarked = kind === 'new' && rows.every(({ cells }) => cells[at - 1] === '#');
+  return raw.map(({ number, cells }) => {
+    const padded = Array.from({ length }, (_, i) => cells[i] ?? '');
+    const cell = cellByRow.get(number) ?? cells[at] ?? '';
+    return padded.toSpliced(at, 1).toSpliced(isMarked ? at - 1 : at, 0, cell);
+  });
+}
+
 /** `book` must have been made with the students of `table`. */
 export function returnedTable(
   book: Gradebook,
@@ -52,33 +92,33 @@ export function returnedTable(
   const cellByRow = new Map<number | undefined, string>();
   const differing: string[] = [];
   const missing: string[] = [];
+  const rowless: string[] = [];
+  const open = new Set(column.rows.map(({ number }) => number));
+  let count = 0;
   for (const row of book.rows) {
-    const student = book.roster.students.get(row.name);
+    const own =
+      book.roster.students.get(row.name)?.rows?.filter(({ number }) => open.has(number)) ?? [];
     const name = book.roster.labelOf(row.name);
-    const before = student?.columns?.[column.at]?.[1] ?? '';
     const [earned, possible] = pointsIn(row);
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
+    // A repeated student gets the grade in every row, because an importer may go by any of them.
+    const changing = own.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
+    const before = changing.map(({ cells }) => cells[column.at]).find((cell) => !isUngraded(cell));
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
-    else if (isUngraded(before)) cellByRow.set(student?.row, written(grade));
-    else if (numberIn(before) !== grade) {
-      if (replaces) cellByRow.set(student?.row, written(grade));
-      differing.push(differenceWords(name, before, written(grade), replaces));
+    else if (own.length === 0) rowless.push(name);
+    else if (changing.length > 0) {
+      if (before) differing.push(differenceWords(name, before, written(grade), replaces));
+      if (before && !replaces) continue;
+      for (const { number } of changing) cellByRow.set(number, written(grade));
+      count++;
     }
   }
-  const filled = filledWords(column, cellByRow.size, written(maximum));
+  const filled = filledWords(column, count, written(maximum));
   if (column.kind === 'new')
     cellByRow
       .set(table.header?.number, column.heading)
       .set(table.pointsRow?.number, written(maximum));
-  const raw = rawRows(table.text);
-  // Both importers need rows of one length, and a workbook omits the empty cells at a row's end.
-  const length = raw.reduce((most, { cells }) => Math.max(most, cells.length), column.at + 1);
-  const rows = raw.map(({ number, cells }) =>
-    Array.from(
-      { length },
-      (_, i) => (i === column.at ? cellByRow.get(number) : null) ?? cells[i] ?? '',
-    ),
-  );
+  const rows = rowsWith(table, column, cellByRow);
   const safe = rows.map((cells) => cells.map((cell) => (isFormula(cell) ? `'${cell}` : cell)));
   const formulas = rows.flat().filter(isFormula).length;
   return {
@@ -87,7 +127,7 @@ export function returnedTable(
       filled,
       ...otherColumns(table, column),
       ...differing,
-      ...cautions(book, missing, formulas),
+      ...cautions(book, missing, rowless, formulas),
     ],
     differs: differing.length > 0,
   };
@@ -133,10 +173,17 @@ function filledWords({ kind, heading }: GradeColumn, count: number, maximum: str
       );
 }
 
-function cautions({ waiting }: Gradebook, missing: readonly string[], formulas: number): string[] {
+function cautions(
+  { waiting }: Gradebook,
+  missing: readonly string[],
+  rowless: readonly string[],
+  formulas: number,
+): string[] {
   return [
     missing.length > 0 &&
       t('Left unchanged, with no work to grade: {names}.', { names: someOf(missing) }),
+    rowless.length > 0 &&
+      t('Left out, with no row for this assignment: {names}.', { names: someOf(rowless) }),
     waiting.length > 0 &&
       t('Left out until you pick the student: {names}.', {
         names: someOf(waiting.map(({ name }) => name)),

@@ -1,6 +1,8 @@
 // Guesses from a roster's cells what its headings do not say: which row is the header, and which columns have the names.
 
-import { EAST_ASIAN, EMAIL, headedNames, type Table } from './files/columns.ts';
+import { areAnswers, EMAIL, filledCells, isWholeName } from './files/cells.ts';
+import { headedNames, type Table } from './files/columns.ts';
+import { isAboutOthers, mentionsName } from './files/headings.ts';
 import { nameWords } from './files/people.ts';
 import type { Row } from './files/table.ts';
 
@@ -36,14 +38,19 @@ function shareOf(
 }
 
 const hasWords = (table: Table, column: number): boolean =>
-  shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5;
-
-const isWhole = (cell: string): boolean =>
-  /[\s,]/.test(cell) || (cell.length > 1 && EAST_ASIAN.test(cell));
+  shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5 &&
+  !areAnswers(filledCells(table.body, column));
 
 function isInAddress(cell: string, { cells }: Row): boolean {
-  const [user = ''] = cells.find((each) => EMAIL.test(each))?.split('@') ?? [];
-  return nameWords(cell).some((word) => word.length > 1 && user.toLowerCase().includes(word));
+  const users = cells.filter((each) => EMAIL.test(each)).map((each) => each.split('@')[0]);
+  const text = users.join().toLowerCase();
+  return nameWords(cell).some((word) => word.length > 1 && text.includes(word));
+}
+
+/** 1 for a heading such as `Name on badge`, -1 for one such as `Meeting name`, and otherwise 0. */
+function hintOf({ header }: Table, column: number): number {
+  const heading = header?.cells[column] ?? '';
+  return isAboutOthers(heading) ? -1 : Number(mentionsName(heading));
 }
 
 const variety = ({ body }: Table, column: number): number =>
@@ -51,8 +58,9 @@ const variety = ({ body }: Table, column: number): number =>
 
 /** Names differ from row to row, have several words, and often recur in the email address. */
 const likeness = (table: Table, column: number): number =>
+  0.75 * hintOf(table, column) +
   3 * variety(table, column) +
-  shareOf(table, column, isWhole) +
+  shareOf(table, column, isWholeName) +
   shareOf(table, column, isInAddress);
 
 /** The columns on one side of `main` that may continue its name, nearest first. */
@@ -69,20 +77,38 @@ function partsBeside(
     // Most names have no particle or middle name, so such a column counts only between two others.
     if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) particles.push(at);
     else if (!hasWords(table, at) || !fits(at)) break;
-    else if (parts.length > 0 && shareOf(table, at, isWhole) >= 0.5) break;
+    else if (parts.length > 0 && shareOf(table, at, isWholeName) >= 0.5) break;
     else parts.push(...particles.splice(0).filter((each) => hasWords(table, each)), at);
   }
   return parts;
 }
 
-const ABOUT_NAMES = /name|naam|nom|apellid|姓|名/i;
+/** The other parts of the name in `main`. Their places count only if neither their headings nor the addresses show them. */
+function otherParts(table: Table, main: number, unknown: readonly number[]): number[] {
+  const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
+  const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
+  const shown = full.filter(
+    (at) =>
+      hintOf(table, at) >= Math.min(0, hintOf(table, main)) &&
+      (hintOf(table, at) > 0 || shareOf(table, at, isInAddress) > 0.5),
+  );
+  const varied = full.filter((at) => variety(table, at) > 0.5 && hintOf(table, at) >= 0);
+  const parts = shown.length > 0 || varied.length > 1 ? shown : varied;
+  const isParticle = (at: number): boolean =>
+    shareOf(table, at, (cell) => /^[a-z]{2,3}(?: [a-z]{2,3})?$/.test(cell)) === 1;
+  if (table.header !== null && parts.length > 0)
+    return others.filter((at) => parts.includes(at) || isParticle(at));
+  const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
+  // A column with few values is a team or a role, unless the name needs it: many students may share a surname.
+  const fits = (column: number): boolean => variety(table, column) > 0.5 || column === neighbor;
+  return [...partsBeside(table, main, -1, fits).toReversed(), ...partsBeside(table, main, 1, fits)];
+}
 
 /** It is a guess unless the headings settle it, and leave no column that may hold another part of the name. */
 export function nameColumnsOf(table: Table, width: number): NameColumns {
   const { header, meanings } = table;
   const headed = headedNames(table).filter(
-    (column) =>
-      meanings[column] !== 'person' || shareOf(table, column, (cell) => /\p{L}/u.test(cell)) > 0,
+    (column) => shareOf(table, column, (cell) => /\p{L}/u.test(cell)) > 0,
   );
   const spare = Array.from({ length: width }, (_, column) => column)
     .filter((column) => !headed.includes(column))
@@ -95,11 +121,11 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
     return { names: headedNames(table), isGuess: !meanings.includes('email') };
   const kinds = headed.map((column) => meanings[column]);
   const halves = kinds.filter((kind) => kind !== 'middle' && kind !== 'secondLast');
-  const isOneWord = shareOf(table, main, isWhole) < 0.5;
+  const isOneWord = shareOf(table, main, isWholeName) < 0.5;
   const isSaidWhole = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
   const mayBePart = (column: number): boolean => {
     const meaning = meanings[column];
-    if (!meaning) return ABOUT_NAMES.test(header?.cells[column] ?? '');
+    if (!meaning) return hintOf(table, column) > 0;
     const isBeside = table.body.some(({ cells }) => cells[column] && cells[main]);
     return isBeside && ['middle', 'secondLast', ...kinds].includes(meaning);
   };
@@ -109,12 +135,8 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
   const isGuess = spare.some(mayBePart) || (unknown.length > 0 && mayBeHalf);
   const names = headed.length > 0 ? headed : [main];
   if (isSaidWhole || !isOneWord) return { names, isGuess };
-  const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
-  // A column with few values is a team or a role, unless the name needs it: many students may share a surname.
-  const fits = (column: number): boolean => variety(table, column) > 0.5 || column === neighbor;
-  const left = partsBeside(table, main, -1, fits).toReversed();
-  const right = partsBeside(table, main, 1, fits);
-  if (kinds[0] === 'first') return { names: [...names, ...left, ...right], isGuess };
-  if (kinds.includes('last')) return { names: [...left, ...right, ...names], isGuess };
-  return { names: [...left, ...names, ...right], isGuess };
+  const parts = otherParts(table, main, unknown);
+  if (kinds[0] === 'first') return { names: [...names, ...parts], isGuess };
+  if (kinds.includes('last')) return { names: [...parts, ...names], isGuess };
+  return { names: [...names, ...parts].toSorted((a, b) => a - b), isGuess };
 }

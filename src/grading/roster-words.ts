@@ -3,7 +3,7 @@
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import { someOf } from './concern.ts';
-import { seemsTable, type RosterTable } from './roster.ts';
+import { seemsTable, type RosterTable, type Student } from './roster.ts';
 
 const quoted = (text: string): string => `“${text}”`;
 
@@ -34,6 +34,15 @@ export function columnWords(table: RosterTable): string {
   return table.isGuess
     ? t('Loom guessed that the names are in {columns}.', { columns })
     : t('The names come from {columns}.', { columns });
+}
+
+export function repeatWords(students: readonly Student[]): string | null {
+  const names = students.filter(({ isRepeated }) => isRepeated).map(({ name }) => name);
+  return names.length === 0
+    ? null
+    : t('Repeated with the same email address or ID, and counted once: {names}.', {
+        names: someOf(names),
+      });
 }
 
 export const leftOutWords = ({ leftOut }: RosterTable): string | null =>

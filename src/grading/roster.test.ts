@@ -27,6 +27,13 @@ test.each([
   ['Last Name,First Name,Email,Quiz\n,,Date,May 3\n,,Pisteet,5\nDate,Ken,,4', 'Ken Date'],
   ['Nachname,Vorname,E-Mail,Quiz\nDatum,,,3.5.\nPunkte,,,5\nRoth,Max,,4', 'Max Roth'],
   ['LastName,FirstName,ID\n  Points Possible,,\nLee,Ann,1\nStudent,Test,2', 'Ann Lee'],
+  ['Name (Family name),Name (Given name)\nLiu,Li', 'Li Liu'],
+  ['Prénom de l’étudiant,Nom de famille de l’étudiant\nLi,Liu', 'Li Liu'],
+  ['Display name,Name des Teilnehmers\n,Li Liu', 'Li Liu'],
+  ['姓名Name,学生\n王芳,是', '王芳'],
+  ['Guest,Email\nYes,l@x.org', 'l@x.org'],
+  ['First name,Last name\nJa,No\nMax,Marks', 'Ja No|Max Marks'],
+  ['Name,ID\nLi Liu,7\nLi Liu,7\nBo Kim,7', 'Li Liu|Li Liu|Bo Kim'],
   ['Email\nl@x.org', 'l@x.org'],
 ])('the roster %j has %s', (text, names) => {
   expect(namesIn(text).join('|')).toBe(names);
@@ -44,6 +51,7 @@ test.each([
   'Name,Eesnimi\nLi Liu,Jo\nBo Kim,Al',
   'Company,Hacker,Email\nBig Data,Li Liu,a@x.org\nSmall Data,Bo Kim,b@x.org',
   'Li Liu\n8,Bo Kim',
+  'Member,Badge name\nGold,Li Liu\nSilver,Bo Kim',
 ])('the names in %j are a guess', (text) => {
   expect(namesIn(text)).toEqual(['Li Liu', 'Bo Kim']);
   expect(rosterTable(text)?.isGuess).toBe(true);

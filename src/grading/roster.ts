@@ -10,6 +10,7 @@ import { locationWords, type Location } from './files/place.ts';
 import type { Entry } from './entry.ts';
 import { nameKey, Names, orderedKey } from './names.ts';
 import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
+import { byPerson, withoutEchoes } from './roster-repeats.ts';
 
 /** Canvas puts these rows into the table of a class. */
 const NOBODY =
@@ -21,12 +22,16 @@ const SUMMARY =
   /^(?:(?:grand |sub ?|class |overall |group )?(?:totals?|sum|average|avg|mean|median|count)|(?:total |number of )?(?:students|participants)|summe|gesamt|mittelwert|durchschnitt|moyenne|promedio|合计|总计|合計|平均)$/;
 
 export interface Student extends Person {
-  /** These are the cells of the student's row in the roster, each with the heading of its column. */
+  /** These are the cells of the student's first row in the roster, each with the heading of its column. */
   readonly columns?: readonly (readonly [heading: string, cell: string])[];
-  /** The number of that row. */
-  readonly row?: number;
-  /** The student may also sign with this form of the name. */
-  readonly alias?: string;
+  /** All of the student's rows, if the roster is a table. */
+  readonly rows?: readonly Row[];
+  /** Whether the roster has this student more than once. */
+  readonly isRepeated?: boolean;
+  /** The student may also sign with these forms of the name. */
+  readonly aliases?: readonly string[];
+  /** Every ID in those rows. */
+  readonly ids?: readonly string[];
 }
 
 /** What the teacher said about a roster's table. Loom works out the rest. */
@@ -59,7 +64,9 @@ export function isSummary({ name, email, columns }: Student): boolean {
 /** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
 export const readRoster = (saved: string, layout: Layout = {}): Student[] =>
   rosterTable(saved, layout)?.students ??
-  listed(visible(saved)).filter(({ name }) => name !== '' && !NOBODY.test(name));
+  byPerson(listed(visible(saved)).map((person) => ({ person })))
+    .map(([{ person }, again]) => ({ ...person, isRepeated: again !== undefined }))
+    .filter(({ name }) => name !== '' && !NOBODY.test(name));
 
 const visible = (saved: string): string =>
   plainLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
@@ -86,11 +93,14 @@ export const rosterSeparator = (saved: string, layout: Layout = {}): ',' | ';' =
 
 const firstText = ({ cells }: Row): string => cells.find(Boolean) ?? '';
 
+const isPointsLabel = (cell: string): boolean =>
+  ['points', 'maximum'].includes(meaningOf(cell) ?? '');
+
 /** A row such as `Points` or `Date` describes the assignments. A student with that name has an address or an ID. */
 function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   if (name === '') return email !== '';
-  const meaning = email === '' && id === '' ? meaningOf(name) : null;
-  return meaning !== 'points' && meaning !== 'date' && !NOBODY.test(name);
+  const isLabel = email === '' && id === '' && (isPointsLabel(name) || meaningOf(name) === 'date');
+  return !isLabel && !NOBODY.test(name);
 }
 
 /** Null if the roster is a list. A list becomes a table once the teacher gives it columns or a header. */
@@ -117,20 +127,27 @@ export function asTable(text: string, { nameColumns, hasHeader }: Layout): Roste
     ? { names: nameColumns, isGuess: false }
     : nameColumnsOf(table, width);
   const people = peopleOf(table, names);
-  const students = people.filter(isStudent).map(({ person, alias, number, cells }): Student => ({
-    ...person,
-    name: person.name || person.email,
-    alias,
-    row: number,
-    columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
-  }));
-  const others = people.filter((row) => !isStudent(row));
+  const counted = new Set(withoutEchoes(people, table.header, names).filter(isStudent));
+  const students = byPerson([...counted]).map((own): Student => {
+    const [{ person, aliases, cells }] = own;
+    return {
+      ...person,
+      name: person.name || person.email,
+      aliases,
+      ids: own.flatMap(({ ids }) => ids),
+      rows: own,
+      isRepeated: own.length > 1,
+      columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
+    };
+  });
+  const named = new Set(students.map(({ name }) => name));
+  const others = people.filter((row) => !counted.has(row) && !named.has(row.person.name));
   const titles = rows.filter(({ number }) => number < (table.header?.number ?? 0));
   const leftOut = [
     ...titles.map(firstText),
     ...others.map((row) => row.person.name || firstText(row)),
   ];
-  const pointsRow = others.find(({ cells }) => cells.map(meaningOf).includes('points')) ?? null;
+  const pointsRow = others.find(({ cells }) => cells.some(isPointsLabel)) ?? null;
   return { ...table, text, headings, names, isGuess, isHeaderGuess, students, leftOut, pointsRow };
 }
 
@@ -207,9 +224,9 @@ export function settleMail(entries: readonly Entry[], people: readonly Person[])
 }
 
 /** A roster may have several numbers for a student, or one under a heading that Loom does not know. */
-function handlesOf({ id, email, columns = [] }: Student): string[] {
+function handlesOf({ id, ids = [], email, columns = [] }: Student): string[] {
   const cells = columns.map(([, cell]) => cell);
-  return [id, email, ...cells.filter((cell) => /^[a-z]*\d{4,}[a-z]*$/i.test(cell))];
+  return [id, email, ...ids, ...cells.filter((cell) => /^[a-z]*\d{4,}[a-z]*$/i.test(cell))];
 }
 
 /** All that the roster says about a student, with numbers and addresses first. */
@@ -228,11 +245,13 @@ export class Roster {
       let student = person.name;
       for (let n = 2; this.students.has(student); n++) student = `${person.name} (${n})`;
       this.students.set(student, person);
-      for (const name of new Set([person.name, person.alias || person.name])) {
+      for (const name of new Set([person.name, ...(person.aliases ?? [])])) {
         this.names.add(name, student);
         for (const handle of handlesOf(person)) this.names.addHandle(name, handle, student);
       }
       if (person.email !== '') this.#byEmail.set(person.email.toLowerCase(), student);
+      // If two columns share a number, it means the student whose main ID it is.
+      for (const id of person.ids ?? []) if (!this.#byId.has(id)) this.#byId.set(id, student);
       if (person.id !== '') this.#byId.set(person.id, student);
     }
   }
@@ -243,8 +262,10 @@ export class Roster {
     const known = this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle);
     // Earlier releases read some names from fewer columns, and stored decisions under those.
     const goesBy = (student: string): boolean => {
-      const { alias, columns = [] } = this.students.get(student) ?? {};
-      return [this.labelOf(student), alias, ...columns.map(([, cell]) => cell)].includes(handle);
+      const { aliases = [], columns = [] } = this.students.get(student) ?? {};
+      return [this.labelOf(student), ...aliases, ...columns.map(([, cell]) => cell)].includes(
+        handle,
+      );
     };
     return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
   }

@@ -1,12 +1,20 @@
 // Finds the header of a table of people, and reads each row's person from the columns that it names.
 
-import { meaningOf, type Meaning } from './headings.ts';
+import { areAnswers, EAST_ASIAN, EMAIL, filledColumns, isWholeName, mostly } from './cells.ts';
+import {
+  isAboutOthers,
+  meaningOf,
+  mentionsName,
+  NAMING,
+  withoutNotes,
+  type Meaning,
+} from './headings.ts';
 import { nameWords, type Person } from './people.ts';
 import type { Row } from './table.ts';
 
 export interface Table {
   readonly header: Row | null;
-  /** What each heading means, if Loom knows it. */
+  /** What each heading means, if Loom knows it and the cells agree. */
   readonly meanings: readonly (Meaning | null)[];
   /** The rows below the header. */
   readonly body: readonly Row[];
@@ -14,14 +22,14 @@ export interface Table {
 
 export interface PersonRow extends Row {
   readonly person: Person;
-  /** The first name and then the last name, without a middle name, a second surname, or an unknown column beside Name. */
-  readonly alias: string;
+  /** Shorter forms of the name, such as the first and last name without the middle name. */
+  readonly aliases: readonly string[];
+  /** The person's ID from each column that has one. */
+  readonly ids: readonly string[];
 }
 
-export const EMAIL = /^[^\s@]+@[^\s@]+$/;
 const NAME = /^\p{L}[^:/@#]{0,79}$/u;
 
-const NAMING: readonly Meaning[] = ['first', 'middle', 'last', 'secondLast', 'name', 'person'];
 /** Columns with these meanings say who a row is about. */
 export const IDENTIFYING: readonly Meaning[] = [...NAMING, 'email', 'id'];
 
@@ -30,6 +38,19 @@ const TITLES_MAX = 20;
 
 const hasLink = ({ cells }: Row): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
 
+/** Nobody's own name has one of these words. */
+const NAME_WORD = /\b(?:name|naam|nombre)\b|姓名|名称|昵称/i;
+
+/** A row that spans the table and has a heading such as `Name on badge` is the header, unless a better one exists. */
+function seemsHeader(cells: readonly string[], rows: readonly Row[]): boolean {
+  const width = cells.filter(Boolean).length;
+  return (
+    width > 1 &&
+    cells.some((cell) => NAME_WORD.test(cell) && !isAboutOthers(cell)) &&
+    rows.every((row) => row.cells.filter(Boolean).length <= width)
+  );
+}
+
 /** How many kinds of columns a row names. A single one may be chance: a role that other rows have too, or somebody's name. */
 function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
@@ -37,14 +58,16 @@ function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
   const [only, ...more] = [...IDENTIFYING, 'other' as const].filter((one) =>
     meanings.includes(one),
   );
-  if (only === undefined) return 0;
-  if (more.length > 0) return 1 + more.length;
+  if (only === undefined) return seemsHeader(cells, rows) ? 0.5 : 0;
+  // A report may begin with a table about the meeting, which has an ID and an address but no names.
+  if (more.length > 0) return more.length + (NAMING.includes(only) ? 1.5 : 1);
   const at = meanings.indexOf(only);
-  const isRole = rows.some(
-    (row) => row.cells[at] === cells[at] && row.cells.join() !== cells.join(),
-  );
+  const heading = cells[at] ?? '';
+  const isRole = rows.some((row) => row.cells[at] === heading && row.cells.join() !== cells.join());
+  const bare = withoutNotes(heading);
   const isName =
-    number !== rows[0]?.number && /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(cells[at] ?? '');
+    (number !== rows[0]?.number || bare !== heading) &&
+    /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(bare);
   return Number(!isRole && !isName);
 }
 
@@ -68,17 +91,51 @@ export function tableOf(rows: readonly Row[], header = headerOf(rows)): Table {
   const body = rows.filter(
     ({ number, cells }) => number > (header?.number ?? 0) && cells.join('\n') !== heads,
   );
-  return { header, meanings: header?.cells.map(meaningOf) ?? [], body };
+  return { header, meanings: meaningsOf(header?.cells ?? [], body), body };
 }
 
-/** The columns with a meaning, except those that are empty throughout. */
-const columnsOf = ({ meanings, body }: Table, meaning: Meaning): number[] =>
-  meanings.flatMap((each, i) =>
-    each === meaning && body.some(({ cells }) => cells[i]) ? [i] : [],
-  );
+/** The cells settle what a heading leaves open: `Guest` may have Yes and No, and `User name` may have whole names. */
+function meaningsOf(headings: readonly string[], body: readonly Row[]): (Meaning | null)[] {
+  const columns = filledColumns(body);
+  const said = headings.map(meaningOf);
+  const hasWholes = (at: number): boolean => mostly(columns[at] ?? [], isWholeName);
+  const hasNames = (at: number, heading = headings[at] ?? ''): boolean =>
+    mentionsName(heading) && !isAboutOthers(heading) && hasWholes(at);
+  const isNamedElsewhere = said.some((meaning, at) => meaning === null && hasNames(at));
+  const meanings = said.map((meaning, at) => {
+    if (meaning !== 'person' && meaning !== 'name') return meaning;
+    const isLabel = meaning === 'person' && isNamedElsewhere && !hasWholes(at);
+    return isLabel || areAnswers(columns[at] ?? []) ? 'other' : meaning;
+  });
+  if (NAMING.some((meaning) => meanings.includes(meaning))) return meanings;
+  return meanings.map((meaning, at) => (meaning === 'id' && hasNames(at) ? 'person' : meaning));
+}
 
-/** These scripts write the family name first, and no space after it. */
-export const EAST_ASIAN = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}]+$/u;
+/** Ranks the columns that have one meaning. */
+function worthOf(meaning: Meaning | null, heading: string, cells: readonly string[]): number {
+  if (meaning === null) return new Set(cells).size;
+  if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
+  // An address or ID that all rows share is the host's or the meeting's.
+  if (meaning === 'email' || meaning === 'id') return Number(new Set(cells).size > 1);
+  // People make up their display names.
+  return Number(!/display/i.test(heading));
+}
+
+/** The filled columns with a meaning, best first. Among equals, the plainest heading leads, wherever it stands. */
+function columnsOf({ header, meanings, body }: Table, meaning: Meaning | null): number[] {
+  if (!meanings.includes(meaning)) return [];
+  return filledColumns(body)
+    .map((cells, at) => ({ cells, at, heading: header?.cells[at] ?? '' }))
+    .filter(({ cells, at }) => meanings[at] === meaning && cells.length > 0)
+    .map(({ cells, at, heading }) => ({
+      at,
+      worth: worthOf(meaning, heading, cells),
+      length: heading.length,
+      text: [heading, ...cells].join(),
+    }))
+    .toSorted((a, b) => b.worth - a.worth || a.length - b.length || (a.text < b.text ? -1 : 1))
+    .map(({ at }) => at);
+}
 
 /** Whether most cells of one column hold the cell of another, and more. */
 function encloses({ body }: Table, whole: number, part: number): boolean {
@@ -106,13 +163,27 @@ export function headedNames(table: Table): number[] {
 
 const tidy = (name: string): string => name.normalize('NFC').replace(/\s+/g, ' ').trim();
 
+/** A meeting adds a role to a name, as in `Bo Kim (Guest)`, or a second name if the heading has one in brackets too. */
+function formsOf(name: string, heading: string): string[] {
+  const [, main, note = ''] = /^([^(]+)\(([^(]+)\)$/.exec(name.normalize('NFKC')) ?? [];
+  if (main === undefined) return [];
+  if (/^(?:guest|external|unverified|host|gast|extern|来宾|外部)$/i.test(note)) return [main];
+  return mentionsName(heading.split(/[(（]/)[1] ?? '') ? [main, note] : [];
+}
+
 /** Each row with its person. Without headings or columns to go by, the first cell that looks like a name is one. */
 export function peopleOf(table: Table, names: readonly number[] = headedNames(table)): PersonRow[] {
-  const { meanings, body } = table;
-  const [wholes, emails, ids] = (['name', 'email', 'id'] as const).map((one) =>
-    columnsOf(table, one),
-  );
+  const { header, meanings, body } = table;
+  const [wholes, emails = [], ids = [], unknown = []] = (
+    ['name', 'email', 'id', null] as const
+  ).map((one) => columnsOf(table, one));
+  const headings = header?.cells ?? [];
+  const byColumn = filledColumns(body);
+  const addresses = [...new Set([...emails, ...ids, ...unknown, ...byColumn.keys()])]
+    .filter((at) => byColumn[at]?.some((cell) => EMAIL.test(cell)))
+    .filter((at) => emails.length === 0 || !isAboutOthers(headings[at] ?? ''));
   const isHeaded = IDENTIFYING.some((meaning) => meanings.includes(meaning));
+  const hasAnswers = isHeaded ? [] : byColumn.map(areAnswers);
   const parts = names.map((column) => meanings[column]);
   const isFamilyLast = parts[0] === 'first' || parts.at(-1) === 'last';
   const main = names.filter((_, i) =>
@@ -127,9 +198,11 @@ export function peopleOf(table: Table, names: readonly number[] = headedNames(ta
     const name =
       isHeaded || /\p{L}/u.test(joined)
         ? joined || filled(wholes)[0]
-        : row.cells.find((cell) => NAME.test(cell));
-    const email = [...filled(emails), ...row.cells].find((cell) => EMAIL.test(cell)) ?? '';
+        : row.cells.find((cell, at) => !hasAnswers[at] && NAME.test(cell));
+    const email = filled(addresses).find((cell) => EMAIL.test(cell)) ?? '';
     const person = { name: tidy(name ?? ''), email, id: filled(ids)[0] ?? '' };
-    return { ...row, person, alias: isHeaded ? tidy(filled(main).join(' ')) : '' };
+    const forms = formsOf(person.name, headings[names[0] ?? -1] ?? '');
+    const aliases = [isHeaded ? filled(main).join(' ') : '', ...forms].map(tidy).filter(Boolean);
+    return { ...row, person, aliases, ids: filled(ids) };
   });
 }

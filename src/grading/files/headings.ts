@@ -17,30 +17,29 @@ const WORDS = {
     nazwisko, příjmení, vezetéknév, nume, soyad, soyadı, фамилия, прізвище, επώνυμο, επίθετο, nama belakang,
     اسم العائلة, الاسم الأخير, שם משפחה, 姓, 姓氏, 성`,
   secondLast: 'second surname, second last name, segundo apellido, apellido materno, apellido 2',
-  name: `name, names, full name, display name, first last name, first name last name, last name first name,
-    name first last, name last first, name surname, first name surname, vollständiger name, vor nachname,
-    nom complet, nom prénom, prénom nom, nombre completo, nombre apellido, nombre apellidos, apellidos nombre,
-    nome completo, nome e cognome, naam, volledige naam, namn, navn, nimi, imię i nazwisko, ad soyad, adı soyadı,
+  name: `name, names, full name, display name, name first last, name last first,
+    vollständiger name, vor nachname, nom complet, nombre completo, nome completo, naam, volledige naam, namn, navn, nimi,
     фио, полное имя, họ và tên, الاسم الكامل, 姓名, 全名, 氏名, 名前, お名前, 성명`,
   /** A column with such a heading may also hold numbers or answers. */
   person: `student, learner, participant, attendee, registrant, guest, member, who,
-    teilnehmer, teilnehmerin, étudiant, élève, estudiante, alumno, participante, aluno, studente, студент, 学生, 學生`,
+    teilnehmer, teilnehmerin, étudiant, élève, estudiante, alumno, participante, aluno, studente, студент, 学生, 學生,
+    学员, 参会者, 参会人, 参与者, 参加者`,
   email: `email, email address, mail, e-mail-adresse, courriel, adresse de courriel, adresse e-mail, correo,
     correo electrónico, dirección de correo, dirección de correo electrónico, dirección email, endereço de email,
-    indirizzo email, e-mailadres, adres e-mail, e-postadress, адрес электронной почты, 邮箱, 电子邮箱, 电子邮件,
+    indirizzo email, e-mailadres, adres e-mail, e-postadress, адрес электронной почты, 邮箱, 邮箱地址, 电子邮箱, 电子邮件,
     电子邮件地址, 電子郵件, メールアドレス, 이메일, 이메일 주소`,
-  id: `id, id number, student number, user id, user number, sis user id, sis login id, identifier, username, login,
+  id: `id, id number, student number, user number, login id, identifier, username, login,
     matrikelnummer, id-nummer, anmeldename, benutzername, identifiant, numéro d’identification, nom d’utilisateur,
     identificador, número de id, nombre de usuario, número de identificação, nome de usuário, codice identificativo,
     идентификатор, 学号, 學號, 用户名, 标识符, 識別碼, 学籍番号, 학번`,
-  grade: `grade, score, bewertung, calificación, valutazione, cijfer, betyg, ocena, оценка, 成绩, 成績, 評点`,
-  maximum: `maximum grade, max grade, bestwertung, note maximale, calificación máxima, nota máxima, avaliação máxima,
-    voto massimo, valutazione massima, maximumcijfer, maximalt betyg, maksymalna ocena, максимальная оценка,
+  grade: `grade, grades, score, bewertung, avaliação, voto, calificación, valutazione, cijfer, betyg, ocena, оценка, 成绩, 成績, 得分, 评分, 評点`,
+  maximum: `maximum, points possible, possible points, out of, mögliche punkte, points possibles, puntos posibles,
+    pontos possíveis, 满分, 配点, bestwertung, note maximale, nota máxima, maximumcijfer,
     bestbewertung, 最高成绩, 最高成績, 最高分, 最高分數, 最大評点`,
   scale: 'scale, skala, bewertungsskala, barème, escala, scala, schaal, шкала',
-  points: `points, points possible, possible points, max points, maximum points, total points, max score, out of,
-    punkte, mögliche punkte, points possibles, puntos, puntos posibles, pontos, pontos possíveis, punti, punten,
-    punkty, баллы, 分数, 满分, 点数, 配点, 점수`,
+  points: `points, pts, total points, punkte, puntos, pontos, punti, punten, punkty, баллы, 分数, 点数, 점수`,
+  assignment:
+    'assignment, assignments, assignment name, assignment title, aufgabe, aufgaben, devoir, tarea, 作业, 作业名称',
   date: 'date, due, due date, datum, fecha, fecha de entrega, data, дата, 日期, 日付, 날짜',
   /** These columns have words that could pass for names. */
   group: `team, team name, group, groups, section, role, job title, status, company, company name, organization,
@@ -51,25 +50,98 @@ const WORDS = {
 
 export type Meaning = keyof typeof WORDS;
 
-/** Forms put these words around a heading, as in `What is your name? (required)`. */
-const FILLER =
-  /^(?:whats?|is|please|enter|your|(?:student|learner|participant|attendee)s?|legal|required|optional|and|und|et|y|dein|ihr|votre|[st]u|seu|del?|do|estudiante|alumno|aluno)$/;
+export const NAMING: readonly Meaning[] = [
+  'first',
+  'middle',
+  'last',
+  'secondLast',
+  'name',
+  'person',
+];
+
+/** Words that leave a heading's meaning as it is. They come off in this order, so that `Your user name` stays a user name. */
+const FILLERS = [
+  /^(?:whats?|is|please|enter|your|the|of|legal|real|original|required|optional|and|und|et|[yi]|dein|ihr|votre|[st]u|seu|de[lrs]?|d[ou]|请输入|请填写|[你您]的|真实)$/,
+  /^(?:(?:student|learner|participante?|attendee|registrant|member|candidate|employee|trainee|pupil|teilnehmer|l?etudiant|l?eleve)s?|estudiante|alumno|aluno|studente|deelnemer|студента|участника|学生|學生|学员|成员|参[会与加][者人])$/,
+  /^(?:user|sis|benutzer|用户)$/,
+];
+
+/** These fillers are written without a space after them. */
+const JOINED =
+  /请输入|请填写|[你您]的|真实|学生|學生|学员|成员|用户|参[会与加][者人]|\b(?:students?|teilnehmers?|attendee|participant)(?=\w{2})/gi;
+const NOTE = /\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】/g;
 const LINK = /^(?:(?:\w+ ){0,3}(?:link|url)s?|response(?: \d+)?)$/;
+const HIGHEST = /^(?:max|maxim(?:um|a|al[et]?)|massim[ao]|maksymalna|максимальная)$/;
+
+const wordsOf = (text: string): string[] =>
+  nameWords(text.replaceAll(JOINED, ' $& ').replaceAll(/\p{sc=Han}+/gu, ' $& '));
 
 const MEANINGS = new Map(
   Object.entries(WORDS).flatMap(([meaning, list]) =>
-    list.split(',').map((text) => [nameWords(text).join(''), meaning as Meaning] as const),
+    list
+      .split(',')
+      .map(nameWords)
+      .flatMap((words) => [words, words.filter((word) => word !== 'de')])
+      .map((words) => [words.join(''), meaning as Meaning] as const),
   ),
 );
 
-/** Case, accents, spaces and punctuation do not matter. */
-export function meaningOf(cell: string): Meaning | null {
-  if (cell.length >= 80) return null;
-  const words = nameWords(cell);
-  if (LINK.test(words.join(' '))) return 'other';
-  const bare = words
-    .filter((word) => !FILLER.test(word))
-    .join('')
-    .replace(/^(?:students?|学生|學生|[你您]的)/, '');
-  return MEANINGS.get(words.join('')) ?? MEANINGS.get(bare) ?? null;
+const lookUp = (words: readonly string[]): Meaning | undefined => MEANINGS.get(words.join(''));
+
+/** What several meanings in one heading come to: `Last name, first name` is a whole name. */
+function together(meanings: readonly (Meaning | undefined)[]): Meaning | undefined {
+  if (new Set(meanings).size === 1) return meanings[0];
+  return meanings.every((each) => each === 'first' || each === 'last' || each === 'name')
+    ? 'name'
+    : undefined;
 }
+
+/** The meaning of two known phrases in a row, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
+function compound(words: readonly string[]): Meaning | undefined {
+  const limited = lookUp(words.filter((word) => !HIGHEST.test(word)));
+  if (limited === 'grade' || limited === 'points') return 'maximum';
+  const joined = words.filter((word) => word !== 'e');
+  return joined
+    .map((_, at) => together([lookUp(joined.slice(0, at)), lookUp(joined.slice(at))]))
+    .find(Boolean);
+}
+
+function phraseMeaning(text: string): Meaning | undefined {
+  let words = wordsOf(text);
+  if (LINK.test(words.join(' '))) return 'other';
+  for (const filler of FILLERS)
+    if (lookUp(words) === undefined) words = words.filter((word) => !filler.test(word));
+  return lookUp(words) ?? compound(words);
+}
+
+/** A heading without what it has in brackets, and without the number of a form's question. */
+export const withoutNotes = (cell: string): string =>
+  cell
+    .normalize('NFKC')
+    .replaceAll(NOTE, ' ')
+    .replace(/^Q?\d+[.):、]/, '')
+    .trim();
+
+/** Case, accents, spaces, punctuation and notes do not matter. */
+export function meaningOf(cell: string): Meaning | null {
+  if (cell.length >= 160) return null;
+  const notes = cell.normalize('NFKC').match(NOTE)?.join(' ') ?? '';
+  const [text = ''] = withoutNotes(cell).split(/\n|\/(?!\/)/);
+  const main = phraseMeaning(text) ?? null;
+  if (text === cell) return main;
+  const part = main === 'name' ? phraseMeaning(notes) : null;
+  if (part === 'first' || part === 'last') return part;
+  // A note with a number marks an assignment, as in `Names (101)`.
+  return phraseMeaning(cell) ?? (/\d/.test(notes) || isAboutOthers(cell) ? null : main);
+}
+
+/** Whether a heading that Loom does not know has a word for a name in it. */
+export const mentionsName = (heading: string): boolean =>
+  /name|naam|nom|nimi|apellid|имя|姓|名|昵称/i.test(heading);
+
+const OTHERS =
+  /\b(?:host|organi[sz]\w+|buyer|purchaser|billing|teacher|instructor|tutor|manager|parent|guardian|emergency|partner|company|school|team|group|meeting|session|event|course|class|ticket|project|file|device|country)s?\b|会议|课程|班级|教师|家长|主持|公司/;
+
+/** Whether a heading is about something other than the row's person, as `Host email` and `Meeting name` are. */
+export const isAboutOthers = (heading: string): boolean =>
+  OTHERS.test(nameWords(heading.replace(/\b(?:as|on|for|in)\b.*/i, '')).join(' '));

@@ -4,7 +4,12 @@ import { useMemo, useState } from 'react';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
 import { gradeColumns, likelyColumn, numberIn } from '../../../grading/grade-columns.ts';
 import type { Gradebook } from '../../../grading/gradebook.ts';
-import { columnProblem, noTableWords, returnedTable } from '../../../grading/returned-table.ts';
+import {
+  columnProblem,
+  doubtWords,
+  noTableWords,
+  returnedTable,
+} from '../../../grading/returned-table.ts';
 import { columnLabel } from '../../../grading/roster-words.ts';
 import type { RosterTable } from '../../../grading/roster.ts';
 import { t } from '../../../language/translate.ts';
@@ -50,10 +55,7 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   const [typed, setTyped] = useState<string | null>(null);
   const outOf = typed ?? column?.maximum ?? '';
   const maximum = numberIn(outOf.trim());
-  const problem =
-    column === null
-      ? t('Several columns could take the grades. Choose one.')
-      : columnProblem(column, maximum);
+  const problem = column === null ? doubtWords(table, columns) : columnProblem(column, maximum);
   const returned =
     column && problem === null ? returnedTable(book, table, column, { maximum, replaces }) : null;
   const choose = (value: string): void => {

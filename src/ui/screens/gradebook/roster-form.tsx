@@ -8,6 +8,7 @@ import {
   columnWords,
   guessWords,
   leftOutWords,
+  repeatWords,
 } from '../../../grading/roster-words.ts';
 import {
   asTable,
@@ -94,6 +95,7 @@ export function RosterForm() {
           problem,
           table?.isGuess === false ? columnWords(table) : null,
           table && leftOutWords(table),
+          repeatWords(rows),
           ...questions,
           people.length === 0
             ? t('Without a roster, the class is everybody who hands in.')

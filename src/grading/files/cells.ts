@@ -1,0 +1,49 @@
+// What the cells of a column look like, whatever its heading says.
+//
+// Untranslated file: these words are read, and never shown.
+
+import { withoutNotes } from './headings.ts';
+import { nameWords } from './people.ts';
+import type { Row } from './table.ts';
+
+export const EMAIL = /^[^\s@]+@[^\s@]+$/;
+
+/** These scripts write the family name first, and no space after it. */
+export const EAST_ASIAN = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}]+$/u;
+
+export const isWholeName = (cell: string): boolean =>
+  /[\s,]/.test(cell) || (cell.length > 1 && EAST_ASIAN.test(withoutNotes(cell)));
+
+export const filledCells = (rows: readonly Row[], column: number): string[] =>
+  rows.flatMap(({ cells }) => cells[column] || []);
+
+/** The filled cells of all columns in one pass, because a few very long rows may stand among many short ones. */
+export function filledColumns(rows: readonly Row[]): string[][] {
+  const columns: string[][] = [];
+  for (const { cells } of rows)
+    for (const [at, cell] of cells.entries()) {
+      const column = (columns[at] ??= []);
+      if (cell !== '') column.push(cell);
+    }
+  return columns;
+}
+
+export const mostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
+  cells.filter(test).length > cells.length / 2;
+
+const ANSWERS = new Set(
+  `yes, no, y, n, x, true, false, on, off, maybe, n/a, present, absent, late, attended, attending, not attending,
+    checked in, not checked in, accepted, declined, tentative, active, inactive, internal, external, ja, nein, wahr,
+    falsch, oui, non, vrai, faux, sí, verdadero, falso, sim, não, verdadeiro, vero, nee, nej, nei, kyllä, ei, tak, nie,
+    ano, ne, igen, nem, da, nu, evet, hayır, да, нет, так, ні, ναι, όχι, ya, tidak, có, không, نعم, لا, כן, לא,
+    是, 否, 不是, 有, 无, 出席, 缺席, 已签到, 未签到, はい, いいえ, 예, 네, 아니요, 아니오`
+    .split(',')
+    .map((text) => nameWords(text).join(' ')),
+);
+
+/** Whether the cells say Yes and No, or the like. A few such words prove nothing, because some are also names. */
+export const areAnswers = (cells: readonly string[]): boolean =>
+  mostly(
+    cells.filter((cell) => /\p{L}/u.test(cell)),
+    (cell) => ANSWERS.has(nameWords(cell).join(' ')),
+  );

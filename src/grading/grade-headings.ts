@@ -1,0 +1,110 @@
+// What a column's heading says about grades: whose they are, and what their maximum is.
+//
+// Untranslated file: these words are read, and never shown.
+
+import { meaningOf, withoutNotes } from './files/headings.ts';
+import { nameWords } from './files/people.ts';
+
+/** Chinese and Japanese have no spaces, so each of their characters counts as a word. `Lab3` is two words. */
+const wordsOf = (text: string): string[] => nameWords(text.replaceAll(/\p{sc=Han}|\d+/gu, ' $& '));
+
+/** A note ends a heading. It is in brackets, or is a number as in `Quiz |101`, `Quiz /10` and `Quiz out of 10`. */
+const LAST_NOTE =
+  /(?:\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】|(?:[|/]|\bout of|\bmax\b\.?) ?\d[\d.,]*|%)$/i;
+
+const MAXIMUMS = [
+  // The label is in any language. A computed column has words for its value, as in `[Total Pts: up to 100]`.
+  /^\[.*: ?([^\s\]]+)/,
+  /(?:m[aá]x|maks|макс|out of|possible|\bsur\b|\bvon\b|\bsobre\b|满分|滿分|最高|^\W?\/|^\W0 ?[-–])\D{0,16}(\d+(?:[.,]\d+)*)/i,
+  /(\d+(?:[.,]\d+)*) ?(?:p(?:ts?|oints?|unkte|unt[a-z]+|ontos)\b|marks?\b|max|балл|分(?!钟)|点|점)/i,
+];
+
+const maximumInNote = (note: string): string | undefined =>
+  /^\W?%\W?$/.test(note) ? '100' : MAXIMUMS.map((each) => each.exec(note)?.[1]).find(Boolean);
+
+/** These say that a grade is shown as a number, and not as a letter or a percentage. */
+const AS_NUMBER = /^\W(?:reale?|numeric|punkte|brut|实数|実数|分数)\W$/i;
+const COMMENT =
+  /feedback|[ck]omm?ent|remark|\bnotes\b|bemerkung|retroalimenta|opmerking|отзыв|коммент|评语|評語|反馈|备注|コメント/i;
+const TOTAL = /\b(?:(?:sub)?totaa?le?|numerator|denominator|gesamt|summe)\b|总分|合計/i;
+
+/** `Mark` and `Marks` are also names, so they count only here, in a heading. */
+function isGradeWord(text: string): boolean {
+  const meaning = meaningOf(text);
+  return meaning === 'grade' || meaning === 'points' || /^marks?$/i.test(text);
+}
+
+const areGradeWords = (words: readonly string[]): boolean =>
+  isGradeWord(words.join(' ')) || words.every((word) => word === 'for' || isGradeWord(word));
+
+/** The words around a part; null if the text does not have that part. */
+function wordsAround(text: string, part: string): string[] | null {
+  const words = wordsOf(text);
+  const wanted = wordsOf(part);
+  const at = words.findIndex((_, i) => wanted.every((word, k) => words[i + k] === word));
+  if (wanted.length === 0) return text === part ? [] : null;
+  return at < 0 ? null : words.toSpliced(at, wanted.length);
+}
+
+export const hasPhrase = (text: string, part: string): boolean => wordsAround(text, part) !== null;
+
+/** With the title `Lab 3`, these are examples of each subject. */
+export type Subject =
+  | 'title' // `Lab 3 Points (101)`
+  | 'longerTitle' // `Lab 3 (retake)`
+  | 'otherNumber' // `Lab 4`
+  | 'grade' // `Score`
+  | 'someGrade' // `Exam score`
+  | 'comment' // `Lab 3 feedback`
+  | 'total' // `Course total`
+  | 'unknown';
+
+export interface GradeHeading {
+  readonly subject: Subject;
+  /** As the heading writes it; empty if it does not say. */
+  readonly maximum: string;
+  /** Whether it names a kind of activity, a title and a form, as in `Quiz: Lab 3 (Real)`. */
+  readonly isActivity: boolean;
+}
+
+export function readGradeHeading(heading: string, title: string): GradeHeading {
+  let text = heading.normalize('NFKC');
+  let maximum = '';
+  let isActivity = false;
+  // A title may end in brackets itself, so it is compared before each note comes off.
+  const forms = [text];
+  for (let found = LAST_NOTE.exec(text); found !== null; found = LAST_NOTE.exec(text)) {
+    const [note] = found;
+    const stated = maximumInNote(note);
+    const isForm = AS_NUMBER.test(note);
+    if (!stated && !isForm && !isGradeWord(note) && !/^\W ?\d+\W?$/.test(note)) break;
+    // The second number of a date such as `Quiz 3/10` is not a maximum.
+    const isDate = note.startsWith('/') && /\d/.test(text[found.index - 1] ?? '');
+    if (isDate) break;
+    maximum ||= stated ?? '';
+    text = text.slice(0, found.index).trim();
+    forms.push(text);
+    isActivity ||= isForm && text.includes(':');
+  }
+  if (isActivity) forms.push(text.replace(/^[^:]*:/, ''));
+  return { subject: subjectOf(forms, title.normalize('NFKC')), maximum, isActivity };
+}
+
+const withoutDigits = (text: string): string => text.replaceAll(/\d/g, '');
+
+function isTitled(text: string, title: string): boolean {
+  const rest = wordsAround(text, title);
+  return rest !== null && areGradeWords(rest);
+}
+
+function subjectOf(forms: readonly string[], title: string): Subject {
+  if (forms.some((form) => isTitled(form, title))) return 'title';
+  const text = forms.at(-1) ?? '';
+  if (COMMENT.test(text) && !COMMENT.test(title)) return 'comment';
+  if (TOTAL.test(text) && !text.includes(':')) return 'total';
+  if (hasPhrase(text, title)) return 'longerTitle';
+  if (isGradeWord(text)) return 'grade';
+  if (/\d/.test(text) && isTitled(withoutDigits(text), withoutDigits(title))) return 'otherNumber';
+  const parts = [...nameWords(withoutNotes(text)), text.slice(-2)];
+  return parts.some(isGradeWord) ? 'someGrade' : 'unknown';
+}

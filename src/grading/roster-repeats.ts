@@ -1,0 +1,52 @@
+// Finds the rows of a roster that name a student again: a second sign-up, or a later section of a report.
+
+import type { PersonRow } from './files/columns.ts';
+import type { Person } from './files/people.ts';
+import type { Row } from './files/table.ts';
+import { nameKey } from './names.ts';
+
+/** A form numbers its responses, so an ID counts only without an address. One without a digit may be a placeholder. */
+const proofOf = ({ email, id }: Person): string => email.toLowerCase() || (/\d/.test(id) ? id : '');
+
+const keyOf = (person: Person): string => `${nameKey(person.name)}\n${proofOf(person)}`;
+
+/** Groups the mentions of each person. Equal names with nothing else to go by stay apart. */
+export function byPerson<T extends { readonly person: Person }>(all: readonly T[]): [T, ...T[]][] {
+  const groups = new Map<string | T, [T, ...T[]]>();
+  // An ID that different names share is a meeting's or a class's.
+  const holders = new Map(all.map(({ person }) => [person.id, nameKey(person.name)]));
+  const shared = new Set(
+    all.flatMap(({ person: { id, name } }) => (holders.get(id) === nameKey(name) ? [] : [id])),
+  );
+  for (const each of all) {
+    const proof = proofOf(each.person);
+    const key = proof === '' || shared.has(proof) ? each : keyOf(each.person);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [each]);
+    else group.push(each);
+  }
+  return [...groups.values()];
+}
+
+/** A meeting's report lists its people again under other headings. This drops those rows, with their titles and headers. */
+export function withoutEchoes(
+  rows: readonly PersonRow[],
+  header: Row | null,
+  names: readonly number[],
+): readonly PersonRow[] {
+  const isHeader = (row?: PersonRow): boolean =>
+    row?.person.email === '' &&
+    names.length > 0 &&
+    names.every((at) => row.cells[at] && row.cells[at] === header?.cells[at]);
+  const end = rows.findIndex(isHeader);
+  if (end < 0) return rows;
+  const above = new Set(
+    rows
+      .slice(0, end)
+      .flatMap(({ person }) => [person, { ...person, email: '', id: '' }].map(keyOf)),
+  );
+  return rows.filter((row, i) => {
+    const isTitle = row.cells.filter(Boolean).length === 1 && isHeader(rows[i + 1]);
+    return !isTitle && !isHeader(row) && (i < end || !above.has(keyOf(row.person)));
+  });
+}
