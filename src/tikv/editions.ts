@@ -49,6 +49,12 @@ const ADDED = {
     'pd/outrank-missed-split',
     'pd/bury-with-whole-map',
   ],
+  5: [
+    'client/try-every-replica',
+    'client/recheck-outcome',
+    'client/bound-retries',
+    'raftstore/report-full-disk',
+  ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 
 export type Correction = (typeof ADDED)[keyof typeof ADDED][number];

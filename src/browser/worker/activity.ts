@@ -3,7 +3,7 @@
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { isForResolvedTs } from '../../projections/topics/network/message-kind.ts';
+import { isBackground } from '../../projections/topics/network/message-kind.ts';
 
 /** No message or write really takes this long. A stuck disk reports such a time. */
 const NEVER: Micros = 2 ** 50;
@@ -26,7 +26,7 @@ export class Activity {
     const { event } = record;
     switch (event.type) {
       case 'network/sent': {
-        if (isForResolvedTs(event.message)) return;
+        if (isBackground(event.message)) return;
         if (event.message.type.startsWith('pd-') && !isClient(event.from) && !isClient(event.to))
           return;
         // A held message does not move, so there is nothing to watch until it is released.

@@ -194,6 +194,7 @@ export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
   'client/op-started': {type:0,op:0,request:null},
   'client/routed': {type:0,op:0,regionId:0,to:0,attempt:0,cached:0},
   'client/backed-off': {type:0,op:0,error:{type:0,node:0,error:null,reason:0},kind:0,waitMs:0},
+  'client/store-avoided': {type:0,store:0,isAvoided:0},
   'client/region-cached': {type:0,region:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},leader:{id:0,storeId:0,role:0}},
   'client/region-invalidated': {type:0,regionId:0,reason:0},
   'client/op-ended': {type:0,op:0,request:null,outcome:{status:0,result:{type:0,value:0,pairs:[null],keys:[0],succeeded:0,previous:0,name:0,startTs:0,commitTs:0,path:0,values:[null],readTs:0,safePoint:0,deleted:0,balances:[null]},why:null}},

@@ -233,9 +233,9 @@ describe('a stale read', () => {
     const raft = events('network/sent', from).filter(({ message }) => message.type === 'raft');
     expect(raft.filter((sent) => sent.from === 's3')).toEqual([]);
     await run('read ann --stale 1s --store s3', 'wait 1s');
-    expect(events('raftstore/request-refused', from)).toMatchObject([
-      { error: { type: 'DataIsNotReady', safeTs: safeTs('s3') } },
-    ]);
+    expect(events('raftstore/request-refused', from)[0]).toMatchObject({
+      error: { type: 'DataIsNotReady', safeTs: safeTs('s3') },
+    });
   });
 
   test('becomes a follower read if its client cannot reach the leader', async () => {

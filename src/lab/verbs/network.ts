@@ -329,6 +329,8 @@ export const KINDS: readonly string[] = [
   'txn-response',
   'check-leader',
   'check-leader-response',
+  'health-check',
+  'health-check-response',
   'get-region',
   'region-heartbeat',
   'store-heartbeat',

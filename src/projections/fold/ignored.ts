@@ -1,6 +1,7 @@
 // Events that change nothing in a `World`. The event list and `why` read them from the journal.
 
 export type IgnoredEvent =
+  | 'client/store-avoided'
   | 'client/txn-cleaning'
   | 'mvcc/read-blocked'
   | 'pd/campaign-yielded'

@@ -13,6 +13,8 @@ export type MessageKind =
   | 'heartbeat-answer'
   | 'check-leader'
   | 'check-leader-answer'
+  | 'health-check'
+  | 'health-check-answer'
   | 'pre-vote'
   | 'pre-vote-answer'
   | 'vote'

@@ -19,6 +19,10 @@ export class ClientMemory {
     if (this.#fates.size > FATES_KEPT && oldest !== undefined) this.#fates.delete(oldest);
   }
 
+  forgetFate(startTs: number): void {
+    this.#fates.delete(startTs);
+  }
+
   fateOf(startTs: number): Fate | null {
     return this.#fates.get(startTs) ?? null;
   }

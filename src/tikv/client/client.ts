@@ -5,7 +5,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { storeNode, type Micros, type NodeId } from '../ids.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { Sink } from '../outbox.ts';
 import {
@@ -33,15 +33,19 @@ import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
 import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
+import { triesEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
+import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
 import type { OpenTxn } from './transaction.ts';
 import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts';
 
 /** Operations at a time; more fail at once. */
 const OPERATIONS_MAX = 1024;
 
-export interface ClientSink extends Sink<KvRequest | TxnKvRequest | PdRequest, ClientEvent> {
+export type ClientMessage = KvRequest | TxnKvRequest | PdRequest | HealthCheck;
+
+export interface ClientSink extends Sink<ClientMessage, ClientEvent> {
   /** The client loses its power here: nothing that it still does in this step leaves it. */
   cutPower(): void;
 }
@@ -62,6 +66,7 @@ interface Saved {
   readonly memory: readonly Fate[];
   readonly pdCache: ReturnType<PdCache['save']>;
   readonly labels: readonly StoreLabel[];
+  readonly unreachable: readonly StoreId[];
   readonly operations: readonly SavedOperation[];
   readonly session: SavedSession;
   readonly pd: SavedPdClient;
@@ -85,6 +90,7 @@ export class Client {
   readonly #session: Session;
   readonly #pd: PdClient;
   readonly #pdCache: PdCache;
+  readonly #health: StoreHealth;
   /** The client prefers the replicas on stores that share these labels. */
   labels: readonly StoreLabel[];
   #nextCall: number;
@@ -100,6 +106,7 @@ export class Client {
     const patience = () => microsOf(options.settings['client.rpc-timeout']);
     this.#pd = new PdClient({ patience, ...options }, state?.pd);
     this.#pdCache = new PdCache(options.sink, (call) => this.#askRoutinely(call), state?.pdCache);
+    this.#health = new StoreHealth(options.sink, state?.unreachable);
     this.labels = state?.labels ?? options.labels ?? [];
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
@@ -199,6 +206,12 @@ export class Client {
     );
   }
 
+  /** Any message from a store shows that it can be reached. */
+  onHeardFrom(node: NodeId): void {
+    for (const store of this.#health.unreachable)
+      if (storeNode(store) === node) this.#health.clear(store);
+  }
+
   onPdResponse(from: NodeId, response: PdResponse): void {
     this.#pdCache.learn(response);
     if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
@@ -219,12 +232,26 @@ export class Client {
     const [kind, ...numbers] = name.split('/');
     const [number = 0, part = 0] = numbers.map(Number);
     if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
+    if (kind === HEALTH_TIMER) this.#checkHealth(number);
     if (kind !== 'sleep') return;
     const running = this.#running.get(number);
     const ms = running?.sleeps.get(part);
     if (running === undefined || ms === undefined) return;
     running.sleeps.delete(part);
     this.#feed({ running, part }, { type: 'waited', ms });
+  }
+
+  /** Only stale and follower reads can avoid a store, so a client that makes neither needs no health checks. */
+  #tracksHealth(request: ClientRequest): boolean {
+    const { settings, broken } = this.#options;
+    const isFollowerRead = 'read' in request && request.read?.type === 'replica';
+    return triesEveryReplica(broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead);
+  }
+
+  #checkHealth(store: StoreId): void {
+    const known = this.#pdCache.heard.stores.find(({ id }) => id === store);
+    if (known?.state === 'Tombstone') this.#health.clear(store);
+    else this.#health.check(store);
   }
 
   /** Answers the part that waits for this call, if there still is one. */
@@ -325,8 +352,16 @@ export class Client {
       case 'learn-fate':
         this.#memory.learnFate(wait.fate);
         return done;
-      case 'recall':
-        return { type: 'recalled', heard: this.#pdCache.heard, labels: this.labels };
+      case 'forget-fate':
+        this.#memory.forgetFate(wait.startTs);
+        return done;
+      case 'avoid-store':
+        if (this.#tracksHealth(asker.running.request)) this.#health.onFailure(wait.store);
+        return done;
+      case 'recall': {
+        const { unreachable } = this.#health;
+        return { type: 'recalled', heard: this.#pdCache.heard, labels: this.labels, unreachable };
+      }
       case 'learn-safe-point':
         this.#pdCache.learnSafePoint(wait.safePoint, wait.heardAt);
         return done;
@@ -437,6 +472,7 @@ export class Client {
       memory: this.#memory.save(),
       pdCache: this.#pdCache.save(),
       labels: this.labels,
+      unreachable: this.#health.unreachable,
       operations: [...this.#running.values()].map((running) => running.save()),
       session: this.#session.save(),
       pd: this.#pd.save(),

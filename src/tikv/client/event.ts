@@ -1,7 +1,7 @@
 // What happens at a client.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { FixedText, NodeId, RegionId } from '../ids.ts';
+import type { FixedText, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { Region, Peer } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CommitStep } from './commit-step.ts';
@@ -143,6 +143,8 @@ export type ClientEvent =
       readonly kind: BackoffKind;
       readonly waitMs: number;
     }
+  /** A client’s stale and follower reads began to avoid a store that did not answer, or stopped avoiding it. */
+  | { readonly type: 'client/store-avoided'; readonly store: StoreId; readonly isAvoided: boolean }
   /** A client cached a Region and its leader. */
   | { readonly type: 'client/region-cached'; readonly region: Region; readonly leader: Peer | null }
   /** A client invalidated a Region in its cache. */

@@ -8,7 +8,7 @@ import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { resolvedBeforeGc, safePointBehindReaders } from '../txn/rules.ts';
 import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
-import { settleForGc } from './lock-resolver.ts';
+import { LOCKED, settleForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { recall, type Part } from './wait.ts';
 
@@ -67,7 +67,7 @@ function* settleRegion(calls: Calls, { startKey }: From, safePoint: number): Par
     });
     if (response.type === 'refused') {
       // A prewrite is just under way there.
-      yield* calls.backOff('txnLock', { type: 'refused', error: 'KeyIsLocked' });
+      yield* calls.backOff('txnLock', LOCKED);
       continue;
     }
     assert(response.type === 'scan-lock', 'a scan of locks is answered as one');

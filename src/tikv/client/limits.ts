@@ -33,6 +33,12 @@ export const REPORT_AGAIN_AFTER = 500;
 export const GC_LIFE_TIME = 20_000;
 /** A transaction that meets conflicts begins again so many times. (TiDB: tidb_retry_limit) */
 export const RESTARTS_MAX = 10;
+/** An operation retries this often without a backoff for the same obstacle. (No limit) */
+export const RETRIES_AT_ONCE = 10;
+/** A lock statement runs again this often without a backoff. (TiDB gives up then: max-retry-count) */
+export const STATEMENT_RETRIES_AT_ONCE = 256;
+/** A client asks a store that it cannot reach this often whether it is back. */
+export const HEALTH_CHECK_EVERY = 1000;
 
 const MIB = 1024 * 1024;
 

@@ -14,7 +14,10 @@ import { recoverAsyncCommit } from './async-commit-recovery.ts';
 import type { ClientTxnEvent } from './event.ts';
 import { RESOLVE_LOCK_LITE_BELOW } from './limits.ts';
 import type { Calls } from './region-request.ts';
+import { rechecksOutcome } from './rules.ts';
 import { failed, inBackground, type Fate, type Part } from './wait.ts';
+
+export const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 
 export type MetLock = Extract<PlainTxnError, { kind: 'KeyIsLocked' }>;
 type Checked = Extract<TxnAnswer, { type: 'check-txn-status' }>;
@@ -66,8 +69,13 @@ export function* settleLocks(calls: Calls, locks: readonly MetLock[], by: Who): 
   const cleaning = cleanUp(by.forRead ? calls.anew() : calls, found);
   if (by.forRead) yield* inBackground(cleaning);
   else yield* cleaning;
-  return summary(found, by);
+  const settled = summary(found, by);
+  if (settled.waitMs === null)
+    for (const lock of locks) yield* calls.patience.retry(obstacleOf(lock), 'txnLock', LOCKED);
+  return settled;
 }
+
+const obstacleOf = ({ lockVersion, key }: MetLock): string => `lock/${lockVersion}/${key}`;
 
 const told = ({ startTs }: Caller, key: Bytes, lockTs: number) => ({ startTs, key, lockTs });
 
@@ -109,9 +117,8 @@ interface Asking {
 
 function* statusOf(calls: Calls, lock: MetLock, asking: Asking): Part<Status> {
   const lockTs = lock.lockVersion as number;
-  const known = yield { type: 'recall-fate', startTs: lockTs };
-  if (known.type === 'fate' && known.fate !== null)
-    return { type: 'over', fate: known.fate, keys: [lock.key] };
+  const known = yield* rememberedFate(calls, lock);
+  if (known !== null) return { type: 'over', fate: known, keys: [lock.key] };
   const { key, primary, lockTtl } = lock;
   const hasRunOut = physicalOf(lockTs) + (lockTtl as number) <= physicalOf(asking.now);
   const asked = { key, primary, startTs: lockTs };
@@ -139,6 +146,21 @@ function* statusOf(calls: Calls, lock: MetLock, asking: Asking): Part<Status> {
   const fate = { startTs: lockTs, commitTs: commitTs === 0 ? null : commitTs };
   // The check has settled the primary itself.
   return yield* over(fate, lock.key === lock.primary ? [] : [lock.key]);
+}
+
+/**
+ * An unsafe recovery can lose a commit that this client has seen. The signs are a lock that can no longer commit at
+ * that timestamp, or one that is still there after this operation resolved it.
+ */
+function* rememberedFate(calls: Calls, lock: MetLock): Part<Fate | null> {
+  const startTs = lock.lockVersion as number;
+  const answer = yield { type: 'recall-fate', startTs };
+  const fate = answer.type === 'fate' ? answer.fate : null;
+  if (fate === null || fate.commitTs === null || !rechecksOutcome(calls.broken)) return fate;
+  const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
+  if (!isPushed && !calls.patience.hasRetried(obstacleOf(lock))) return fate;
+  yield { type: 'forget-fate', startTs };
+  return null;
 }
 
 function* over(fate: Fate, keys: readonly Bytes[]): Part<Status> {

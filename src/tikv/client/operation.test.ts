@@ -79,7 +79,7 @@ describe('definite refusals are tried again', () => {
     [
       'no connection: the next replica',
       [{ type: 'unreachable' }],
-      ['tikvRPC 0', 'call s2', 'leader s2'],
+      ['avoid-store', 'tikvRPC 0', 'call s2', 'leader s2'],
     ],
     [
       'RegionNotFound: PD is asked',
@@ -157,7 +157,7 @@ describe('ends', () => {
       play({ type: 'delete', key: 'a' }, [located(), { type: 'timed-out' }]).outcome?.status,
     ).toBe('undetermined');
     const read = play(GET, [located(), { type: 'timed-out' }]);
-    expect(read.asked).toEqual(['locate', 'call s1', 'tikvRPC 0', 'call s2']);
+    expect(read.asked).toEqual(['locate', 'call s1', 'avoid-store', 'tikvRPC 0', 'call s2']);
   });
 
   test('an undetermined result of the store is one of the client', () => {

@@ -10,6 +10,7 @@ import { move, type Step } from './move.ts';
 import { exists, lockKeys, releaseLocks, releaseStrays } from './pessimistic.ts';
 import { runRaw } from './raw.ts';
 import { reportReader, startReader } from './reader-reports.ts';
+import { Patience } from './patience.ts';
 import { Calls } from './region-request.ts';
 import {
   isRaw,
@@ -39,7 +40,7 @@ export function operation(
   txn: OpenTxn | null = null,
   broken: Broken = [],
 ): Operation {
-  const calls = new Calls(maxBackoffMs, broken);
+  const calls = new Calls(new Patience(maxBackoffMs, broken));
   calls.path = chosenPath(request, broken);
   return outcomeOf(run(calls, request, txn));
 }

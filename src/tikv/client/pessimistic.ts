@@ -11,8 +11,9 @@ import { keyHash } from '../txn/latch.ts';
 import type { AcquirePessimisticLockRequest } from '../txn/request.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../txn/storage.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
+import type { CallError } from './failure.ts';
 import { keepAlive } from './keep-alive.ts';
-import { MANAGED_LOCK_TTL } from './limits.ts';
+import { MANAGED_LOCK_TTL, STATEMENT_RETRIES_AT_ONCE } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { outwaitsLockWait, releasesUnansweredLocks } from './rules.ts';
@@ -70,7 +71,8 @@ export function* lockKeys(
           for (const { key } of request.keys) unanswered.add(key);
       };
       const locked = yield* attempt.run(own);
-      if (locked !== null) return withRows(held, locked);
+      if (!('type' in locked)) return withRows(held, locked);
+      yield* calls.patience.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
     }
   } catch (end) {
     // The statement releases its keys, but that may get lost too, or overtake a request that is still on its way.
@@ -127,8 +129,8 @@ class Attempt {
     this.#primary = txn.primary ?? (statement.keys[0] as Bytes);
   }
 
-  /** Null: run it again. */
-  *run(calls: Calls): Part<readonly HeldLock[] | null> {
+  /** Returns the locks, or the error after which the statement has to run again. */
+  *run(calls: Calls): Part<readonly HeldLock[] | CallError> {
     const { keys } = this.#statement;
     const { startTs } = this.#txn;
     const told = { startTs, keys, primary: this.#primary, forUpdateTs: this.#forUpdateTs };
@@ -234,7 +236,7 @@ class Attempt {
   }
 
   /** Its own locks are given back, earlier ones stay. Null if the statement runs again. */
-  *#failed(calls: Calls, end: Ended): Part<null> {
+  *#failed(calls: Calls, end: Ended): Part<CallError> {
     const { keys } = this.#statement;
     const { startTs, primary } = this.#txn;
     if (primary === null) yield { type: 'note', startTs, change: { heartbeat: 0 } };
@@ -247,10 +249,10 @@ class Attempt {
     if (isOwnCircle) {
       yield* back;
       yield { type: 'rest', ms: AFTER_DEADLOCK };
-      return null;
+      return { type: 'refused', error: 'Deadlock' };
     }
     if (!holdsNothing) yield* inBackground(back);
-    if (isConflict) return null;
+    if (isConflict) return { type: 'refused', error: 'WriteConflict' };
     throw end;
   }
 }

@@ -8,7 +8,7 @@ import type { PlainTxnError } from '../txn/error.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
-import { settleLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
 import { reportsCertainOutcome } from './rules.ts';
@@ -16,7 +16,6 @@ import { keysOf, type KeyMutation } from './transaction.ts';
 import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
 
-const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 /** The size of a transaction whose keys were grouped again: too large to resolve its locks one by one. */
 const ENDLESS = Number.MAX_SAFE_INTEGER;
 

@@ -29,3 +29,14 @@ export const keepsReporting = (broken: Broken): boolean => inForce('client/keep-
 /** Does a report name its reader, so that it cannot replace or withdraw that of the client's next transaction? */
 export const withdrawsOwnReport = (broken: Broken): boolean =>
   inForce('client/withdraw-own-report', broken);
+
+/** Does a stale or follower read go on to every replica that the client itself can reach? */
+export const triesEveryReplica = (broken: Broken): boolean =>
+  inForce('client/try-every-replica', broken);
+
+/** Does a client ask the primary again if a lock contradicts the outcome that it remembers? */
+export const rechecksOutcome = (broken: Broken): boolean =>
+  inForce('client/recheck-outcome', broken);
+
+/** Does an operation back off, and finally give up, if the same obstacle keeps coming back? */
+export const boundsRetries = (broken: Broken): boolean => inForce('client/bound-retries', broken);

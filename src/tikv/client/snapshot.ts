@@ -6,13 +6,12 @@ import type { Micros } from '../ids.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
-import { settleLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
 import { safePointGoodFor } from './pd-cache.ts';
 import type { Answered, Calls } from './region-request.ts';
 import { withRows, type HeldLock, type OpenTxn, type Snapshot } from './transaction.ts';
 import { clock, failed, recall, together, type Part, type StoreResponse } from './wait.ts';
 
-const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 /** Pairs that one call of a scan asks for. (client-go: defaultScanBatchSize) */
 const SCAN_BATCH = 256;
 /** Values that a transaction remembers. */

@@ -4,27 +4,28 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
-import { composeTs, physicalOf, tsOf } from '../mvcc/timestamp.ts';
+import { composeTs, physicalOf } from '../mvcc/timestamp.ts';
 import { peerOn } from '../raftstore/region.ts';
-import { batchesOf } from './batches.ts';
+import { nearbySafeTs } from './nearby-safe-ts.ts';
 import type { Calls } from './region-request.ts';
 import type { ClientResult, StalePath } from './request.ts';
 import { Reader } from './snapshot.ts';
 import { newSnapshot } from './transaction.ts';
-import { clock, Ended, failed, recall, together, type Part } from './wait.ts';
+import { clock, Ended, failed, recall, type Part } from './wait.ts';
 
 export function* staleRead(
   calls: Calls,
   { keys, at }: { readonly keys: readonly Bytes[]; readonly at: number | null },
-  { agoMs, isBound, store }: StalePath,
+  path: StalePath,
 ): Part<ClientResult> {
+  const { agoMs, isBound, store } = path;
   if ((yield* recall()).heard.refreshedSince === null) throw failed({ type: 'stale-reads-off' });
   if (store !== null) yield* lookForReplicas(calls, keys, store);
   if (at !== null) return yield* readAt(calls, keys, at);
   const oldest = timestampAt((yield* estimateNow(calls)) - agoMs);
   // A safe-ts that is stuck may have fallen behind the GC safe point.
   const freshest = isBound
-    ? Math.max(yield* nearbySafeTs(calls, keys), (yield* recall()).heard.safePoint)
+    ? Math.max(yield* nearbySafeTs(calls, keys, path), (yield* recall()).heard.safePoint)
     : 0;
   try {
     return yield* readAt(calls, keys, Math.max(oldest, freshest));
@@ -55,24 +56,6 @@ function* estimateNow(calls: Calls): Part<number> {
   const { timestamp, timestampAt: arrivedAt } = (yield* recall()).heard;
   if (timestamp === 0) return physicalOf(yield* calls.timestamp());
   return physicalOf(timestamp) + Math.max(0, Math.floor(((yield* clock()) - arrivedAt) / 1000));
-}
-
-/** The newest timestamp at which the nearest replicas can answer for all keys. It is 0 if one of them does not say. */
-function* nearbySafeTs(calls: Calls, keys: readonly Bytes[]): Part<number> {
-  const known: number[] = [];
-  function* ask(startKey: Bytes, last: Bytes): Part<void> {
-    const located = yield* calls.locate(encodeKey(startKey));
-    const peer = (yield* calls.firstChoice(located)) ?? located.leader;
-    const { region, cached } = located;
-    const request = { type: 'get-store-safe-ts', startKey, endKey: `${last}\0` } as const;
-    const answer = peer && (yield { type: 'call', region, peer, request, attempt: 1, cached });
-    const response = answer?.type === 'response' ? answer.response : null;
-    known.push(response?.type === request.type ? tsOf(response.safeTs) : 0);
-  }
-  const sorted = keys.toSorted().map((key) => ({ key }));
-  const batches = yield* batchesOf(calls, sorted, { primary: null });
-  yield* together(batches.map(({ items }) => ask(items[0]!.key, items.at(-1)!.key)));
-  return known.length === 0 ? 0 : Math.min(...known);
 }
 
 function* readAt(calls: Calls, keys: readonly Bytes[], readTs: number): Part<ClientResult> {

@@ -3,7 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import type { Micros, RegionId } from '../ids.ts';
+import type { Micros, RegionId, StoreId } from '../ids.ts';
 import type { PdCall, PdAnswer, StoreLabel } from '../pd/message.ts';
 import {
   isRawRead,
@@ -92,7 +92,9 @@ export type Wait =
   /** Does this client know what became of a transaction? */
   | { readonly type: 'recall-fate'; readonly startTs: number }
   | { readonly type: 'learn-fate'; readonly fate: Fate }
-  /** What has this client heard from PD, and where does it live? */
+  | { readonly type: 'forget-fate'; readonly startTs: number }
+  | { readonly type: 'avoid-store'; readonly store: StoreId }
+  /** What has this client heard from PD, where does it live, and which stores does it avoid? */
   | { readonly type: 'recall' }
   | { readonly type: 'learn-safe-point'; readonly safePoint: number; readonly heardAt: Micros };
 
@@ -136,6 +138,7 @@ export type Answer =
       readonly type: 'recalled';
       readonly heard: HeardFromPd;
       readonly labels: readonly StoreLabel[];
+      readonly unreachable: readonly StoreId[];
     }
   | { readonly type: 'done' };
 

@@ -114,6 +114,7 @@ export class ClientNode implements Node {
 
   #onMessage(from: NodeId, message: Message): void {
     const { type } = message;
+    this.#client.onHeardFrom(from);
     if (type !== 'kv-response' && type !== 'txn-response' && type !== 'pd-response') return;
     if (this.#relay.onAnswer(message)) return;
     if (type === 'pd-response') this.#client.onPdResponse(from, message);

@@ -1,5 +1,6 @@
 // Everything that travels on the network: the union of the chapters' messages.
 
+import type { HealthCheck, HealthCheckResponse } from '../client/store-health.ts';
 import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from '../pd/message.ts';
 import type { KvRequest, KvResponse, RaftMessage, SnapshotMessage } from '../raftstore/message.ts';
 import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
@@ -16,6 +17,8 @@ export type Message =
   | DeadlockRequest
   | DeadlockResponse
   | CheckLeaderMessage
+  | HealthCheck
+  | HealthCheckResponse
   | PdRequest
   | PdResponse
   | PdRaftMessage

@@ -316,6 +316,8 @@ export class StoreNode implements Node {
     else if (this.#progress.stage !== 'running') return;
     else if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
       this.#store.onSnapshotMessage(from, message);
+    else if (message.type === 'health-check')
+      this.#out.send(from, { type: 'health-check-response' });
     else if (message.type === 'pd-order') this.#pd.onOrder(message);
     else if (message.type === 'deadlock-request') this.#txn.deadlocks.onRequest(from, message);
     else if (message.type === 'deadlock-response') this.#txn.deadlocks.onResponse(message);

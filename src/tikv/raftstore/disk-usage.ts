@@ -10,7 +10,7 @@ import type { RawNode } from '../raft/raw-node.ts';
 import type { RaftMessage, RegionError, Usage } from './message.ts';
 import type { Force } from './recovery.ts';
 import type { Peer, Region } from './region.ts';
-import { forceFeedsSurvivors, roomAmongAnswering } from './rules.ts';
+import { forceFeedsSurvivors, roomAmongAnswering, reportsFullDisk } from './rules.ts';
 
 /** What a proposal may still be written on. */
 export type DiskFullOpt = 'NotAllowedOnFull' | 'AllowedOnAlmostFull';
@@ -50,6 +50,11 @@ export class DiskUsage {
     this.#broken = broken;
     this.usage = saved.usage;
     this.#others = new Map(saved.others);
+  }
+
+  /** The usage that shows in this store's heartbeats to PD. */
+  get reported(): Usage {
+    return reportsFullDisk(this.#broken.rules) ? this.usage : 'Normal';
   }
 
   /** Every Raft message says how the disk of its sender is. */

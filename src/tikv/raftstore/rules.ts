@@ -232,3 +232,7 @@ export function createsPeer(of: {
   const holds = (VOTES.includes(of.message) || first) && of.overlaps === 0;
   return verdict('raftstore/creates-peer', holds, of);
 }
+
+/** Does the free space that a store reports to PD show that its disk is full or almost full? */
+export const reportsFullDisk = (broken: readonly string[]): boolean =>
+  inForce('raftstore/report-full-disk', broken);

@@ -1,16 +1,32 @@
 // What a store tells PD of itself. (TiKV: pdpb.StoreStats, worker/pd.rs handle_store_heartbeat)
 
+import type { Usage } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
-export function statsOf(all: Iterable<PeerFsm>, capacityBytes: number, arriving: number) {
+/** The most that is free on a disk, whatever has filled it. TiKV calls a disk almost full at its reserve of 5%. */
+const FREE_PERCENT: Readonly<Record<Usage, number>> = {
+  Normal: 100,
+  AlmostFull: 5,
+  AlreadyFull: 0,
+};
+
+interface Disk {
+  /** 0 means the size of the disk, which has no known end until it fills up. */
+  readonly capacity: number;
+  readonly usage: Usage;
+}
+
+export function statsOf(all: Iterable<PeerFsm>, { capacity, usage }: Disk, arriving: number) {
   const peers = [...all];
   const usedBytes = peers.reduce((bytes, peer) => bytes + peer.stats.bytes, 0);
+  const capacityBytes = capacity > 0 || usage === 'Normal' ? capacity : Math.max(1, usedBytes);
+  const freeBytes = Math.floor((capacityBytes * FREE_PERCENT[usage]) / 100);
   return {
     regionCount: peers.length,
     leaderCount: peers.filter((peer) => peer.isLeader).length,
     usedBytes,
     capacityBytes,
-    availableBytes: Math.max(0, capacityBytes - usedBytes),
+    availableBytes: Math.max(0, Math.min(freeBytes, capacityBytes - usedBytes)),
     sendingSnapCount: peers.reduce((count, peer) => count + peer.sendingSnapshots, 0),
     receivingSnapCount: arriving + peers.filter((peer) => peer.installing).length,
   };

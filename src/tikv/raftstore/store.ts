@@ -576,7 +576,8 @@ export class Store {
   /** What PD hears of this store. */
   stats() {
     const capacity = this.#options.settings['raftstore.capacity'];
-    return statsOf(this.#peers.values(), capacity, this.#snapshots.receiving);
+    const usage = this.#options.disk.reported;
+    return statsOf(this.#peers.values(), { capacity, usage }, this.#snapshots.receiving);
   }
 
   save() {

@@ -4,7 +4,7 @@ import { regionNow } from '../state/view/use-view.ts';
 import { memo, useEffect, useRef, useState } from 'react';
 import { transactionsInSight } from '../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isForResolvedTs, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
+import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
 import { doomWords } from '../../projections/topics/network/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
@@ -54,8 +54,7 @@ function inFlight(world: World, now: Micros): string[] {
   const listed: string[] = [];
   for (const flight of world.flights) {
     if (listed.length === MOST_MESSAGES) break;
-    if (isHeartbeat(flight.kind) || isForResolvedTs(flight.message) || flight.sentAt > now)
-      continue;
+    if (isHeartbeat(flight.kind) || isBackground(flight.message) || flight.sentAt > now) continue;
     const doom = doomWords(flight);
     const message = t('{label}, {from} to {to}{isHeld, select, true {, held} other {}}', {
       label: messageLabel(flight.message),

@@ -4,7 +4,7 @@ import { rich, type Part } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import { flightSentBy, raftFlightsOf } from '../../state/flights.ts';
-import { isForResolvedTs, isHeartbeat, traitsOf } from '../../topics/network/message-kind.ts';
+import { isBackground, isHeartbeat, traitsOf } from '../../topics/network/message-kind.ts';
 import type { EventLine, Sending } from '../../topics/wording/event-line.ts';
 import { entriesWord, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import { lossWords } from '../../topics/network/loss-words.ts';
@@ -17,7 +17,7 @@ export const network = {
     message.type === 'raft' ? sentLine(world, { from, to, message }) : null,
   'network/lost': ({ sent, reason }, { world }) => {
     const flight = flightSentBy(world, sent);
-    if (flight === undefined || isHeartbeat(flight.kind) || isForResolvedTs(flight.message))
+    if (flight === undefined || isHeartbeat(flight.kind) || isBackground(flight.message))
       return null;
     const { from, to, region, message } = flight;
     // Callers ask every member of a PD group who leads, several times a second.

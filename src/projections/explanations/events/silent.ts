@@ -5,6 +5,7 @@ export type SilentEvent =
   | 'client/region-cached'
   | 'client/region-invalidated'
   | 'client/stale-ts-chosen'
+  | 'client/store-avoided'
   | 'client/trap-set'
   | 'client/txn-buffered'
   | 'disk/durable'

@@ -29,7 +29,7 @@ import { claiming, going, telling, type Claim, type Story, type Told } from './t
 import { beginning, txnStory } from './transactions.ts';
 import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
 import { staleReadStory } from './stale-reads.ts';
-import { isForResolvedTs } from '../../topics/network/message-kind.ts';
+import { isBackground } from '../../topics/network/message-kind.ts';
 
 export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
   const asked = operation(world, deed.op ?? -1);
@@ -175,7 +175,7 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
   if (isVacant(world, region)) return heldWrite(world, region, entry);
   const leader = leaderOf(world, region);
   const silent = world.flights.some(
-    ({ from, to, message }) => (from === client || to === client) && !isForResolvedTs(message),
+    ({ from, to, message }) => (from === client || to === client) && !isBackground(message),
   )
     ? null
     : asked.to;

@@ -6,7 +6,7 @@ import { isReplication, type Message as RaftCoreMessage } from '../../../tikv/ra
 import type { KvResponse } from '../../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
-import { REPORTS, isForResolvedTs, refusalOf } from '../../topics/network/message-kind.ts';
+import { REPORTS, isBackground, refusalOf } from '../../topics/network/message-kind.ts';
 import { messageLabel } from '../../topics/network/message-label.ts';
 import { capital } from '../../state/format.ts';
 import { entryAt } from '../../state/log-window.ts';
@@ -18,7 +18,7 @@ import type { MessageLook, Tone } from './parts.ts';
 
 /** Heartbeats, appends without entries, regular calls to PD, CheckLeader and their answers get no words. */
 export function isRoutine({ message }: Flight): boolean {
-  if (isForResolvedTs(message)) return true;
+  if (isBackground(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
   if (message.type === 'pd-response') return REPORTS.test(message.answer.type);
   if (message.type === 'pd-raft') return isReplication(message.message.msgType);

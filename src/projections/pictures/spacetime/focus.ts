@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
-import { isForResolvedTs, traitsOf } from '../../topics/network/message-kind.ts';
+import { isBackground, traitsOf } from '../../topics/network/message-kind.ts';
 import { idText } from './happens-before.ts';
 
 export type Focus =
@@ -137,7 +137,7 @@ class Trail {
       if (raft.msgType.includes('Vote')) return this.#waitsFor(region);
       return this.#follows(record) && traitsOf(message).kind.startsWith('read-index');
     }
-    if (!('id' in message) || isForResolvedTs(message)) return false;
+    if (!('id' in message) || isBackground(message)) return false;
     if (!from.startsWith('c')) return this.#calls.has(`${to} ${message.id}`);
     const newest = this.#newest.get(from);
     const routed = message.type === 'pd-request' ? undefined : this.#routed.get(from)?.shift();

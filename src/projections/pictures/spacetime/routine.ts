@@ -5,7 +5,7 @@ import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { isReplication } from '../../../tikv/raft/message.ts';
 import {
   REPORTS,
-  isForResolvedTs,
+  isBackground,
   isHeartbeat,
   type MessageTraits,
 } from '../../topics/network/message-kind.ts';
@@ -25,7 +25,7 @@ export class Routine {
     { kind, region }: MessageTraits,
   ): boolean {
     const { from, to, message, arrivesAt } = sent;
-    if (isForResolvedTs(message)) return true;
+    if (isBackground(message)) return true;
     if (message.type === 'pd-response') return this.#reports.delete(`${to} ${message.id}`);
     if (message.type === 'pd-request') {
       const isReport = REPORTS.test(message.call.type);

@@ -54,6 +54,10 @@ export function traitsOf(message: Message): MessageTraits {
       return { ...PLAIN, kind: 'check-leader' };
     case 'check-leader-response':
       return { ...PLAIN, kind: 'check-leader-answer' };
+    case 'health-check':
+      return { ...PLAIN, kind: 'health-check' };
+    case 'health-check-response':
+      return { ...PLAIN, kind: 'health-check-answer' };
     case 'pd-request':
       return { ...PLAIN, kind: 'pd' };
     case 'pd-raft':
@@ -144,11 +148,18 @@ export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null
   return response.type === 'refused' ? (response.errors[0]?.kind ?? 'refused') : null;
 }
 
-/** Nodes send these in every round while resolved-ts is on, and no operation waits for them. */
-export const isForResolvedTs = (message: Message): boolean =>
+const BACKGROUND: ReadonlySet<Message['type']> = new Set([
+  'check-leader',
+  'check-leader-response',
+  'health-check',
+  'health-check-response',
+] as const);
+
+/** Nodes send these on a timer, for resolved-ts or to find out whether a store is back. No operation waits for them. */
+export const isBackground = (message: Message): boolean =>
   message.type === 'pd-request' || message.type === 'pd-response'
     ? isRoutineCall(message.id)
-    : message.type === 'check-leader' || message.type === 'check-leader-response';
+    : BACKGROUND.has(message.type);
 
 /** Heartbeats are only counted. They are hidden at high speed, and never get a line of their own. */
 export const isHeartbeat = (kind: MessageKind): boolean =>

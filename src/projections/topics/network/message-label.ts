@@ -38,6 +38,10 @@ export function messageLabel(message: Message): string {
       const error = refusalOf(message);
       return error === null ? t('answer') : t('refused: {error}', { error });
     }
+    case 'health-check':
+      return t('health check');
+    case 'health-check-response':
+      return t('answer');
     case 'check-leader':
       return t('am I still the leader?');
     case 'check-leader-response':

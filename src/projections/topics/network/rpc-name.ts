@@ -48,6 +48,8 @@ export function rpcName(message: Message): string {
       return 'DeadlockResponse';
     case 'txn-response':
       return message.result.ok ? 'Response' : message.result.error.type;
+    case 'health-check':
+    case 'health-check-response':
     case 'check-leader':
     case 'check-leader-response':
       return capitals(message.type);

@@ -16,6 +16,18 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
         'Inside a transaction, a client obeys or refuses each option of a request, such as the replica to read from.',
       ),
   },
+  'client/try-every-replica': {
+    rule: () =>
+      t('A stale or follower read goes on to every replica that the client itself can reach.'),
+  },
+  'client/recheck-outcome': {
+    rule: () =>
+      t('A client asks the primary again if a lock contradicts the commit that it remembers.'),
+  },
+  'client/bound-retries': {
+    rule: () =>
+      t('An operation backs off, and finally gives up, if the same obstacle keeps coming back.'),
+  },
   'client/keep-reporting': {
     rule: () =>
       t('A reader reports its timestamp to PD for as long as it reads, however many reports fail.'),

@@ -110,6 +110,15 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('PD forgets a silent reader, and garbage collection then removes what it needs.'),
   'client/withdraw-own-report': () =>
     t('The client’s next transaction may have reported by then, and PD would forget it.'),
+  'client/try-every-replica': () =>
+    t(
+      'Otherwise one failed attempt leaves the read waiting for a leader, beside a replica that could answer.',
+    ),
+  'client/recheck-outcome': () =>
+    t('An unsafe recovery may have lost that commit, and then the lock can never be committed.'),
+  'client/bound-retries': () => t('Otherwise it would repeat a hopeless request forever.'),
+  'raftstore/report-full-disk': () =>
+    t('Otherwise PD keeps moving replicas to a store that cannot hold them.'),
   'pd/liveness-by-heartbeat': () =>
     t(
       'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',

@@ -228,6 +228,9 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
         'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',
       ),
   },
+  'raftstore/report-full-disk': {
+    rule: () => t('A store’s heartbeats tell PD that its disk is full or almost full.'),
+  },
   'raftstore/room-among-answering': {
     rule: () =>
       t(

@@ -3,7 +3,7 @@
 
 import { must } from '../../../base/assert.ts';
 import { newRng } from '../../../base/rng.ts';
-import { Client } from '../../../tikv/client/client.ts';
+import { Client, type ClientMessage } from '../../../tikv/client/client.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import { settingsFrom, type SettingChanges } from '../../../tikv/config.ts';
@@ -11,10 +11,10 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../../../tikv/mvcc/key.ts';
 import { composeTs } from '../../../tikv/mvcc/timestamp.ts';
 import { GcState } from '../../../tikv/pd/gc-state.ts';
-import type { PdAnswer, PdCall, PdRequest } from '../../../tikv/pd/message.ts';
-import type { KvRequest, RegionError } from '../../../tikv/raftstore/message.ts';
+import type { PdAnswer, PdCall } from '../../../tikv/pd/message.ts';
+import type { RegionError } from '../../../tikv/raftstore/message.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
-import type { TxnAnswer, TxnKvRequest } from '../../../tikv/txn/message.ts';
+import type { TxnAnswer } from '../../../tikv/txn/message.ts';
 import { plainOf } from '../../../tikv/txn/error.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
 import { schedulerDue } from '../../../tikv/txn/scheduler.ts';
@@ -108,8 +108,7 @@ export class ClientHarness {
         return now();
       },
       emit: (event: ClientEvent) => this.#hear(client, event),
-      send: (to: NodeId, message: KvRequest | TxnKvRequest | PdRequest) =>
-        this.#send(client, to, message),
+      send: (to: NodeId, message: ClientMessage) => this.#send(client, to, message),
       write: () => 0,
       timer: (name: string, at: Micros | null) => this.#setTimer(client, name, at),
       cutPower: () => undefined,
@@ -215,7 +214,8 @@ export class ClientHarness {
 
   // ---- messages --------------------------------------------------------------------------------------------
 
-  #send(client: number, to: NodeId, message: KvRequest | TxnKvRequest | PdRequest): void {
+  #send(client: number, to: NodeId, message: ClientMessage): void {
+    if (message.type === 'health-check') return;
     const { id } = message;
     if (message.type === 'pd-request') {
       this.pdCalls.push(message.call);

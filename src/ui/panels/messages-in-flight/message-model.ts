@@ -2,7 +2,7 @@
 // made from a world.
 
 import { t } from '../../../language/translate.ts';
-import { isForResolvedTs, isHeartbeat } from '../../../projections/topics/network/message-kind.ts';
+import { isBackground, isHeartbeat } from '../../../projections/topics/network/message-kind.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import { lossWords } from '../../../projections/topics/network/loss-words.ts';
@@ -32,7 +32,7 @@ const MOST_LOST = 6;
 export function messageList(world: World, now: Micros) {
   const flights = world.flights.filter((flight) => flight.sentAt <= now);
   const held = flights.filter((flight) => flight.heldAt !== null);
-  const rank = ({ kind, message }: Flight) => Number(isHeartbeat(kind) || isForResolvedTs(message));
+  const rank = ({ kind, message }: Flight) => Number(isHeartbeat(kind) || isBackground(message));
   const flying = flights
     .filter((flight) => flight.heldAt === null)
     .toSorted((a, b) => rank(a) - rank(b) || endOf(a) - endOf(b));

@@ -8,7 +8,7 @@ import { overlap, type PlacementRule } from '../../../../tikv/pd/placement-rules
 import type { SchedulerName } from '../../../../tikv/pd/schedulers.ts';
 import { isMember } from '../../../../tikv/pd/stores.ts';
 import type { LimitedKind } from '../../../../tikv/pd/view.ts';
-import { present } from '../../../topics/journal/search.ts';
+import { having, last, present } from '../../../topics/journal/search.ts';
 import { ruleGroupWords } from '../../../topics/pd/rule-group-words.ts';
 import { nodeNames } from '../../../state/format.ts';
 import type { Cause } from '../answer/cause.ts';
@@ -113,8 +113,15 @@ function causesOf({ asked, view, known }: Probe, kind: Kind, store: StoreId): Ca
       return unheardByPd(asked, store, { at });
     case 'deleted':
       return whyConfigured(asked, at, { type: 'delete-store', store });
-    case 'full':
-      return whySet(asked, at, 'raftstore.capacity');
+    case 'full': {
+      // PD goes by the last report, which may be older than a change to the disk.
+      const reportedAt = last(asked, 'pd/store-measured', at, having({ store }))?.at ?? at;
+      const filled = diskTroubles(asked, node, { from: reportedAt, to: at }, [
+        'full',
+        'almost-full',
+      ]);
+      return filled.length > 0 ? filled : whySet(asked, at, 'raftstore.capacity');
+    }
     case 'evicted':
       return added('evict-leader-scheduler');
     case 'granted':

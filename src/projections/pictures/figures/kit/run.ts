@@ -4,7 +4,7 @@ import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Message } from '../../../../tikv/node/message.ts';
 import type { World } from '../../../state/world.ts';
-import { isForResolvedTs } from '../../../topics/network/message-kind.ts';
+import { isBackground } from '../../../topics/network/message-kind.ts';
 
 export interface FigureRun {
   readonly world: World;
@@ -29,7 +29,7 @@ function isAboutLease(message: Message): boolean {
 
 /** A loss does not name its message, so only the sending shows that no operation has missed it. */
 export const isRoutineLoss = ({ event }: JournalRecord): boolean =>
-  event.type === 'network/sent' && event.arrivesAt === null && isForResolvedTs(event.message);
+  event.type === 'network/sent' && event.arrivesAt === null && isBackground(event.message);
 
 export function isDrawnFrom(record: JournalRecord): boolean {
   const { event } = record;

@@ -23,7 +23,7 @@ import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
-import { isForResolvedTs } from '../../../../projections/topics/network/message-kind.ts';
+import { isBackground } from '../../../../projections/topics/network/message-kind.ts';
 
 const MOST_DRAWN = 40;
 const MOST_WORDED = 6;
@@ -70,7 +70,7 @@ export function MessageLayer({
         // CheckLeader and reports to PD have no line to travel on, and in a lesson they would look like specks.
         !(
           isInScene &&
-          (flight.kind.startsWith('pd') || isForResolvedTs(flight.message)) &&
+          (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
           isTick(flight)
         ) &&
         (tempo.playing || isMeant(flight)) &&

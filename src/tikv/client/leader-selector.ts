@@ -1,0 +1,147 @@
+// Finds the leader for a request that only it can serve. It asks the cached leader, follows hints, and otherwise asks
+// one replica after another. (client-go: internal/locate/replica_selector.go nextForReplicaReadLeader)
+
+import { must } from '../../base/assert.ts';
+import type { RegionError } from '../raftstore/message.ts';
+import { peerById, type Peer, type Region } from '../raftstore/region.ts';
+import type { CallError } from './failure.ts';
+import type { Patience } from './patience.ts';
+import type { CachedRegion } from './region-cache.ts';
+import { isBehind, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
+import { failed, type Part, type ReadContext } from './wait.ts';
+
+/** A replica that is asked this often in vain is given up. (client-go: maxReplicaAttempt) */
+const REPLICA_ATTEMPTS_MAX = 10;
+
+interface Options {
+  readonly how?: ReadContext;
+  /** A replica that is asked once beforehand, and not as the leader. Only `singleChoiceSelector` has one. */
+  readonly first?: Peer | null;
+}
+
+export class LeaderSelector implements Selector {
+  readonly #patience: Patience;
+  readonly #region: Region;
+  readonly #how: ReadContext;
+  readonly #givenUp = new Set<number>();
+  readonly #attempts = new Map<number, number>();
+  /** It is null until PD or a store has named one. */
+  leader: Peer | null;
+  #target: Peer | null;
+  #asked: Peer | null = null;
+  #first: Peer | null;
+
+  constructor(patience: Patience, { region, leader }: CachedRegion, options: Options = {}) {
+    this.#patience = patience;
+    this.#region = region;
+    this.#how = options.how ?? {};
+    this.leader = leader;
+    this.#target = leader ?? region.peers[0] ?? null;
+    this.#first = options.first ?? null;
+  }
+
+  get #last(): Peer {
+    return must(this.#asked, 'the replica that was asked');
+  }
+
+  get wasFirst(): boolean {
+    return this.#asked !== null && this.#asked === this.#first;
+  }
+
+  *next(): Part<Choice | null> {
+    const peer = this.pick();
+    return peer === null ? yield* this.onExhausted() : { peer, how: this.#how };
+  }
+
+  /** Null means that all replicas were asked in vain. */
+  pick(): Peer | null {
+    if (this.wasFirst) this.#first = null;
+    const peer = this.#first ?? this.#target;
+    if (peer === null) return null;
+    this.#asked = peer;
+    const attempts = (this.#attempts.get(peer.id) ?? 0) + 1;
+    this.#attempts.set(peer.id, attempts);
+    return attempts > REPLICA_ATTEMPTS_MAX ? null : peer;
+  }
+
+  *onExhausted(): Part<null> {
+    yield { type: 'invalidate', regionId: this.#region.id, reason: 'no replica leads' };
+    return null;
+  }
+
+  *onResponse(): Part<void> {
+    if (this.leader?.id !== this.#last.id)
+      yield { type: 'set-leader', regionId: this.#region.id, leader: this.#last };
+  }
+
+  *onSendFailure(error: CallError): Part<void> {
+    this.#giveUp();
+    yield* this.#patience.backOff('tikvRPC', error);
+  }
+
+  *onRegionError(error: RegionError): Part<boolean> {
+    switch (error.type) {
+      case 'NotLeader':
+        return yield* this.#onNotLeader(error.leader);
+      case 'EpochNotMatch':
+        return yield* this.#onEpochNotMatch(error.currentRegions);
+      case 'DataIsNotReady':
+        return true;
+      case 'RecoveryInProgress':
+        yield { type: 'invalidate', regionId: this.#region.id, reason: error.type };
+        yield* this.#patience.backOff('regionScheduling', refused(error.type));
+        return false;
+      case 'KeyNotInRegion':
+        yield { type: 'invalidate', regionId: this.#region.id, reason: error.type };
+        return false;
+      case 'RegionNotFound':
+      case 'StoreNotMatch':
+      case 'MismatchPeerId':
+        return yield* this.#onMiss(error.type);
+      case 'RaftEntryTooLarge':
+        throw failed({ type: 'entry-too-large', size: error.size, limit: error.limit });
+      default:
+        yield* this.#patience.backOff(TRANSIENT[error.type], refused(error.type));
+        return true;
+    }
+  }
+
+  *#onNotLeader(leader: Peer | null): Part<boolean> {
+    const peer = leader && peerById(this.#region, leader.id);
+    // The leader is a peer that the cache does not know, so the cache is out of date.
+    if (peer === undefined) return yield* this.#onMiss('NotLeader');
+    this.#giveUp();
+    if (leader === null || peer === null || peer.id === this.#last.id)
+      yield* this.#patience.backOff('regionScheduling', refused('NotLeader'));
+    else {
+      this.#givenUp.delete(peer.id);
+      this.#target = this.leader = peer;
+      yield { type: 'set-leader', regionId: this.#region.id, leader };
+    }
+    return true;
+  }
+
+  *#onEpochNotMatch(current: readonly Region[]): Part<boolean> {
+    if (isBehind(current, this.#region)) {
+      yield* this.#patience.backOff('regionMiss', refused('EpochNotMatch'));
+      return true;
+    }
+    if (current.length === 0) return yield* this.#onMiss('EpochNotMatch');
+    yield { type: 'invalidate', regionId: this.#region.id, reason: 'EpochNotMatch' };
+    const { storeId: leaderStore } = (this.wasFirst ? this.leader : null) ?? this.#last;
+    yield { type: 'insert', regions: current, leaderStore };
+    return false;
+  }
+
+  *#onMiss(reason: RegionError['type']): Part<false> {
+    yield { type: 'invalidate', regionId: this.#region.id, reason };
+    yield* this.#patience.backOff('regionMiss', refused(reason));
+    return false;
+  }
+
+  #giveUp(): void {
+    if (this.wasFirst) return;
+    this.#givenUp.add(this.#last.id);
+    this.#target = this.#region.peers.find((peer) => !this.#givenUp.has(peer.id)) ?? null;
+  }
+}

@@ -1,0 +1,81 @@
+// Finds the timestamp of a read with bounded staleness, by asking replicas for their safe-ts in the order in which the
+// read will go to them. (client-go: tikv/kv.go updateSafeTS, GetMinSafeTS)
+
+import { must } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { storeNode } from '../ids.ts';
+import { encodeKey } from '../mvcc/key.ts';
+import { tsOf, type Ts } from '../mvcc/timestamp.ts';
+import type { Peer } from '../raftstore/region.ts';
+import type { StoreSafeTsRequest } from '../txn/request.ts';
+import { batchesOf } from './batches.ts';
+import type { CallError } from './failure.ts';
+import type { Calls, Located } from './region-request.ts';
+import { loadLabels, rankReplicas } from './replica-selector.ts';
+import type { StalePath } from './request.ts';
+import { triesEveryReplica } from './rules.ts';
+import { unanswered } from './selector.ts';
+import { singleChoice } from './single-choice-selector.ts';
+import { recall, together, type Part } from './wait.ts';
+
+/** The newest timestamp at which the nearest replicas can answer for all keys, or 0 if that is unknown. */
+export function* nearbySafeTs(calls: Calls, keys: readonly Bytes[], path: StalePath): Part<Ts> {
+  const known: Ts[] = [];
+  const find = triesEveryReplica(calls.broken) ? askInTurn : askOnce;
+  function* ask(startKey: Bytes, last: Bytes): Part<void> {
+    const request = { type: 'get-store-safe-ts', startKey, endKey: `${last}\0` } as const;
+    known.push(yield* find(calls, request, path));
+  }
+  const sorted = keys.toSorted().map((key) => ({ key }));
+  const batches = yield* batchesOf(calls, sorted, { primary: null });
+  yield* together(batches.map(({ items }) => ask(items[0]!.key, items.at(-1)!.key)));
+  return known.length === 0 ? 0 : Math.min(...known);
+}
+
+function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath): Part<Ts> {
+  const calls = parent.fork();
+  const read = calls.replicaRead(path);
+  const key = encodeKey(request.startKey);
+  let located = yield* calls.locate(key);
+  yield* loadLabels(path);
+  for (let attempt = 1; ;) {
+    const answered: number[] = [];
+    let failure: CallError | null = null;
+    for (const peer of yield* rankReplicas(read, located)) {
+      const answer = yield* askReplica(located, peer, request, attempt++);
+      if (typeof answer !== 'number') {
+        failure = answer;
+        read.silent.add(peer.storeId);
+        yield { type: 'avoid-store', store: peer.storeId };
+        if (!calls.patience.isSpent) yield* calls.backOff('tikvRPC', failure);
+      } else if (answer > 0) return answer;
+      else answered.push(peer.id);
+    }
+    // No replica has a safe-ts yet, as after a split. The leader has to serve the read, so an old one gains nothing.
+    if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
+    if (answered.length > 0) return 0;
+    yield* calls.backOff('regionMiss', must(failure, 'why no replica answered'));
+    const reloaded = yield { type: 'locate', key, reloads: true };
+    if (reloaded.type === 'located') located = reloaded;
+  }
+}
+
+/** The mistake that `client/try-every-replica` corrects. */
+function* askOnce(calls: Calls, request: StoreSafeTsRequest, path: StalePath): Part<Ts> {
+  const located = yield* calls.locate(encodeKey(request.startKey));
+  const peer = (yield* singleChoice(path, located)) ?? located.leader;
+  const answer = peer && (yield* askReplica(located, peer, request, 1));
+  return typeof answer === 'number' ? answer : 0;
+}
+
+function* askReplica(
+  { region, cached }: Located,
+  peer: Peer,
+  request: StoreSafeTsRequest,
+  attempt: number,
+): Part<Ts | CallError> {
+  const answer = yield { type: 'call', region, peer, request, attempt, cached };
+  return answer.type === 'response' && answer.response.type === request.type
+    ? tsOf(answer.response.safeTs)
+    : unanswered(answer, storeNode(peer.storeId));
+}

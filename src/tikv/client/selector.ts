@@ -1,0 +1,55 @@
+// What all selectors share. A selector decides which replica of a Region gets a request's next attempt, and what a
+// failure means for the attempt after it. (client-go: internal/locate/replica_selector.go)
+
+import { PD_NODE, type NodeId } from '../ids.ts';
+import type { RegionError } from '../raftstore/message.ts';
+import type { Peer, Region } from '../raftstore/region.ts';
+import type { BackoffKind } from './backoff.ts';
+import type { CallError } from './failure.ts';
+import type { Answer, Part, ReadContext } from './wait.ts';
+
+export interface Choice {
+  readonly peer: Peer;
+  readonly how?: ReadContext;
+}
+
+export interface Selector {
+  /** Null means that the Region has to be located again. */
+  next(): Part<Choice | null>;
+  onResponse(): Part<void>;
+  /** The request was not delivered, or its answer did not come in time. */
+  onSendFailure(error: CallError): Part<void>;
+  /** False means that the Region has to be located again. */
+  onRegionError(error: RegionError): Part<boolean>;
+}
+
+/** The refusals that pass by themselves, each with its backoff. (client-go: region_request.go onRegionError) */
+export const TRANSIENT = {
+  StaleCommand: 'staleCommand',
+  UndeterminedResult: 'staleCommand',
+  ServerIsBusy: 'serverBusy',
+  DiskFull: 'tikvDiskFull',
+  RegionNotInitialized: 'regionNotInitialized',
+  ReadIndexNotReady: 'regionScheduling',
+  ProposalInMergingMode: 'regionScheduling',
+} as const satisfies Partial<Record<RegionError['type'], BackoffKind>>;
+
+/** Whether a store that has these Regions has yet to apply what the client knows. (client-go: OnRegionEpochNotMatch) */
+export const isBehind = (current: readonly Region[], cached: Region): boolean =>
+  current.some(
+    ({ id, epoch }) =>
+      id === cached.id &&
+      (epoch.version < cached.epoch.version || epoch.confVer < cached.epoch.confVer),
+  );
+
+export const refused = (error: RegionError['type']): CallError => ({ type: 'refused', error });
+
+export const unanswered = ({ type }: Answer, node: NodeId): CallError => ({
+  type: type === 'unreachable' ? type : 'timed-out',
+  node,
+});
+
+export const pdError = (answer: Answer): CallError =>
+  answer.type === 'refused'
+    ? { type: 'pd-refused', reason: answer.reason }
+    : unanswered(answer, PD_NODE);

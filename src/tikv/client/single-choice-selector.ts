@@ -1,0 +1,86 @@
+// How stale and follower reads choose replicas without the rule `client/try-every-replica`. They ask one replica, on a
+// store that PD believes to be alive, and every later attempt needs a leader.
+
+import type { Ts } from '../mvcc/timestamp.ts';
+import { peerOn, type Peer } from '../raftstore/region.ts';
+import { LeaderSelector } from './leader-selector.ts';
+import type { CachedRegion } from './region-cache.ts';
+import {
+  loadLabels,
+  sharedLabels,
+  type ReplicaPath,
+  type ReplicaRead,
+} from './replica-selector.ts';
+import type { Selector } from './selector.ts';
+import { failed, recall, type Part, type ReadContext } from './wait.ts';
+
+/** Null means the leader. */
+export function* singleChoice(
+  path: ReplicaPath,
+  { region, leader }: CachedRegion,
+): Part<Peer | null> {
+  if (path.store !== null) return peerOn(region, path.store) ?? null;
+  yield* loadLabels(path);
+  const { heard, labels } = yield* recall();
+  const ranked = region.peers.map((peer) => {
+    const store = heard.stores.find(({ id }) => id === peer.storeId);
+    const shared = sharedLabels(labels, store);
+    const live = Number(store?.state === 'Up' || store?.state === 'Offline');
+    const leads = peer.id === leader?.id;
+    return { peer, live, shared, role: Number(shared > 0 ? leads : !leads) };
+  });
+  const [best] = ranked.toSorted(
+    (a, b) => b.live - a.live || b.shared - a.shared || b.role - a.role,
+  );
+  return best?.peer ?? null;
+}
+
+export function* singleChoiceSelector(
+  { path, patience, atLeader }: ReplicaRead,
+  located: CachedRegion,
+  at: Ts,
+  timestamp: () => Part<Ts>,
+): Part<Selector> {
+  const regionId = located.region.id;
+  const isStale = path.type === 'stale';
+  const isFirstTry = !atLeader.has(regionId);
+  atLeader.add(regionId);
+  const first = isFirstTry ? yield* singleChoice(path, located) : null;
+  const search = new LeaderSelector(patience, located, { first });
+
+  function* contextFor(peer: Peer): Part<ReadContext> {
+    const { wasFirst, leader } = search;
+    if (path.type === 'replica')
+      return { read: wasFirst || peer.storeId === path.store ? 'replica' : 'read-index' };
+    const isUnchecked = at > (yield* recall()).heard.timestamp;
+    const isLeader = peer.id === leader?.id;
+    if (wasFirst && isUnchecked && (!isLeader || path.isBound))
+      return { read: 'stale', isUnchecked };
+    const now = isUnchecked ? yield* timestamp() : at;
+    if (at > now) throw failed({ type: 'future-timestamp', at, now });
+    if (wasFirst) return { read: 'stale' };
+    return isLeader ? {} : { read: 'replica' };
+  }
+
+  return {
+    *next() {
+      const peer = search.pick();
+      if (peer !== null) return { peer, how: yield* contextFor(peer) };
+      // Older stale reads still work with the cached Region, so the client keeps it until PD can replace it.
+      if (isStale) yield* timestamp();
+      return yield* search.onExhausted();
+    },
+    *onResponse() {
+      if (isStale) return;
+      if (search.wasFirst) atLeader.delete(regionId);
+      else yield* search.onResponse();
+    },
+    onSendFailure: (error) => search.onSendFailure(error),
+    *onRegionError(error) {
+      if (yield* search.onRegionError(error)) return true;
+      // Only the cache was wrong, so the chosen replica may still be able to answer.
+      if (isStale && search.wasFirst && error.type === 'EpochNotMatch') atLeader.delete(regionId);
+      return false;
+    },
+  };
+}

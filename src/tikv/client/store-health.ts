@@ -1,0 +1,51 @@
+// Which stores a client cannot reach. It goes by its own requests, because PD's links are not the client's. After a
+// failure it sends health checks until the store answers. (client-go: internal/locate/store_cache.go startHealthCheckLoop)
+
+import { microsOf } from '../config.ts';
+import { storeNode, type StoreId } from '../ids.ts';
+import type { Sink } from '../outbox.ts';
+import type { ClientEvent } from './event.ts';
+import { HEALTH_CHECK_EVERY } from './limits.ts';
+
+/** (gRPC: grpc.health.v1.Health/Check) */
+export interface HealthCheck {
+  readonly type: 'health-check';
+}
+
+export interface HealthCheckResponse {
+  readonly type: 'health-check-response';
+}
+
+export const HEALTH_TIMER = 'health';
+
+export class StoreHealth {
+  readonly #sink: Sink<HealthCheck, ClientEvent>;
+  /** The array is replaced and never changed, because operations keep what they were told. */
+  unreachable: readonly StoreId[];
+
+  constructor(sink: Sink<HealthCheck, ClientEvent>, saved: readonly StoreId[] = []) {
+    this.#sink = sink;
+    this.unreachable = saved;
+  }
+
+  onFailure(store: StoreId): void {
+    if (this.unreachable.includes(store)) return;
+    this.unreachable = [...this.unreachable, store];
+    this.#sink.emit({ type: 'client/store-avoided', store, isAvoided: true });
+    this.check(store);
+  }
+
+  check(store: StoreId): void {
+    const sink = this.#sink;
+    sink.send(storeNode(store), { type: 'health-check' });
+    sink.timer(`${HEALTH_TIMER}/${store}`, sink.now + microsOf(HEALTH_CHECK_EVERY));
+  }
+
+  /** The store has answered, or it has left the cluster. */
+  clear(store: StoreId): void {
+    if (!this.unreachable.includes(store)) return;
+    this.unreachable = this.unreachable.filter((each) => each !== store);
+    this.#sink.emit({ type: 'client/store-avoided', store, isAvoided: false });
+    this.#sink.timer(`${HEALTH_TIMER}/${store}`, null);
+  }
+}
