@@ -34,7 +34,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
                  readers: transactions stay open through long outages, while garbage is collected
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
-                 stale-reads: a mix with resolved-ts on, whose stale reads must agree with the final history
+                 stale-reads: a mix with resolved-ts on, whose stale reads must be right, and succeed if a replica can answer
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a safety check fails;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)

@@ -64,13 +64,16 @@ const TWINS: ReadonlyMap<string, string> = new Map(
 /** Decoys change how something is done, and break no rule. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
-/** Their harm needs one exact order of events, which a true story or a test plays. */
+/** Their harm needs one exact order of events, or is only wasted work. A true story or a test shows it. */
 const SHOWN_BY_SCRIPTS = [
   'pd/bury-with-whole-map',
   'pd/outrank-missed-split',
   'pd/force-above-terms',
   'pd/forget-unheld-regions',
   'client/commit-record-decides',
+  'client/recheck-outcome',
+  'client/bound-retries',
+  'raftstore/report-full-disk',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
   'resolved-ts/freeze-source',
@@ -120,6 +123,10 @@ export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
+  [
+    ['client/try-every-replica'],
+    safeTsMix('stale-reads', 'store-crashes', 'partitions', 'cut-links', 'short-backoff'),
+  ],
   [['raftstore/drop-leftovers'], replacementMix],
   [['pd/bury-with-whole-map'], drawMix],
   [['pd/refit-replicas'], tightRulesMix],

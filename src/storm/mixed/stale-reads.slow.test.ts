@@ -20,6 +20,7 @@ test.each<[seed: number, names: IngredientName[]]>([
     expect(breaches).toEqual([]);
     expect(counts.staleAtFollowers).toBeGreaterThan(0);
     expect(counts.staleFellBack).toBeGreaterThan(0);
+    expect(counts.staleOwed).toBeGreaterThan(0);
   },
   120_000,
 );
@@ -34,6 +35,11 @@ test('a storm with stale reads goes on from a checkpoint as it would have withou
 test('a rule of resolved-ts gets a storm that shows its harm', async () => {
   const { breaches } = await stormWithout('resolved-ts/merge-takes-minimum', 1, 0);
   expect(breaches[0]).toMatch(/^inv:safe-ts/);
+}, 120_000);
+
+test('a storm notices a stale read that fails beside a replica that could answer', async () => {
+  const { breaches } = await stormWithout('client/try-every-replica', 1, 0);
+  expect(breaches[0]).toMatch(/^progress:stale-read/);
 }, 120_000);
 
 test('the oracle notices a read that misses a commit', async () => {

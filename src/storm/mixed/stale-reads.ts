@@ -9,6 +9,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { Ts } from '../../tikv/mvcc/timestamp.ts';
+import { StaleReadAvailability } from './stale-read-availability.ts';
 import { StaleReadOracle } from './stale-read-oracle.ts';
 import type { Breach, Storm } from '../run/storm-run.ts';
 import { demand } from './calm.ts';
@@ -21,6 +22,7 @@ export class StaleReads {
   readonly #rng: Rng;
   readonly #keys: readonly string[];
   readonly #oracle = new StaleReadOracle();
+  readonly #availability = new StaleReadAvailability();
   #issued: Ts = 0;
 
   constructor(seed: number, keys: readonly string[]) {
@@ -30,6 +32,7 @@ export class StaleReads {
 
   note(record: JournalRecord): void {
     this.#oracle.note(record);
+    this.#availability.note(record);
     if (record.event.type === 'pd/tso-given') this.#issued = record.event.timestamp;
   }
 
@@ -62,11 +65,11 @@ export class StaleReads {
 
   /** The locks must be gone by now, because one holds its Region's safe-ts back for good. */
   async afterwards(storm: Storm): Promise<readonly Breach[]> {
-    Object.assign(storm.counts, this.#oracle.counts);
+    Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));
     const target = this.#issued;
     await demand(storm, () => behind(storm.world, target));
-    return this.#oracle.wrongReads();
+    return [...this.#oracle.wrongReads(), ...this.#availability.breaches];
   }
 }
 

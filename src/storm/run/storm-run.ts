@@ -91,6 +91,8 @@ export class StormCounts {
   staleAtFollowers = 0;
   staleAtLeader = 0;
   staleFellBack = 0;
+  /** Stale reads that had to succeed, because a replica could answer for each key throughout. */
+  staleOwed = 0;
 }
 
 /** How long the cluster may take to recover after the faults have ended. */

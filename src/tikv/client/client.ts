@@ -209,7 +209,7 @@ export class Client {
   /** Any message from a store shows that it can be reached. */
   onHeardFrom(node: NodeId): void {
     for (const store of this.#health.unreachable)
-      if (storeNode(store) === node) this.#health.clear(store);
+      if (storeNode(store) === node) this.#health.onAnswer(store);
   }
 
   onPdResponse(from: NodeId, response: PdResponse): void {
@@ -248,10 +248,10 @@ export class Client {
     return triesEveryReplica(broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead);
   }
 
+  /** A tombstone store never comes back. */
   #checkHealth(store: StoreId): void {
     const known = this.#pdCache.heard.stores.find(({ id }) => id === store);
-    if (known?.state === 'Tombstone') this.#health.clear(store);
-    else this.#health.check(store);
+    if (known?.state !== 'Tombstone') this.#health.check(store);
   }
 
   /** Answers the part that waits for this call, if there still is one. */

@@ -11,10 +11,10 @@ import type { StoreSafeTsRequest } from '../txn/request.ts';
 import { batchesOf } from './batches.ts';
 import type { CallError } from './failure.ts';
 import type { Calls, Located } from './region-request.ts';
-import { loadLabels, rankReplicas } from './replica-selector.ts';
+import { loadLabels, rankReplicas, reload } from './replica-selector.ts';
 import type { StalePath } from './request.ts';
 import { triesEveryReplica } from './rules.ts';
-import { unanswered } from './selector.ts';
+import { pdError, unanswered } from './selector.ts';
 import { singleChoice } from './single-choice-selector.ts';
 import { recall, together, type Part } from './wait.ts';
 
@@ -47,7 +47,7 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
         failure = answer;
         read.silent.add(peer.storeId);
         yield { type: 'avoid-store', store: peer.storeId };
-        if (!calls.patience.isSpent) yield* calls.backOff('tikvRPC', failure);
+        yield* calls.patience.pause('tikvRPC', failure);
       } else if (answer > 0) return answer;
       else answered.push(peer.id);
     }
@@ -55,8 +55,9 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
     yield* calls.backOff('regionMiss', must(failure, 'why no replica answered'));
-    const reloaded = yield { type: 'locate', key, reloads: true };
-    if (reloaded.type === 'located') located = reloaded;
+    const answer = yield* reload(located.region);
+    if (answer.type === 'located') located = yield* calls.locate(key);
+    else yield* calls.patience.pause('pdRPC', pdError(answer));
   }
 }
 

@@ -44,6 +44,11 @@ export class Patience {
     this.waitedMs += answer.ms;
   }
 
+  /** A backoff that never gives up, so that the remaining replicas get their turn however little patience is left. */
+  *pause(kind: BackoffKind, error: CallError): Part<void> {
+    if (!this.isSpent) yield* this.backOff(kind, error);
+  }
+
   /**
    * Counts a retry that should need no wait, because its obstacle has just been dealt with. If the same obstacle
    * comes back more than `atOnce` times, that was a mistake, and the operation backs off.

@@ -8,13 +8,12 @@ import type { Ts } from '../mvcc/timestamp.ts';
 import type { StoreInfo, StoreLabel } from '../pd/message.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
-import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';
 import type { Patience } from './patience.ts';
 import type { CachedRegion } from './region-cache.ts';
 import type { ReadPath, StalePath } from './request.ts';
 import { isBehind, pdError, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
-import { failed, recall, type Part, type ReadContext } from './wait.ts';
+import { failed, recall, type Answer, type Part, type ReadContext } from './wait.ts';
 
 export type ReplicaPath = Extract<ReadPath | StalePath, { store: StoreId | null }>;
 
@@ -76,6 +75,20 @@ export function* rankReplicas(
   return (candidates.length > 0 ? candidates : all)
     .toSorted((a, b) => b.trust - a.trust || b.nearness - a.nearness || b.role - a.role)
     .map(({ peer }) => peer);
+}
+
+/**
+ * Asks PD about a Region whose replicas have all failed. The cache keeps it until PD answers. It then has to go even if
+ * PD's Region looks older, as one that an unsafe recovery created does.
+ */
+export function* reload(region: Region): Part<Answer> {
+  const answer = yield { type: 'locate', key: region.startKey, reloads: true };
+  if (
+    answer.type === 'located' &&
+    (answer.region.id !== region.id || isBehind([answer.region], region))
+  )
+    yield { type: 'invalidate', regionId: region.id, reason: 'no replica leads' };
+  return answer;
 }
 
 export class ReplicaSelector implements Selector {
@@ -159,7 +172,7 @@ export class ReplicaSelector implements Selector {
     const answer = yield { type: 'timestamp' };
     if (answer.type !== 'timestamp') {
       this.#pdFailure = pdError(answer);
-      yield* this.#pause('pdRPC', this.#pdFailure);
+      yield* this.#read.patience.pause('pdRPC', this.#pdFailure);
     } else if (this.#at > answer.timestamp)
       throw failed({ type: 'future-timestamp', at: this.#at, now: answer.timestamp });
     return this.#pdFailure === null;
@@ -169,20 +182,14 @@ export class ReplicaSelector implements Selector {
   *#endPass(): Part<boolean> {
     const failure = must(this.#pdFailure ?? this.#failure, 'why a pass failed');
     yield* this.#read.patience.backOff(this.#isBusy ? 'serverBusy' : 'regionMiss', failure);
-    const answer = yield { type: 'locate', key: this.#region.startKey, reloads: true };
+    const answer = yield* reload(this.#region);
     if (answer.type === 'located') return true;
-    yield* this.#pause('pdRPC', pdError(answer));
+    yield* this.#read.patience.pause('pdRPC', pdError(answer));
     this.#made = [];
     this.#excluded = [];
     this.#pdFailure = null;
     this.#isBusy = false;
     return false;
-  }
-
-  /** A read gives up only at the end of a pass, so that every replica gets its turn however short its patience is. */
-  *#pause(kind: BackoffKind, error: CallError): Part<void> {
-    const { patience } = this.#read;
-    if (!patience.isSpent) yield* patience.backOff(kind, error);
   }
 
   /** A stale read is repeated only after it met a lock, and the leader is the first to lose that lock. */
@@ -198,7 +205,7 @@ export class ReplicaSelector implements Selector {
     this.#failure = error;
     this.#excluded.push(peer);
     this.#read.silent.add(peer.storeId);
-    yield* this.#pause('tikvRPC', error);
+    yield* this.#read.patience.pause('tikvRPC', error);
   }
 
   *onRegionError(error: RegionError): Part<boolean> {
@@ -212,7 +219,7 @@ export class ReplicaSelector implements Selector {
         const leader = error.leader && peerById(this.#region, error.leader.id);
         if (leader === undefined) yield { type: 'invalidate', regionId, reason: error.type };
         else if (leader === null || leader === peer)
-          yield* this.#pause('regionScheduling', failure);
+          yield* this.#read.patience.pause('regionScheduling', failure);
         else {
           this.#leader = leader;
           yield { type: 'set-leader', regionId, leader };
@@ -238,12 +245,12 @@ export class ReplicaSelector implements Selector {
         this.#isBusy = true;
         break;
       case 'RecoveryInProgress':
-        yield* this.#pause('regionScheduling', failure);
+        yield* this.#read.patience.pause('regionScheduling', failure);
         return true;
       case 'RaftEntryTooLarge':
         break;
       default:
-        yield* this.#pause(TRANSIENT[error.type], failure);
+        yield* this.#read.patience.pause(TRANSIENT[error.type], failure);
         return true;
     }
     this.#excluded.push(peer);

@@ -41,8 +41,7 @@ export class StoreHealth {
     sink.timer(`${HEALTH_TIMER}/${store}`, sink.now + microsOf(HEALTH_CHECK_EVERY));
   }
 
-  /** The store has answered, or it has left the cluster. */
-  clear(store: StoreId): void {
+  onAnswer(store: StoreId): void {
     if (!this.unreachable.includes(store)) return;
     this.unreachable = this.unreachable.filter((each) => each !== store);
     this.#sink.emit({ type: 'client/store-avoided', store, isAvoided: false });

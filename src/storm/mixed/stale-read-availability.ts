@@ -1,0 +1,150 @@
+// A stale read must succeed if, for each of its keys, a replica with a sufficient safe-ts was reachable throughout.
+// No safety rule covers this, because a read that fails is never wrong.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { linkKey, newWorld, type World } from '../../projections/state/world.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import type { ClientOutcome } from '../../tikv/client/request.ts';
+import { microsOf } from '../../tikv/config.ts';
+import { storeNode, type NodeId } from '../../tikv/ids.ts';
+import { encodeKey } from '../../tikv/mvcc/key.ts';
+import type { Ts } from '../../tikv/mvcc/timestamp.ts';
+import { isRoutineCall } from '../../tikv/pd/message.ts';
+import { peerById, regionHolds, type Peer, type Region } from '../../tikv/raftstore/region.ts';
+import type { Breach } from '../run/storm-run.ts';
+
+/** A replica that could have answered for a key at every moment so far. */
+interface Server {
+  readonly key: Bytes;
+  readonly region: Region;
+  readonly peer: Peer;
+  /** Whether the client had this replica in its cache when it sent a request for the Region. */
+  isKnown: boolean;
+  /** Whether PD could have told the client about it at every moment so far. */
+  isListed: boolean;
+}
+
+interface OpenRead {
+  readonly client: NodeId;
+  readonly keys: readonly Bytes[];
+  ts: Ts;
+  servers: Server[];
+  /** Its client has had to ask PD for the GC safe point, without which it may not return what it read. */
+  needsPd?: true;
+}
+
+export class StaleReadAvailability {
+  readonly breaches: Breach[] = [];
+  readonly counts = { staleOwed: 0 };
+  /** The storm's own world moves a whole batch at a time, and so skips moments. */
+  readonly #world = newWorld();
+  readonly #open = new Map<number, OpenRead>();
+
+  note(record: JournalRecord): void {
+    const { event, id, n } = record;
+    const world = this.#world;
+    foldRecord(world, record);
+    if (event.type === 'client/op-started' && isStaleRead(event.request))
+      this.#open.set(event.op, { client: id.node, keys: event.request.keys, ts: 0, servers: [] });
+    const read = 'op' in event && event.op !== null ? this.#open.get(event.op) : undefined;
+    if (read !== undefined) {
+      if (event.type === 'client/stale-ts-chosen') {
+        read.ts = event.readTs;
+        read.servers = read.keys.flatMap((key) => replicasOf(world, key));
+      } else if (event.type === 'client/routed')
+        for (const server of read.servers)
+          server.isKnown ||= server.region.id === event.regionId && isCached(world, read, server);
+      // A prewrite that arrives late can lie below a safe-ts, and only its primary's leader can settle it.
+      else if (event.type === 'client/lock-met') this.#open.delete(event.op);
+      else if (event.type === 'client/op-ended') {
+        this.#open.delete(event.op);
+        this.#judge(read, event.outcome, `at record ${n}: operation ${event.op}`);
+      }
+    }
+    for (const each of this.#open.values()) {
+      if (id.node === each.client && asksForSafePoint(event)) each.needsPd = true;
+      each.servers = each.servers.filter((server) => canServe(world, each, server));
+      for (const server of each.servers) server.isListed &&= isListed(world, each, server);
+    }
+  }
+
+  #judge({ keys, servers, needsPd }: OpenRead, outcome: ClientOutcome, place: string): void {
+    if (outcome.status === 'failed' && outcome.why.type === 'aborted-by-gc') return;
+    const usable = servers.filter((server) => server.isListed || (server.isKnown && !needsPd));
+    if (!keys.every((key) => usable.some((server) => server.key === key))) return;
+    this.counts.staleOwed += 1;
+    if (outcome.status === 'ok') return;
+    const stores = [...new Set(usable.map(({ peer }) => `S${peer.storeId}`))].join(', ');
+    this.breaches.push(`progress:stale-read ${place} failed, although ${stores} could answer`);
+  }
+}
+
+const asksForSafePoint = (event: LoomEvent): boolean =>
+  event.type === 'network/sent' &&
+  event.message.type === 'pd-request' &&
+  event.message.call.type === 'get-gc-state' &&
+  !isRoutineCall(event.message.id);
+
+const replicasOf = ({ regions }: World, key: Bytes): Server[] =>
+  Object.values(regions)
+    .filter(({ region }) => regionHolds(region, encodeKey(key)))
+    .flatMap(({ region }) =>
+      region.peers.map((peer) => ({ key, region, peer, isKnown: false, isListed: true })),
+    );
+
+const describes = (known: Region | null | undefined, { region, peer }: Server): boolean =>
+  known?.epoch.version === region.epoch.version && peerById(known, peer.id) !== undefined;
+
+const isCached = ({ clients }: World, { client }: OpenRead, server: Server): boolean =>
+  describes(clients[client]?.cache[server.region.id]?.region, server);
+
+function isListed(world: World, { client }: OpenRead, server: Server): boolean {
+  const pd = pdLeader(world);
+  return (
+    pd !== null &&
+    describes(world.pd.regions[server.region.id]?.region, server) &&
+    isClear(world, client, pd, ['get-region', 'get-gc-state']) &&
+    isClear(world, pd, client, ['pd-response'])
+  );
+}
+
+/** A replica that missed a split or merge refuses the current epoch, and a forced leader refuses everything. */
+function canServe(world: World, { client, ts }: OpenRead, server: Server): boolean {
+  const store = storeNode(server.peer.storeId);
+  const replica = world.replicas[store]?.[server.region.id];
+  return (
+    replica !== undefined &&
+    replica.safeTs >= ts &&
+    replica.forcedTerm !== replica.term &&
+    describes(replica.described, server) &&
+    describes(world.regions[server.region.id]?.region, server) &&
+    isClear(world, client, store, ['kv-batch-get']) &&
+    isClear(world, store, client, ['txn-response'])
+  );
+}
+
+/** Whether messages of these kinds are sure to arrive in time. */
+function isClear(
+  { nodes, links, holds, settings }: World,
+  from: NodeId,
+  to: NodeId,
+  kinds: readonly string[],
+): boolean {
+  const link = links[linkKey(from, to)];
+  return (
+    nodes[to]?.status === 'up' &&
+    link?.cut === false &&
+    link.lossPerMillion === 0 &&
+    2 * (link.latency + link.jitter) < microsOf(settings['client.rpc-timeout']) &&
+    !holds.some(
+      (hold) =>
+        (hold.kind === null || kinds.includes(hold.kind)) &&
+        (hold.from ?? from) === from &&
+        (hold.to ?? to) === to,
+    )
+  );
+}
