@@ -4,6 +4,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { complete, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
 import { eventfulRecording, inNode } from './support/recordings.ts';
+import { settled } from './support/settled.ts';
 import type { Recording } from '../src/sim/recording.ts';
 
 test.use(SMALL_WINDOW);
@@ -178,4 +179,18 @@ test('bad input is refused in words, and only accepted commands are recorded', a
   expect(await commands()).toBe(0);
   await run(page, 'kill s1');
   expect(await commands()).toBe(1);
+});
+
+test('a commit stays where a wait has left it, until the program awaits it', async ({ page }) => {
+  await stoppedAtOpening(page);
+  const held = await page.evaluateHandle(async () => {
+    const txn = await window.lab.client.begin();
+    if (!txn.ok) throw new Error(txn.error.message);
+    await txn.value.set('seat', 'Ann');
+    return { commit: txn.value.commit(), locked: await window.lab.until("lock('seat') != null") };
+  });
+  await settled(page);
+  const { met, at } = await held.evaluate(({ locked }) => locked);
+  expect([met, await page.evaluate(() => window.lab.now())]).toEqual([true, at]);
+  expect(await held.evaluate(({ commit }) => commit)).toMatchObject({ ok: true });
 });

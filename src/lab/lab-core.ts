@@ -2,9 +2,8 @@
 // a condition holds, and knows the current state. It owns no clock and no thread: the page calls it through `browser`,
 // and the command line and tests call it directly.
 //
-// While a condition waits, inputs run one at a time, and the next command comes directly after the input that met it
-// (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
-// and their commands are recorded at that point.
+// Calls are served in order. A waiting condition lets other calls in between its inputs, and their commands are recorded
+// at that point. Programs, which may have several calls under way, reach the lab through client/program.ts.
 
 import { isDrawnFrom, type FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../language/translate.ts';
@@ -38,12 +37,15 @@ import type {
   IdleAnswer,
   LabVersion,
   RunAnswer,
+  StepAnswer,
   UntilAnswer,
+  UntilOptions,
 } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
 import { refuse, writeRecording, type Read } from './recording/recording-format.ts';
 import { lineRefused, type LineRefused, type RefusalKind, type Refused } from './verbs/refusals.ts';
 import type { Action, HistoryRequest } from './verbs/verb.ts';
+import { answered, Waits, type Begun } from './waits.ts';
 
 /** A challenge's referee, as far as the lab needs to know it. */
 interface Supervisor {
@@ -79,13 +81,11 @@ interface GiveOptions extends Marked {
   readonly inLanguage?: <T>(write: () => T) => T;
 }
 
-/** How many inputs run before another call gets its turn. */
-const SLICE = 256;
-
 export class LabCore {
   readonly version: LabVersion;
   readonly world: World = newWorld();
   readonly journal = new JournalTail();
+  readonly waits: Waits = new Waits(this);
   /** Carries out the console lines about histories. Null if the cluster has only one. */
   histories: {
     run(request: HistoryRequest): Promise<Read<{ text: string }>>;
@@ -108,8 +108,6 @@ export class LabCore {
   #turn: Promise<unknown> = Promise.resolve();
   #waiting = 0;
   #cancelled = 0;
-  /** An expression has asked for `now` since this was last cleared. */
-  #wasClockRead = false;
 
   constructor(options: LabOptions, parts: () => typeof labParts) {
     const { loom, build, edition = NEWEST_EDITION } = options;
@@ -126,7 +124,7 @@ export class LabCore {
   #newVocabulary(): Vocabulary {
     const { world, journal, edition } = this;
     const now = (): Micros => {
-      this.#wasClockRead = true;
+      this.waits.wasClockRead = true;
       return this.conductor.now;
     };
     const known = this.#parts().vocabularyOf({ world, journal, edition, now });
@@ -210,9 +208,10 @@ export class LabCore {
     });
   }
 
-  /** Ends every condition that waits now, unmet. */
+  /** Ends every pending wait. */
   cancel(): void {
     this.#cancelled += 1;
+    this.waits.cancel();
     this.upstream?.wake();
   }
 
@@ -247,24 +246,25 @@ export class LabCore {
     return lineRefused({ kind, reason }, this.now());
   }
 
-  /** Carries out `wait until`. A mistake is reported at its place in the line. */
-  async runUntil({ expression, from, within }: Action & { type: 'until' }): Promise<RunAnswer> {
+  /** Begins `wait until`. A mistake is reported at its place in the line. */
+  beginUntilLine({ expression, from, within }: Action & { type: 'until' }): Begun<RunAnswer> {
     const parsed = parseExpression(expression, this.#vocabulary);
     if (!parsed.ok) {
       const { mistake, ...place } = parsed.problem;
-      return {
+      return answered({
         ...this.refuse('bad-expression', mistakeWords(mistake)),
         from: from + place.from,
         to: from + place.to,
-      };
+      });
     }
     const { Goal, WITHIN } = this.#parts();
-    const time = { now: this.conductor.now, within: within ?? WITHIN };
-    const goal = new Goal(parsed.expression, this.#vocabulary, time);
-    const answer = await this.reach(goal);
-    return answer.met
-      ? { ok: true, kind: 'time', at: answer.at }
-      : this.refuse(answer.kind, answer.why);
+    const options = { text: expression, now: this.conductor.now, within: within ?? WITHIN };
+    const goal = new Goal(parsed.expression, this.#vocabulary, options);
+    const answer = (): RunAnswer => {
+      const end = goal.answer(this.now());
+      return end.met ? { ok: true, kind: 'time', at: end.at } : this.refuse(end.kind, end.why);
+    };
+    return { type: 'condition', goal, answer };
   }
 
   /**
@@ -327,17 +327,27 @@ export class LabCore {
   }
 
   /** Lets so much virtual time pass. */
-  async pass(micros: Micros): Promise<void> {
-    const end = this.conductor.now + micros;
-    const cancelled = this.#cancelled;
-    if (!this.upstream) await this.serve(() => this.conductor.advance(this.conductor.now + micros));
-    while (this.upstream && this.conductor.now < end && this.#cancelled === cancelled)
-      await this.upstream.more();
+  pass(micros: Micros): Promise<void> {
+    return this.waits.finish<void>(() => ({ type: 'duration', micros, answer: () => undefined }));
   }
 
-  async step(): Promise<{ moved: boolean; at: number }> {
-    if (this.upstream !== null) return { moved: await this.upstream.step(), at: this.now() };
-    return this.serve(async () => ({ moved: await this.conductor.step(), at: this.now() }));
+  step(): Promise<StepAnswer> {
+    return this.waits.finish(() => this.beginStep((answer) => answer));
+  }
+
+  /** `move` returns false if nothing can happen any more. */
+  async beginStep<Answer>(
+    answerOf: (step: StepAnswer, isCanceled: boolean) => Answer,
+    move = (): Promise<boolean> | boolean => this.conductor.step(),
+  ): Promise<Begun<Answer>> {
+    if (this.upstream !== null)
+      return answered(answerOf({ moved: await this.upstream.step(), at: this.now() }, false));
+    let moved = false;
+    return {
+      type: 'step',
+      take: async () => void (moved = await move()),
+      answer: (isCanceled) => answerOf({ moved, at: this.now() }, isCanceled),
+    };
   }
 
   /** What an expression is worth now. */
@@ -354,51 +364,26 @@ export class LabCore {
   }
 
   /** A condition for a caller that moves time itself; a text says what is wrong with it. */
-  goal(expression: string, within: number | string | undefined): Goal | string {
+  goal(expression: unknown, within: number | string | undefined): Goal | string {
     const { readGoal } = this.#parts();
     return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
   }
 
   /** Moves time until the expression holds. */
-  async until(
-    expression: string,
-    options: { readonly within?: number | string } = {},
-  ): Promise<UntilAnswer> {
-    const goal = this.goal(expression, options.within);
+  until(expression: string, options: UntilOptions = {}): Promise<UntilAnswer> {
+    return this.waits.finish(() => this.beginUntil(expression, options.within));
+  }
+
+  beginUntil(expression: unknown, within: number | string | undefined): Begun<UntilAnswer> {
+    const goal = this.goal(expression, within);
     return typeof goal === 'string'
-      ? { met: false, kind: 'bad-expression', at: this.now(), why: goal }
-      : this.reach(goal);
+      ? answered({ met: false, kind: 'bad-expression', at: this.now(), why: goal })
+      : { type: 'condition', goal, answer: () => goal.answer(this.now()) };
   }
 
-  /** Moves time until the goal is settled, as fast as it goes. */
-  async reach(goal: Goal): Promise<UntilAnswer> {
-    const cancelled = this.#cancelled;
-    while (!goal.lookAt(this.conductor.now)) {
-      if (this.#cancelled === cancelled)
-        await (this.upstream?.more() ?? this.serve(() => this.#slice(goal)));
-      else goal.end('canceled', t('You stopped waiting.'));
-    }
-    return goal.answer(this.now());
-  }
-
-  /** Runs some inputs, one at a time. Most of them leave no record, and then only the clock can change a condition. */
-  async #slice(goal: Goal): Promise<void> {
-    let left = SLICE;
-    let seen = -1;
-    const isUnchanged = (): boolean => seen === this.journal.total && !this.#wasClockRead;
-    const isSettled = (): boolean => {
-      if (isUnchanged()) return false;
-      seen = this.journal.total;
-      this.#wasClockRead = false;
-      return goal.look();
-    };
-    const stop = (): boolean => isSettled() || --left === 0;
-    await this.conductor.advance(goal.limit, stop, 'input', isUnchanged);
-  }
-
-  /** Whether the lab has nothing left to wait for. The page adds what it has yet to draw. */
-  idle(): IdleAnswer {
-    if (this.#waiting > 0)
+  /** Whether the lab has nothing left to wait for. A caller may know of calls that have yet to reach it. */
+  idle(hasOpenCalls = false): IdleAnswer {
+    if (hasOpenCalls || this.#waiting > 0 || !this.waits.isEmpty)
       return {
         idle: false,
         why: t('A command is still running, or a condition is still waiting.'),

@@ -7,19 +7,43 @@ import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/history.ts';
 import { runWish } from './run-wish.ts';
-import type { RunAnswer } from './verbs/answers.ts';
+import type { RunAnswer, StepAnswer } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
 import { helpText } from './console/all.ts';
 import { lineRefused } from './verbs/refusals.ts';
 import type { Action } from './verbs/verb.ts';
 import type { LabCore } from './lab-core.ts';
 import { linkToNow, linkToPast } from './links.ts';
+import { answered, type Begun } from './waits.ts';
 
 /** See client/page-api.ts for what it answers. */
-export async function runLine(lab: LabCore, line: string): Promise<RunAnswer> {
+export const runLine = (lab: LabCore, line: string): Promise<RunAnswer> =>
+  lab.waits.finish(() => beginLine(lab, line));
+
+export function beginLine(
+  lab: LabCore,
+  line: unknown,
+): Begun<RunAnswer> | Promise<Begun<RunAnswer>> {
+  if (typeof line !== 'string')
+    return answered(
+      lab.refuse('bad-line', t('A console line must be a string, such as `kill s1`.')),
+    );
   const read = readLine(line, lab.names(), lab.edition);
-  if (!read.ok) return { ...read, at: lab.now() };
-  const { action, background, warning } = read;
+  if (!read.ok) return answered({ ...read, at: lab.now() });
+  const { action } = read;
+  if (action.type === 'wait') return beginWait(lab, action);
+  if (action.type === 'until') return lab.beginUntilLine(action);
+  if (action.type === 'step') return beginStep(lab, action);
+  return actWithNotes(lab, action, read).then(answered);
+}
+
+type ActionNow = Exclude<Action, { type: 'wait' | 'until' | 'step' }>;
+
+async function actWithNotes(
+  lab: LabCore,
+  action: ActionNow,
+  { background, warning }: ReturnType<typeof readLine> & { ok: true },
+): Promise<RunAnswer> {
   const noted = action.type === 'command' && action.note;
   const note = typeof noted === 'function' ? await noted(lab.world) : noted;
   const answer = await act(lab, action);
@@ -29,7 +53,7 @@ export async function runLine(lab: LabCore, line: string): Promise<RunAnswer> {
   return { ...warned, ...(background && { background }), ...(note && { note }) };
 }
 
-async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
+async function act(lab: LabCore, action: ActionNow): Promise<RunAnswer> {
   const at = lab.now();
   switch (action.type) {
     case 'nothing':
@@ -72,8 +96,6 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       const { fragment } = made;
       return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: lab.now() };
     }
-    case 'step':
-      return step(lab, action);
     case 'try':
       return runWish(lab, action.wish);
     case 'undo':
@@ -85,36 +107,44 @@ async function act(lab: LabCore, action: Action): Promise<RunAnswer> {
       if (!done.ok) return lineRefused(done, lab.now());
       return { ok: true, kind: 'text', text: done.text, at: lab.now() };
     }
-    case 'wait':
-      if (lab.conductor.now + action.for > TIME_MAX)
-        return lab.refuse(
-          'time-limit',
-          t('A cluster can run for 300 days of virtual time. Continue in a new cluster.'),
-        );
-      await lab.pass(action.for);
-      return { ok: true, kind: 'time', at: lab.now() };
-    case 'until':
-      return lab.runUntil(action);
     case 'command':
       return lab.give(action.command);
   }
 }
 
-async function step(lab: LabCore, { stopsBefore }: Action & { type: 'step' }): Promise<RunAnswer> {
+const timeAnswer = (lab: LabCore, isCanceled: boolean): RunAnswer =>
+  isCanceled
+    ? lab.refuse('canceled', t('You stopped waiting.'))
+    : { ok: true, kind: 'time', at: lab.now() };
+
+function beginWait(lab: LabCore, { for: micros }: Action & { type: 'wait' }): Begun<RunAnswer> {
+  if (lab.conductor.now + micros <= TIME_MAX)
+    return { type: 'duration', micros, answer: (isCanceled) => timeAnswer(lab, isCanceled) };
+  const reason = t('A cluster can run for 300 days of virtual time. Continue in a new cluster.');
+  return answered(lab.refuse('time-limit', reason));
+}
+
+async function beginStep(
+  lab: LabCore,
+  { stopsBefore }: Action & { type: 'step' },
+): Promise<Begun<RunAnswer>> {
   if (stopsBefore && lab.upstream !== null)
-    return lab.refuse('bad-line', t('This tab follows a playground’s clock. Leave out --before.'));
-  const moveClock = () => {
+    return answered(
+      lab.refuse('bad-line', t('This tab follows a playground’s clock. Leave out --before.')),
+    );
+  const moveClock = (): boolean => {
     const at = lab.conductor.nextAt();
     if (at !== null) lab.conductor.moveTo(at);
-    return { moved: at !== null };
+    return at !== null;
   };
-  const { moved } = await (stopsBefore ? lab.serve(moveClock) : lab.step());
-  return moved
-    ? { ok: true, kind: 'time', at: lab.now() }
-    : lab.refuse(
-        'nothing-runs',
-        t('Nothing can happen, because no node is running. Start one with: restart s1'),
-      );
+  const answerOf = ({ moved }: StepAnswer, isCanceled: boolean): RunAnswer =>
+    moved || isCanceled
+      ? timeAnswer(lab, isCanceled)
+      : lab.refuse(
+          'nothing-runs',
+          t('Nothing can happen, because no node is running. Start one with: restart s1'),
+        );
+  return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
 }
 
 /** Gives the commands that undo the newest fault, one after the other. */

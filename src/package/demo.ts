@@ -98,6 +98,7 @@ export class Demo {
 
   /** Runs a console line, such as `kill s1`. Throws if Loom refuses it. */
   async run(line: string): Promise<Extract<RunAnswer, { ok: true }>> {
+    needText('run', line, 'kill s1');
     await this.#endCaption();
     const answer = await this.loom.evaluate((text) => window.lab.run(text), line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -106,6 +107,7 @@ export class Demo {
 
   /** Plays until the condition is true. An exact demo stops at that event, and counts `seconds` in virtual time. */
   async see(condition: string, { seconds = 60 }: { seconds?: number } = {}): Promise<void> {
+    needText('see', condition, 'locks().length == 2');
     const isVirtual = this.#isExact || this.#isUnseen;
     const answer = await (isVirtual
       ? this.#reach(condition, seconds * 1000)
@@ -113,7 +115,8 @@ export class Demo {
     if (answer.met) return;
     if (answer.kind !== 'timed-out') throw new Error(`${condition}: ${answer.why}`);
     const clock = isVirtual ? ' of virtual time' : '';
-    throw new Error(`${condition} was not seen within ${seconds} s${clock}.`);
+    const typos = answer.typos === undefined ? '' : ` ${answer.typos}`;
+    throw new Error(`${condition} was not seen within ${seconds} s${clock}.${typos}`);
   }
 
   /** Plays so much virtual time, such as `'1.5s'`. Only an exact demo can. */
@@ -230,6 +233,7 @@ export class Demo {
 
   /** The present value of an expression, such as `leader('r1')`. */
   async value(expression: string): Promise<unknown> {
+    needText('value', expression, 'leader()');
     const found = await this.#stage.remote('evaluate', expression);
     if (!found.ok) throw new Error(`${expression}: ${found.reason}`);
     return found.value;
@@ -331,6 +335,11 @@ export class Demo {
       await this.page.waitForTimeout(POLL_MS);
     }
   }
+}
+
+function needText(method: string, given: unknown, example: string): void {
+  if (typeof given !== 'string')
+    throw new TypeError(`${method} needs a string. Try demo.${method}('${example}').`);
 }
 
 function throwIf(problem: string | null): void {

@@ -1,21 +1,27 @@
 // `tikv-loom`: a cluster in memory, and a client for it. Whatever this file exports works in every later release.
 
-import { clientOf as clientOfLab } from '../lab/client/ask.ts';
 import type { Client } from '../lab/client/client.ts';
 import type { Evaluation } from '../lab/conditions/evaluation.ts';
 import { startInMemory as start } from '../lab/in-memory.ts';
-import { Lab as WholeLab } from '../lab/lab.ts';
 import {
   clusterShapeProblem,
   editionProblem,
   pdsProblem,
   seedProblem,
 } from '../lab/recording/recording-format.ts';
-import type { EventsAnswer, IdleAnswer, RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
+import type {
+  EventsAnswer,
+  IdleAnswer,
+  RunAnswer,
+  StepAnswer,
+  UntilAnswer,
+  UntilOptions,
+} from '../lab/verbs/answers.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { programOn } from './local-program.ts';
 
 export {
   runExperiment,
@@ -23,9 +29,7 @@ export {
   type ExperimentResults,
   type ExperimentRow,
 } from './experiments.ts';
-export type { Answer, ClientError } from '../lab/client/answer.ts';
-export type { Transaction } from '../lab/client/transaction.ts';
-export type { Client, JournalRecord };
+export type * from './types.ts';
 export { measureOdds, type MeasuredOdds, type OddsOptions } from './odds.ts';
 
 /** A cluster in memory. Its time is virtual, counts in milliseconds, and moves only while a call waits. */
@@ -33,11 +37,11 @@ export interface Lab {
   /** Runs one console line, such as `kill s1` or `wait 2s`. */
   run(line: string): Promise<RunAnswer>;
   /** Moves time until the condition is true, for at most `within`: milliseconds, or a duration such as `5s`. */
-  until(condition: string, options?: { readonly within?: number | string }): Promise<UntilAnswer>;
+  until(condition: string, options?: UntilOptions): Promise<UntilAnswer>;
   /** The value of an expression now, such as `leader('r1')`. */
   evaluate(expression: string): Evaluation;
   /** Runs exactly one input. `moved` is false if nothing can happen any more. */
-  step(): Promise<{ readonly moved: boolean; readonly at: number }>;
+  step(): Promise<StepAnswer>;
   now(): number;
   /** The cluster's state. The object changes as time moves, so clone what you want to keep. */
   state(): World;
@@ -64,11 +68,18 @@ export interface StartOptions {
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
+const clients = new WeakMap<Lab, Client>();
+
 /** Starts a cluster. Rejects with a `TypeError` if an option is wrong. There is nothing to close. */
 export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
   const problem = optionsProblem(options);
   if (problem !== null) throw new TypeError(problem);
-  return start(options);
+  const lab = await start(options);
+  const program = programOn(lab);
+  const { run, until, step, client } = program;
+  const idle = lab.idle.bind(lab);
+  clients.set(lab, client);
+  return Object.assign(lab, { run, until, step, idle: () => idle(program.hasOpenCalls) });
 }
 
 function optionsProblem(options: StartOptions): string | null {
@@ -97,7 +108,8 @@ function optionsProblem(options: StartOptions): string | null {
 
 /** A client in the shape of TiKV's own: raw keys, transactions and snapshots. */
 export function clientOf(lab: Lab): Client {
-  if (!(lab instanceof WholeLab))
+  const client = clients.get(lab);
+  if (client === undefined)
     throw new TypeError('clientOf needs a lab. Try clientOf(await startInMemory()).');
-  return clientOfLab(lab);
+  return client;
 }

@@ -11,6 +11,9 @@ import { STAGE_SIZE } from './stage.ts';
 
 export { expect } from 'playwright/test';
 export type { Demo };
+export type { DemoView } from '../projections/pictures/views/names.ts';
+export type { OpenOptions } from './demo.ts';
+export type { RunAnswer } from './types.ts';
 
 /** For `test.use`, or for `use` in the configuration. */
 export interface DemoOptions {

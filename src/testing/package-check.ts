@@ -173,8 +173,9 @@ async function checkPlayground(): Promise<void> {
 }
 
 const TYPED = `import 'tikv-loom/page';
-import { startInMemory } from 'tikv-loom';
+import { clientOf, startInMemory, type RunAnswer, type Snapshot, type World } from 'tikv-loom';
 const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
+export const named: [World, RunAnswer, Snapshot] = [lab.state(), await lab.run(''), clientOf(lab).snapshot(1)];
 export const hashes: string[] = [lab.hash(), await window.lab.hash()];
 // @ts-expect-error
 await startInMemory({ cluster: { settings: { 'no.such': 1 } } });

@@ -2,6 +2,7 @@
 // own machine. At high speed, messages between threads would be most of the work, so the nodes and their disks move
 // into this thread. The switch happens between two windows and leaves no trace in the journal.
 
+import { breath } from '../protocol/breath.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
 import type { BrowserHosts } from './hosts.ts';
@@ -110,17 +111,4 @@ export class HostPlacement {
     this.#behind = this.#options.log.settle();
     this.#turnMs = this.#options.wallMs();
   }
-}
-
-/** Lets this thread hear what has come in. */
-function breath(): Promise<void> {
-  const { port1, port2 } = new MessageChannel();
-  return new Promise((done) => {
-    port1.addEventListener('message', () => {
-      port1.close();
-      done();
-    });
-    port1.start();
-    port2.postMessage(null);
-  });
 }

@@ -1,7 +1,9 @@
 // Implements `window.lab` (protocol/browser-lab.ts) over the page's session and its conductor.
 // Untranslated file: only programs call `window.lab`, and a cluster’s name is stored.
 
-import { Client } from '../../lab/client/client.ts';
+import { Program, textOrNull } from '../../lab/client/program.ts';
+import { breath } from '../protocol/breath.ts';
+import { asWork } from '../protocol/pending-work.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { PageSession } from './page-session.ts';
 import type { ConductorCalls } from '../protocol/protocol.ts';
@@ -14,32 +16,44 @@ export function newPageLab(
   { call }: Caller<ConductorCalls>,
   version: BrowserLab['version'],
 ): BrowserLab {
-  const { until, now, step, state, events, hash } = call;
+  const program = new Program({
+    start: call['program.start'],
+    move: call['program.move'],
+    quiet: () => asWork('program', breath()),
+    isLazy: session.isScripted,
+    sendsPartsSingly: true,
+  });
+  const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
+    Object.fromEntries(
+      Object.entries(calls).map(([name, send]) => [
+        name,
+        (...args: unknown[]) => program[way](async () => send(...args)),
+      ]),
+    ) as Calls;
+  const { now, state, events, hash } = call;
   // The session's own `clusters` is a proxy that would accept any name.
   const { list, create, open, rename, remove, undoRemove, forgetDeleted } = call;
   const { startOver, undoStartOver, history, removeHistory, dump } = call;
   return {
     version,
-    until,
-    now,
-    step,
-    state,
-    events,
-    hash,
-    export: call.export,
-    run: session.run,
-    client: new Client(call.ask),
+    until: program.until,
+    step: program.step,
+    async run(line) {
+      const answer = await program.run(line);
+      return answer.kind === 'pace' ? program.hold(() => session.setPace(answer)) : answer;
+    },
+    client: program.client,
+    ...through('read', { now, state, events, hash }),
     async idle() {
-      const answer = await call.idle();
+      const answer = await program.read(call.idle);
       if (!answer.idle) return answer;
       return session.drawn
         ? answer
         : { idle: false, why: 'The page has not drawn the newest events yet.' };
     },
-    import: (recording) => call.import(recording, 'end'),
     status: session.state,
     dismiss: session.dismiss,
-    clusters: {
+    clusters: through('hold', {
       list,
       create,
       open,
@@ -59,17 +73,29 @@ export function newPageLab(
         const { name, stores, clients, seed, settings } = cluster ?? FIRST;
         return create({ name: `${name}, afresh`, stores, clients, seed, settings });
       },
-    },
-    histories: session.histories,
-    async play(speed) {
-      if (speed !== undefined) session.setSpeed(microsOf(speed));
-      session.play();
-    },
-    stop: session.stand,
-    follow: (recording) => call.import(recording, 'beginning'),
-    cancel: call.cancel,
-    hosts: call.nodes,
-    terminateNode: call.terminate,
+    }),
+    histories: through<BrowserLab['histories']>('hold', {
+      ...session.histories,
+      // The console refuses a line that is not a string, but a function would never reach its thread.
+      actAt: (cut, act) =>
+        session.histories.actAt(
+          cut,
+          'line' in act ? { line: textOrNull(act.line) as string } : act,
+        ),
+    }),
+    ...through('hold', {
+      export: call.export,
+      import: (recording: unknown) => call.import(recording, 'end'),
+      follow: (recording: unknown) => call.import(recording, 'beginning'),
+      async play(speed?: number | 'max') {
+        if (speed !== undefined) session.setSpeed(microsOf(speed));
+        session.play();
+      },
+      stop: session.stand,
+      cancel: call.cancel,
+      hosts: call.nodes,
+      terminateNode: call.terminate,
+    }),
   };
 }
 

@@ -38,7 +38,7 @@ const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
 export class PageSession implements Session {
   /** In an exact demo, only the script moves time. */
-  readonly #isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
+  readonly isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
   readonly #caller: Caller<ConductorCalls>;
   readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
   readonly #journal = new PageJournal();
@@ -214,7 +214,7 @@ export class PageSession implements Session {
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
 
-  readonly runsByItself = (): boolean => this.#own.playing && !this.#isScripted;
+  readonly runsByItself = (): boolean => this.#own.playing && !this.isScripted;
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
@@ -276,9 +276,10 @@ export class PageSession implements Session {
     void this.#caller.call.loadRest().catch(() => undefined);
 
   readonly give: Session['give'] = (command, mark) => this.#caller.call.give(command, mark);
+  readonly run = (line: string): Promise<RunAnswer> =>
+    this.#caller.call.run(line).then(this.setPace);
   /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
-  readonly run = async (line: string): Promise<RunAnswer> => {
-    const answer = await this.#caller.call.run(line);
+  readonly setPace = async (answer: RunAnswer): Promise<RunAnswer> => {
     if (!answer.ok || answer.kind !== 'pace') return answer;
     const { pace } = answer;
     if (this.#follows && pace.type !== 'speed') {

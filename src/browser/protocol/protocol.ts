@@ -8,12 +8,11 @@ import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
-import type { Asked } from '../../lab/client/answer.ts';
+import type { ProgramCall, Progress } from '../../lab/client/program-calls.ts';
 import type { LinkMade } from '../../lab/recording/moment-link.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Cut } from '../../sim/replay.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Stretch } from './pace.ts';
@@ -123,8 +122,10 @@ export interface ConductorCalls
   skipRerun(): void;
   loadRest(): void;
   give(command: Command, mark?: Mark): Given;
-  /** For `lab.client`: time is moved until the request has its outcome. */
-  ask(request: ClientRequest, client: NodeId | null): Asked;
+  /** Starts a call of `window.lab`, and leaves it pending if it has to wait. */
+  'program.start'(id: number, call: ProgramCall): Progress;
+  /** Moves time until a pending call has ended. */
+  'program.move'(): Progress;
   /** As `until`, but frames move time: what happens on the way is seen. One at a time. */
   reach: PageLab['until'];
   /** What `reach` waits for is reached at once. */
@@ -166,7 +167,8 @@ export function answersOfEnded(reason: string) {
     reach: unmet,
     run: { ...refused, from: null, to: null, at: 0 },
     give: refused,
-    ask: refused,
+    'program.start': refused,
+    'program.move': refused,
     evaluate: refused,
     import: refused,
     openLink: refused,

@@ -133,8 +133,8 @@ export class ClusterHistories extends Histories<Rehearsed> {
 async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   if ('command' in act) return lab.give(act.command, { mark: act.mark });
   const { readLine, runLine } = await import('./later-code.ts');
-  const read = readLine(act.line, lab.names());
-  if (read.ok && MOVES_TIME.has(read.action.type)) return null;
+  const read = typeof act.line === 'string' ? readLine(act.line, lab.names()) : null;
+  if (read?.ok && MOVES_TIME.has(read.action.type)) return null;
   // The draft is a copy already, and the histories would give `try` a copy of the present.
   const { histories } = lab;
   lab.histories = null;

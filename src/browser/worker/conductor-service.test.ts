@@ -33,7 +33,11 @@ test.each<[string, (call: FakePage['call']) => Promise<unknown>, object]>([
   ['a condition', (call) => call.until('true', {}), { met: true }],
   ['a watched condition', (call) => call.reach('true', {}), { met: true }],
   ['an expression', (call) => call.evaluate('1 + 1'), { value: 2 }],
-  ['a program’s request', (call) => call.ask({ type: 'get', key: 'a' }, null), { ok: true }],
+  [
+    'a program’s request',
+    (call) => call['program.start'](1, { type: 'ask', asked: [{ type: 'get', key: 'a' }, null] }),
+    { ok: true },
+  ],
   ['a history’s new name', (call) => call['histories.rename'](1, 'Mine'), { ok: true }],
   [
     'a command that PD refuses',

@@ -12,6 +12,7 @@ import {
   writeRecording,
 } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
+import type { ProgramCall, ProgramCalls, Progress } from '../../lab/client/program-calls.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import { assert, must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -63,7 +64,7 @@ export interface ServiceOptions {
 const notRunning = (): string => t('No cluster is running on this page.');
 /** These calls use conditions, links or histories, or start a cluster. If they waited for that code in their turn, they would hold up saving. */
 const NEEDS_SOON_CODE =
-  /^(?:ask|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
+  /^(?:program|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
 /** That code also has the words for PD's refusals. */
 const needsSoonCode = (call: string, [first]: readonly unknown[]): boolean =>
   call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_SOON_CODE.test(call);
@@ -88,6 +89,7 @@ class ConductorService {
   /** The replay calls join these once their code is loaded. */
   readonly calls: Answering<ConductorCalls>;
   #later: typeof laterCode | null = null;
+  #programCalls: ProgramCalls | null = null;
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
   readonly #spawn: (() => NodeThread) | null;
@@ -144,7 +146,8 @@ class ConductorService {
   /** Loads the code that a call needs. Null if it is there. Saving never waits for a download. */
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
-    const isLater = ['run', 'inside', 'histories.actAt'].includes(call) || !(call in this.calls);
+    const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
+    const isLater = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
     if (isLater && this.#later === null) return this.#loadRest();
     const { running, soon } = this.#cluster;
     const isSoon = needsSoonCode(call, args) || running?.judging.needsJudges === true;
@@ -239,11 +242,11 @@ class ConductorService {
           async ({ lab }) => givenOf(await lab.give(command, { mark })),
           noCluster().give,
         ),
-      ask: (request, client) =>
-        this.#onLab(({ lab }) => this.#soon.ask(lab, request, client), noCluster().ask),
+      'program.start': (id, call) => this.#startCall(id, call),
+      'program.move': () => this.#moveForProgram(),
       run: (line) =>
         this.#onLab(
-          (running) => must(this.#later, 'the console').runOn(running, line),
+          (running) => running.lab.waits.finish(() => this.#beginLine(running, line)),
           noCluster().run,
         ),
       until: (expression, options) =>
@@ -268,6 +271,35 @@ class ConductorService {
       export: () => this.#export(),
       import: (recording, from) => this.#import(recording, from),
     } satisfies Partial<Answering<ConductorCalls>>;
+  }
+
+  #beginLine(running: Running, line: unknown) {
+    return must(this.#later, 'the console').beginOn(running, line);
+  }
+
+  /** It outlasts a cluster, because leaving one ends the program's waits with answers that are still to be heard. */
+  get #program(): ProgramCalls {
+    return (this.#programCalls ??= new this.#soon.ProgramCalls());
+  }
+
+  async #startCall(id: number, call: ProgramCall): Promise<Progress> {
+    // A step is the only call that goes on with a recording that is followed.
+    if (call.type === 'step' && this.#cluster.running?.playback)
+      return { ok: true, ended: [{ id, type: 'step', answer: await this.#step() }] };
+    return this.#onLab(
+      (running) =>
+        this.#program.start(running.lab, id, call, (line) => this.#beginLine(running, line)),
+      noCluster()['program.start'],
+    );
+  }
+
+  async #moveForProgram(): Promise<Progress> {
+    await this.#turn;
+    if (this.#program.hasNews) return this.#program.news();
+    const lost = noCluster()['program.move'];
+    // The program's waits were in a thread that has crashed.
+    if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
+    return this.#onLab(({ lab }) => this.#program.move(lab), lost);
   }
 
   /** The running cluster, if it is waiting for the browser's storage. */
@@ -422,7 +454,7 @@ class ConductorService {
 
   async #pump(stretch: Stretch | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
-    if (running === null || this.#waiting > 0) return GOES_ON;
+    if (running === null || this.#waiting > 0 || running.lab.waits.ownsTime) return GOES_ON;
     if (this.#follower?.follows === true) return this.#follow(this.#follower);
     const { lab, underWay, judging } = running;
     const { violations } = judging;
@@ -439,6 +471,7 @@ class ConductorService {
           : pumpStretch(pumped, stretch);
       });
       if (ended) goLive(running);
+      lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
       // The page has to hear of a broken promise before it asks for another frame.

@@ -1,8 +1,7 @@
 // The page's way to look inside a store. Its replays start from the running cluster's savepoints, and let other calls in.
 
 import { inspectorOf, lookInside } from '../../lab/look-inside.ts';
-import { runLine } from '../../lab/run-line.ts';
-import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { beginLine } from '../../lab/run-line.ts';
 import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { rareBreaths } from '../protocol/replay-calls.ts';
@@ -22,5 +21,5 @@ export const inside = (live: Live, asked: ReplicaAsked, cut: Cut): Promise<Repli
   lookInside(withInspector(live), asked, cut);
 
 /** Any line may be `inside`. */
-export const runOn = (live: Live, line: string): Promise<RunAnswer> =>
-  runLine(withInspector(live), line);
+export const beginOn = (live: Live, line: unknown): ReturnType<typeof beginLine> =>
+  beginLine(withInspector(live), line);

@@ -2,5 +2,5 @@
 
 export { readLine } from '../../lab/console/console.ts';
 export { runLine } from '../../lab/run-line.ts';
-export { inside, runOn } from './inside-call.ts';
+export { beginOn, inside } from './inside-call.ts';
 export { replayTable } from '../protocol/replay-calls.ts';

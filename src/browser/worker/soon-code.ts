@@ -2,7 +2,7 @@
 // ways to start. Every other cluster waits for them.
 
 export * from '../../lab/lab-parts.ts';
-export { ask } from '../../lab/client/ask.ts';
+export { ProgramCalls } from '../../lab/client/program-calls.ts';
 export { ClusterHistories } from './cluster-histories.ts';
 export { linkToNow, linkToPast } from '../../lab/links.ts';
 export { readLink } from '../../lab/recording/moment-link.ts';

@@ -47,16 +47,12 @@ async function clear(): Promise<void> {
   await Promise.all(names.map((name) => deleteDB(name)));
 }
 
-async function put({ call }: Page, key: string): Promise<void> {
-  const answer = await call.ask({ type: 'put', key, value: key }, null);
-  expect(answer).toMatchObject({ outcome: { status: 'ok' } });
+async function put({ lab }: Page, key: string): Promise<void> {
+  expect(await lab.client.raw.put(key, key)).toMatchObject({ ok: true });
 }
 
-async function expectKeys({ call }: Page, keys: string): Promise<void> {
-  for (const key of keys)
-    expect(await call.ask({ type: 'get', key }, null)).toMatchObject({
-      outcome: { result: { value: key } },
-    });
+async function expectKeys({ lab }: Page, keys: string): Promise<void> {
+  for (const key of keys) expect(await lab.client.raw.get(key)).toEqual({ ok: true, value: key });
 }
 
 async function reload({ tab }: Page): Promise<Page> {

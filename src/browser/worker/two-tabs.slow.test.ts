@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
-import { ask } from '../../lab/client/ask.ts';
+import { beginAsk } from '../../lab/client/ask.ts';
 import { fakeBrowser, type FakeTab } from '../../testing/harness/fakes/fake-tabs.ts';
 import { roomOf } from '../../testing/harness/fakes/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
@@ -88,7 +88,9 @@ class Page {
     const { owned, room } = this;
     if (owned === null || room.running === null) return;
     const key = `k${(this.#browser.writes += 1)}`;
-    const answer = await ask(room.running.lab, { type: 'put', key, value: key }, 'c1');
+    const { lab } = room.running;
+    const put = { type: 'put', key, value: key } as const;
+    const answer = await lab.waits.finish(() => beginAsk(lab, put, 'c1'));
     await room.told();
     expect(answer).toMatchObject({ outcome: { status: 'ok' } });
     this.#browser.confirmed.get(owned)?.push(key);
@@ -157,7 +159,7 @@ async function expectNothingLost(browser: Browser): Promise<void> {
     if (lab === undefined) return expect.fail(`Cluster ${id} does not open.`);
     for (const key of keys) {
       const get = { type: 'get', key, read: { type: 'lease' } } as const;
-      const answer = await page.tab.run(() => ask(lab, get, 'c1'));
+      const answer = await page.tab.run(() => lab.waits.finish(() => beginAsk(lab, get, 'c1')));
       expect(answer, key).toMatchObject({ outcome: { result: { value: key } } });
     }
   }

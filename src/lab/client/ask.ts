@@ -1,5 +1,6 @@
 // Sends a program's request to a client and waits for the outcome. Each request is one command in the recording.
 
+import { assert } from '../../base/assert.ts';
 import { inEnglish } from '../../language/translate.ts';
 import type { Operation, Setback } from '../../projections/state/clients.ts';
 import { nextTransaction, operation } from '../../projections/topics/cluster/questions.ts';
@@ -12,6 +13,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { LabCore } from '../lab-core.ts';
 import type { Asked } from './answer.ts';
 import { Client } from './client.ts';
+import { answered, type Begun } from '../waits.ts';
 import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
@@ -19,22 +21,29 @@ import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 const WITHIN = '10m';
 
 /** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
-export async function ask(
+export async function beginAsk(
   lab: LabCore,
   request: ClientRequest,
   client: NodeId | null,
-): Promise<Asked> {
-  for (;;) {
-    const given = await lab.give(() => commandFor(lab.world, request, client), {
-      inLanguage: inEnglish,
-    });
-    if (!given.ok) return { ok: false, reason: given.reason };
-    const command = given.kind === 'command' ? given.command : null;
-    if (command?.type !== 'request' || given.kind !== 'command' || given.op === null) continue;
-    const outcome = await outcomeOf(lab, given.op);
-    const setback = operation(lab.world, given.op)?.setback ?? null;
+  isPart = false,
+): Promise<Begun<Asked>> {
+  const given = await lab.give(() => commandFor(lab.world, request, client), {
+    inLanguage: inEnglish,
+  });
+  if (!given.ok) return answered({ ok: false, reason: given.reason });
+  if (given.kind !== 'command' || given.command.type !== 'request' || given.op === null)
+    return { type: 'again' };
+  const { op, command } = given;
+  // With very many operations, the oldest are forgotten.
+  // Untranslated: This is an expression.
+  const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, WITHIN);
+  assert(typeof goal !== 'string', 'the end of an operation is a valid condition');
+  const answer = (): Asked => {
+    const outcome = outcomeOf(lab, op);
+    const setback = operation(lab.world, op)?.setback ?? null;
     return { ok: true, client: command.client, outcome, ...messagesOf(outcome, setback) };
-  }
+  };
+  return { type: isPart ? 'part' : 'request', goal, answer };
 }
 
 /** They are worded here, so that the page's client can do without the words for every failure. */
@@ -74,10 +83,7 @@ function freeClient({ clients, nodes, transactions }: World): NodeId | null {
 const beginsTxn = ({ request }: Operation): boolean =>
   request.type === 'begin' || request.type === 'move';
 
-async function outcomeOf(lab: LabCore, op: number): Promise<ClientOutcome | null> {
-  // With very many operations, the oldest are forgotten.
-  // Untranslated: This is an expression.
-  await lab.until(`op(${op}) == null || op(${op}).ended`, { within: WITHIN });
+function outcomeOf(lab: LabCore, op: number): ClientOutcome | null {
   const known = operation(lab.world, op);
   if (known !== null) return known.outcome;
   for (const { event } of lab.journal.ofType('client/op-ended').toReversed())
@@ -85,6 +91,6 @@ async function outcomeOf(lab: LabCore, op: number): Promise<ClientOutcome | null
   return null;
 }
 
-/** A client for programs, over a lab in this thread. */
+/** A client for Loom's own code, which awaits one call at a time. Programs get theirs from program.ts. */
 export const clientOf = (lab: LabCore): Client =>
-  new Client((request, client) => ask(lab, request, client));
+  new Client((...asked) => lab.waits.finish(() => beginAsk(lab, ...asked)));

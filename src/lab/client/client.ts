@@ -11,7 +11,11 @@ import { stalePathOf, type StaleOptions } from './stale-read.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
 /** Asks this client of the cluster, or (null) one that has no transaction open. */
-type Ask = (request: ClientRequest, client: NodeId | null) => Promise<Asked>;
+export type Ask = (
+  request: ClientRequest,
+  client: NodeId | null,
+  isPart?: boolean,
+) => Promise<Asked>;
 
 export interface BeginOptions {
   /** Locks keys before it writes them. */
@@ -34,9 +38,9 @@ export class Client {
   readonly #ask: Ask;
   readonly raw: RawClient;
 
-  constructor(ask: Ask) {
+  constructor(ask: Ask, sendsPartsSingly = false) {
     this.#ask = ask;
-    this.raw = new RawClient((request) => ask(request, null));
+    this.raw = new RawClient((request, isPart) => ask(request, null, isPart), sendsPartsSingly);
   }
 
   /** Each transaction has a client of the cluster to itself until it ends, so only four can be open at a time. */

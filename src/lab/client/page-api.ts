@@ -18,7 +18,9 @@ import type {
   IdleAnswer,
   LabVersion,
   RunAnswer,
+  StepAnswer,
   UntilAnswer,
+  UntilOptions,
 } from '../verbs/answers.ts';
 
 export interface PageLab {
@@ -28,15 +30,12 @@ export interface PageLab {
    * the answer does not wait for the operation to end. `wait` moves time and answers when it is over.
    */
   run(line: string): Promise<RunAnswer>;
-  /**
-   * Moves time one input after another, and stops directly after the input that makes the expression true. `within` is
-   * virtual time from now, as milliseconds or a duration such as '5s'. The default is 30 s.
-   */
-  until(expression: string, options?: { readonly within?: number | string }): Promise<UntilAnswer>;
+  /** Moves time one input after another, and stops directly after the input that makes the expression true. */
+  until(expression: string, options?: UntilOptions): Promise<UntilAnswer>;
   /** Milliseconds of virtual time. */
   now(): Promise<number>;
-  /** Runs exactly one input. `moved` is false if no input will ever come. */
-  step(): Promise<{ readonly moved: boolean; readonly at: number }>;
+  /** Runs exactly one input. */
+  step(): Promise<StepAnswer>;
   /** What is true now: the world that the screen is drawn from, as plain data. `flights` is a list, oldest first. */
   state(): Promise<World>;
   /** The records from number `since` on (0: all that are kept). `first` is the number of the oldest one kept. */

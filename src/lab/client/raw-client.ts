@@ -54,6 +54,9 @@ function allWritten(parts: readonly [Answer<void>, number][], keys: number): Ans
   return { ok: false, error: { ...error, message: `${error.message}${part}` } };
 }
 
+/** `isPart`: the request is one of several for one batch. */
+type AskRaw = (request: RawClientRequest, isPart?: boolean) => Promise<Asked>;
+
 export class RawClient {
   static {
     checkArguments(this.prototype, {
@@ -71,10 +74,35 @@ export class RawClient {
     });
   }
 
-  readonly #ask: (request: RawClientRequest) => Promise<Asked>;
+  readonly #ask: AskRaw;
+  readonly #sendsPartsSingly: boolean;
 
-  constructor(ask: (request: RawClientRequest) => Promise<Asked>) {
+  constructor(ask: AskRaw, sendsPartsSingly = false) {
     this.#ask = ask;
+    this.#sendsPartsSingly = sendsPartsSingly;
+  }
+
+  /** Returns the answer to each request of a batch, with its number of keys. */
+  async #askInParts<T>(
+    items: readonly T[],
+    requestOf: (part: T[]) => RawClientRequest,
+  ): Promise<[Asked, number][]> {
+    const parts = inRequests(items);
+    if (parts.length > 1 && !this.#sendsPartsSingly)
+      return Promise.all(
+        parts.map(async (part): Promise<[Asked, number]> => [
+          await this.#ask(requestOf(part), true),
+          part.length,
+        ]),
+      );
+    const answers: [Asked, number][] = [];
+    for (const part of parts) {
+      const asked = await this.#ask(requestOf(part));
+      answers.push([asked, part.length]);
+      // The wait was given up, perhaps for another cluster, which must not get the rest.
+      if (asked.ok && asked.outcome === null) break;
+    }
+    return answers;
   }
 
   async put(key: string, value: string): Promise<Answer<void>> {
@@ -132,29 +160,35 @@ export class RawClient {
   /** A batch is not a transaction: the keys of one Region may be written, and those of another not. */
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
     const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
-    const parts = inRequests(last).map(async (part) =>
-      writtenBy(await this.#ask({ type: 'batch-put', pairs: part }), 'put', part.length),
+    const parts = await this.#askInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
+    return allWritten(
+      parts.map(([asked, count]) => writtenBy(asked, 'put', count)),
+      last.length,
     );
-    return allWritten(await Promise.all(parts), last.length);
   }
 
   /** The pairs that exist, in the order of `keys`. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
-    const parts = inRequests(keys.map(bytesOf)).map(async (part) =>
-      answerOf(await this.#ask({ type: 'batch-get', keys: part }), 'read', ({ pairs }) =>
-        pairsOf(pairs),
-      ),
+    const parts = await this.#askInParts(keys.map(bytesOf), (part) => ({
+      type: 'batch-get',
+      keys: part,
+    }));
+    const found = all(
+      parts.map(([asked]) => answerOf(asked, 'read', ({ pairs }) => pairsOf(pairs))),
     );
-    const found = all(await Promise.all(parts));
     return found.ok ? { ok: true, value: found.value.flat() } : found;
   }
 
   async batchDelete(keys: readonly string[]): Promise<Answer<void>> {
     const distinct = [...new Set(keys)].map(bytesOf);
-    const parts = inRequests(distinct).map(async (part) =>
-      writtenBy(await this.#ask({ type: 'batch-delete', keys: part }), 'delete', part.length),
+    const parts = await this.#askInParts(distinct, (part) => ({
+      type: 'batch-delete',
+      keys: part,
+    }));
+    return allWritten(
+      parts.map(([asked, count]) => writtenBy(asked, 'delete', count)),
+      distinct.length,
     );
-    return allWritten(await Promise.all(parts), distinct.length);
   }
 
   /** From `from` up to `to`, which is not included. An empty `to` means no end. */

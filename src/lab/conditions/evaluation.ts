@@ -37,8 +37,16 @@ const tooLargeWords = (): string =>
 export const placedMistakeWords = ({ mistake, from }: ExpressionProblem): string =>
   atCharacter(mistakeWords(mistake), from);
 
+export const notTextWords = (): string =>
+  t('A condition or expression must be a string, not a function or another value. Try {example}.', {
+    // Untranslated: This is an expression.
+    example: '"locks().length == 2"',
+  });
+
 /** Evaluates a text over a vocabulary. Never throws for bad input. */
-export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {
+export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation {
+  if (typeof text !== 'string')
+    return { ok: false, kind: 'bad-expression', reason: notTextWords() };
   const parsed = parseExpression(text, vocabulary);
   const result = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
   if (!result.ok || !parsed.ok) {

@@ -4,13 +4,14 @@
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, Vocabulary } from '../../base/expression.ts';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { WITHIN_MAX } from '../syntax/argument-limits.ts';
 import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
-import { placedMistakeWords } from './evaluation.ts';
+import { notTextWords, placedMistakeWords } from './evaluation.ts';
+import { unknownFields } from './unknown-fields.ts';
 
 /** The default time limit of a condition. */
 export const WITHIN: Micros = 30_000_000;
@@ -23,7 +24,8 @@ interface GoalOptions {
 }
 
 /** A goal from a text, or what is wrong with that text. */
-export function readGoal(text: string, options: GoalOptions): Goal | string {
+export function readGoal(text: unknown, options: GoalOptions): Goal | string {
+  if (typeof text !== 'string') return notTextWords();
   const { vocabulary, now } = options;
   const within = withinOf(options.within);
   if (within === null)
@@ -32,13 +34,14 @@ export function readGoal(text: string, options: GoalOptions): Goal | string {
     );
   const parsed = parseExpression(text, vocabulary);
   if (!parsed.ok) return placedMistakeWords(parsed.problem);
-  return new Goal(parsed.expression, vocabulary, { now, within });
+  return new Goal(parsed.expression, vocabulary, { text, now, within });
 }
 
 export class Goal {
   /** The instant at which it is given up. */
   readonly limit: Micros;
   readonly #expression: Expression;
+  readonly #text: string;
   readonly #vocabulary: Vocabulary;
   readonly #within: Micros;
   /** Null while it waits, and once it holds. */
@@ -48,9 +51,10 @@ export class Goal {
   constructor(
     expression: Expression,
     vocabulary: Vocabulary,
-    { now, within }: { readonly now: Micros; readonly within: Micros },
+    { text, now, within }: { readonly text: string; readonly now: Micros; readonly within: Micros },
   ) {
     this.#expression = expression;
+    this.#text = text;
     this.#vocabulary = vocabulary;
     this.#within = within;
     this.limit = now + within;
@@ -91,11 +95,13 @@ export class Goal {
   /** What the caller gets once it is settled. `at` is in milliseconds. */
   answer(at: number): UntilAnswer {
     if (this.#unmet === null) return { met: true, at };
+    const unmet = { met: false, at, ...this.#unmet } as const;
+    if (unmet.kind !== 'timed-out') return unmet;
+    const typos = paragraph(unknownFields(this.#expression, this.#text, new Map()).problems);
     return {
-      met: false,
-      at,
-      ...this.#unmet,
-      ...(this.#unmet.kind === 'timed-out' && { timedOutAfter: this.#within / 1000 }),
+      ...unmet,
+      timedOutAfter: this.#within / 1000,
+      ...(typos && { why: paragraph([unmet.why, typos]), typos }),
     };
   }
 }

@@ -64,6 +64,17 @@ export type UnmetKind = Extract<
   'timed-out' | 'canceled' | 'bad-expression' | 'no-cluster'
 >;
 
+export interface UntilOptions {
+  /** Virtual time from now, as milliseconds or a duration such as `5s`. The default is 30 s. */
+  readonly within?: number | string;
+}
+
+/** `moved` is false if no input will ever come. */
+export interface StepAnswer {
+  readonly moved: boolean;
+  readonly at: number;
+}
+
 export type UntilAnswer =
   | { readonly met: true; readonly at: number }
   | {
@@ -73,6 +84,8 @@ export type UntilAnswer =
       readonly why: string;
       /** Milliseconds; only if its time ran out. */
       readonly timedOutAfter?: number;
+      /** The part of `why` that names fields or events that do not exist. */
+      readonly typos?: string;
     };
 
 export interface EventsAnswer {

@@ -1,5 +1,6 @@
 // A page's session and its conductor in one Node thread, joined by a message channel as they are in a browser.
 
+import { newPageLab } from '../../../browser/page/page-lab.ts';
 import { PageSession } from '../../../browser/page/page-session.ts';
 import type { ConductorCalls, OpenRequest } from '../../../browser/protocol/protocol.ts';
 import { connect, type Port } from '../../../browser/protocol/rpc.ts';
@@ -36,5 +37,6 @@ export async function fakePage(
   const first = { stores: 3, clients: 1, seed: 1, settings: {} };
   const defaults = { memory: null, link: null, host: null, cluster: null, stopped: null, first };
   await caller.call.begin({ ...defaults, ...request });
-  return { session, call: caller.call, close: (): void => port2.close() };
+  const lab = newPageLab(session, caller, { ...version, recording: '' });
+  return { session, lab, call: caller.call, close: (): void => port2.close() };
 }

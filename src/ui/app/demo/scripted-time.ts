@@ -3,6 +3,7 @@
 // Untranslated file: only programs get these answers.
 
 import { must } from '../../../base/assert.ts';
+import { pendingWork } from '../../../browser/protocol/pending-work.ts';
 import { FRAMES_PER_SECOND } from '../../../browser/protocol/remote.ts';
 import type { UntilAnswer } from '../../../lab/verbs/answers.ts';
 import { isAlive } from '../../../projections/topics/cluster/questions.ts';
@@ -64,11 +65,18 @@ function hasGoal(): boolean {
   return isAiming || (scene !== null && (phase === 'running' || phase === 'coming'));
 }
 
+/** The script's calls to `window.lab` must all have started before time moves, however long they take to arrive. */
+async function afterCalls(): Promise<void> {
+  if (pendingWork().some((name) => name.startsWith('program'))) await settled();
+}
+
 export async function hurry(live: Live): Promise<void> {
+  await afterCalls();
   while (hasGoal()) await conductorOf(live).call.hurry();
 }
 
 export async function advance(live: Live): Promise<boolean> {
+  await afterCalls();
   const { speed } = live.session.state();
   if (speed === 'max') await hurry(live);
   else if (await advanceAt(live, speed)) return true;

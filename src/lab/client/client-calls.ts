@@ -1,0 +1,74 @@
+// Knows which of a program's client calls need time to move. After a wait, only those that the program awaits do, so it
+// can write a file or take a screenshot in the middle of a commit.
+
+import type { Answer } from './answer.ts';
+import { RawClient } from './raw-client.ts';
+import { Snapshot, Transaction } from './transaction.ts';
+
+/** `await` calls `then` only if a promise is of a subclass. */
+class WatchedPromise<T> extends Promise<T> {
+  static override readonly [Symbol.species] = Promise;
+  onAwaited?: () => void;
+
+  override then<Value = T, Other = never>(
+    onValue?: ((value: T) => Value | PromiseLike<Value>) | null,
+    onError?: ((error: unknown) => Other | PromiseLike<Other>) | null,
+  ): Promise<Value | Other> {
+    this.onAwaited?.();
+    return super.then(onValue, onError);
+  }
+}
+
+export class ClientCalls {
+  readonly #open = new Set<{ isAwaited: boolean; isParked: boolean }>();
+  readonly #startsParked: boolean;
+  readonly #onAwaited: () => void;
+
+  constructor(startsParked: boolean, onAwaited: () => void) {
+    this.#startsParked = startsParked;
+    this.#onAwaited = onAwaited;
+  }
+
+  get needTime(): boolean {
+    return [...this.#open].some(({ isAwaited, isParked }) => isAwaited || !isParked);
+  }
+
+  park(): void {
+    for (const call of this.#open) call.isParked = true;
+  }
+
+  /** Wraps a client and whatever it hands out. Methods run on the original, so their own awaits do not count as the program's. */
+  watch<T extends object>(original: T): T {
+    return new Proxy(original, {
+      get: (_, name) => {
+        const member: unknown = Reflect.get(original, name);
+        return typeof member === 'function' && name !== 'constructor'
+          ? (...args: unknown[]) => this.#handOut(member.apply(original, args))
+          : this.#handOut(member);
+      },
+    });
+  }
+
+  #handOut(value: unknown): unknown {
+    if (value instanceof Promise) return this.#follow(value);
+    return value instanceof RawClient || value instanceof Snapshot ? this.watch(value) : value;
+  }
+
+  #follow(coming: Promise<Answer<unknown>>): Promise<Answer<unknown>> {
+    const call = { isAwaited: false, isParked: this.#startsParked };
+    this.#open.add(call);
+    const handedOut = coming
+      .finally(() => this.#open.delete(call))
+      .then((answer) =>
+        answer.ok && answer.value instanceof Transaction
+          ? { ...answer, value: this.watch(answer.value) }
+          : answer,
+      );
+    const watched = new WatchedPromise<Answer<unknown>>((resolve) => resolve(handedOut));
+    watched.onAwaited = () => {
+      call.isAwaited = true;
+      this.#onAwaited();
+    };
+    return watched;
+  }
+}

@@ -1,0 +1,74 @@
+// The cluster's end of a program (program.ts). It starts the program's calls without moving time, and keeps their answers
+// until the program hears from it next.
+
+import type { LabCore } from '../lab-core.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+import type { Refused } from '../verbs/refusals.ts';
+import type { Begun } from '../waits.ts';
+import { beginAsk } from './ask.ts';
+import type { Ask } from './client.ts';
+
+/** The calls that may wait for time. A text is null if the program passed something else, which might not cross threads. */
+export type ProgramCall =
+  | { readonly type: 'run'; readonly line: string | null }
+  | {
+      readonly type: 'until';
+      readonly condition: string | null;
+      readonly within: number | string | undefined;
+    }
+  | { readonly type: 'step' }
+  | { readonly type: 'ask'; readonly asked: Parameters<Ask> };
+
+/** `type` says what the call was waiting for, if anything. */
+export interface EndedCall {
+  readonly id: number;
+  readonly type: Begun<unknown>['type'];
+  readonly answer: unknown;
+}
+
+/** A refusal means that the cluster is gone. */
+export type Progress = { readonly ok: true; readonly ended: readonly EndedCall[] } | Refused;
+
+/** The page loads the console only when it needs it. */
+type BeginLine = (line: string | null) => Begun<RunAnswer> | Promise<Begun<RunAnswer>>;
+
+export class ProgramCalls {
+  readonly #ended: EndedCall[] = [];
+
+  get hasNews(): boolean {
+    return this.#ended.length > 0;
+  }
+
+  news(): Progress {
+    return { ok: true, ended: this.#ended.splice(0) };
+  }
+
+  async start(lab: LabCore, id: number, call: ProgramCall, lines: BeginLine): Promise<Progress> {
+    const begun = await begin(lab, call, lines);
+    const end = (answer: unknown): void => void this.#ended.push({ id, type: begun.type, answer });
+    if (begun.type === 'answered') end(begun.answer);
+    else if (begun.type === 'again') end(null);
+    else lab.waits.add(begun, end);
+    // A command can meet a condition or end a request, and the next command could undo that.
+    if (call.type === 'run' || lab.waits.ownsTime) lab.waits.sweep();
+    return this.news();
+  }
+
+  async move(lab: LabCore): Promise<Progress> {
+    if (!this.hasNews) await lab.waits.move();
+    return this.news();
+  }
+}
+
+async function begin(lab: LabCore, call: ProgramCall, lines: BeginLine): Promise<Begun<unknown>> {
+  switch (call.type) {
+    case 'run':
+      return lines(call.line);
+    case 'until':
+      return lab.beginUntil(call.condition, call.within);
+    case 'step':
+      return lab.beginStep((answer) => answer);
+    case 'ask':
+      return beginAsk(lab, ...call.asked);
+  }
+}

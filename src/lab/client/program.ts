@@ -1,0 +1,177 @@
+// Takes turns between a program and its cluster, in Node and in the page. The program's calls start one at a time, in order.
+// Time moves only when the program has nothing left to do, and only until a wait ends. (library.md#when-time-moves)
+
+import type { RunAnswer, StepAnswer, UntilAnswer, UntilOptions } from '../verbs/answers.ts';
+import { lineRefused, type Refused } from '../verbs/refusals.ts';
+import type { Asked } from './answer.ts';
+import { Client, type Ask } from './client.ts';
+import { ClientCalls } from './client-calls.ts';
+import type { ProgramCall, Progress } from './program-calls.ts';
+
+export interface ProgramHost {
+  start(id: number, call: ProgramCall): Promise<Progress>;
+  move(): Promise<Progress>;
+  /** Resolves once no promise has a reaction left to run, however long their chains are. */
+  quiet(): Promise<void>;
+  /** A client call moves no time until the program awaits it. */
+  readonly isLazy?: boolean;
+  /** The requests of a long batch go out one after another. The hashes of the page's programs depend on that. */
+  readonly sendsPartsSingly?: boolean;
+}
+
+interface OpenCall {
+  readonly call: ProgramCall;
+  readonly resolve: (answer: unknown) => void;
+  readonly reject: (error: unknown) => void;
+  /** The answer if the cluster is gone. */
+  readonly lost: (refused: Refused) => unknown;
+}
+
+/** A program that reads so often in a row is polling, and would wait forever for time to move. */
+const READS_MAX = 1000;
+
+export const textOrNull = (text: unknown): string | null =>
+  typeof text === 'string' ? text : null;
+
+export class Program {
+  readonly client: Client;
+  readonly #host: ProgramHost;
+  readonly #clientCalls: ClientCalls;
+  readonly #open = new Map<number, OpenCall>();
+  readonly #queue: (() => void)[] = [];
+  #calls = 0;
+  #reads = 0;
+  #holds = 0;
+  /** Counts the reasons to look for the next turn. Only the look after the newest one finds the program at rest. */
+  #changes = 0;
+  #isInTurn = false;
+  #isMoving = false;
+
+  constructor(host: ProgramHost) {
+    this.#host = host;
+    this.#clientCalls = new ClientCalls(host.isLazy === true, () => this.#goOn());
+    const ask: Ask = (...asked) => this.#call<Asked>({ type: 'ask', asked }, (refused) => refused);
+    this.client = this.#clientCalls.watch(new Client(ask, host.sendsPartsSingly));
+  }
+
+  get hasOpenCalls(): boolean {
+    return this.#open.size > 0;
+  }
+
+  readonly run = (line: string): Promise<RunAnswer> =>
+    this.#call<RunAnswer>({ type: 'run', line: textOrNull(line) }, (why) => lineRefused(why, 0));
+
+  readonly until = (condition: string, options?: UntilOptions): Promise<UntilAnswer> => {
+    const isPlain = ['undefined', 'number', 'string'].includes(typeof options?.within);
+    const within = isPlain ? options?.within : Number.NaN;
+    return this.#call<UntilAnswer>(
+      { type: 'until', condition: textOrNull(condition), within },
+      ({ reason }) => ({ met: false, kind: 'no-cluster', at: 0, why: reason }),
+    );
+  };
+
+  readonly step = (): Promise<StepAnswer> =>
+    this.#call<StepAnswer>({ type: 'step' }, () => ({ moved: false, at: 0 }));
+
+  /** Reads the cluster after the calls before it have started. */
+  read<T>(work: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (this.hasOpenCalls && ++this.#reads > READS_MAX) {
+        const ids = [...this.#open.keys()];
+        this.#reads = 0;
+        this.#inTurn(() => this.#move(ids));
+      }
+      this.#inTurn(() => work().then(resolve, reject));
+    });
+  }
+
+  /** Time waits for this work, but other calls do not. It may have to end a call that is stuck, or may take long itself. */
+  hold<T>(work: () => Promise<T>): Promise<T> {
+    this.#holds += 1;
+    const held = new Promise<T>((resolve, reject) => {
+      const start = (): void => void work().then(resolve, reject);
+      if (this.#queue.length === 0) start();
+      else this.#queue.push(start);
+    });
+    return held.finally(() => {
+      this.#holds -= 1;
+      this.#goOn();
+    });
+  }
+
+  #call<T>(call: ProgramCall, lost: (refused: Refused) => T): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const id = ++this.#calls;
+      this.#reads = 0;
+      this.#open.set(id, { call, resolve: (answer) => resolve(answer as T), reject, lost });
+      this.#start(id, call);
+    });
+  }
+
+  #start(id: number, call: ProgramCall): void {
+    this.#inTurn(() => this.#hear(this.#host.start(id, call), [id]));
+  }
+
+  #inTurn(work: () => Promise<void>): void {
+    const start = (): void => {
+      this.#isInTurn = true;
+      void work().finally(() => {
+        this.#isInTurn = false;
+        this.#goOn();
+      });
+    };
+    if (this.#isInTurn || this.#queue.length > 0) this.#queue.push(start);
+    else start();
+  }
+
+  /** Lets the program react to what it has heard, and then starts its next call or moves time. */
+  #goOn(): void {
+    const changes = ++this.#changes;
+    if (this.#isInTurn || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
+    void this.#host.quiet().then(() => {
+      if (changes !== this.#changes) return;
+      while (!this.#isInTurn && this.#queue.length > 0) this.#queue.shift()?.();
+      if (!this.#isInTurn && this.#holds === 0 && this.#needsTime()) void this.#move();
+    });
+  }
+
+  #needsTime(): boolean {
+    return [...this.#open.values()].some(
+      ({ call }) => call.type !== 'ask' || this.#clientCalls.needTime,
+    );
+  }
+
+  async #move(ids = [...this.#open.keys()]): Promise<void> {
+    this.#reads = 0;
+    if (this.#isMoving) return;
+    this.#isMoving = true;
+    await this.#hear(this.#host.move(), ids);
+    this.#isMoving = false;
+    this.#goOn();
+  }
+
+  /** If the cluster fails or is gone, the calls with these numbers end. */
+  async #hear(coming: Promise<Progress>, ids: readonly number[]): Promise<void> {
+    try {
+      const progress = await coming;
+      if (!progress.ok) {
+        for (const { resolve, lost } of this.#close(ids)) resolve(lost(progress));
+        return;
+      }
+      for (const { id, type, answer } of progress.ended) {
+        const open = this.#open.get(id);
+        if (open !== undefined && type === 'again') this.#start(id, open.call);
+        else this.#close([id])[0]?.resolve(answer);
+        if (['condition', 'duration', 'step'].includes(type)) this.#clientCalls.park();
+      }
+    } catch (error) {
+      for (const { reject } of this.#close(ids)) reject(error);
+    }
+  }
+
+  #close(ids: readonly number[]): OpenCall[] {
+    const closed = ids.flatMap((id) => this.#open.get(id) ?? []);
+    for (const id of ids) this.#open.delete(id);
+    return closed;
+  }
+}

@@ -1,0 +1,23 @@
+// Joins a program to a cluster in its own thread.
+
+import { Program } from '../lab/client/program.ts';
+import { ProgramCalls } from '../lab/client/program-calls.ts';
+import type { LabCore } from '../lab/lab-core.ts';
+import { beginLine } from '../lab/run-line.ts';
+
+/** A test may install fake timers later, and a bundle for a browser has no `process`. */
+const defer: (then: () => void) => void = globalThis.process?.nextTick?.bind(process) ?? setTimeout;
+
+/** A tick that a microtask asks for comes after all microtasks, but before any timer or I/O, whose timing would vary. */
+const quiet = (): Promise<void> => Promise.resolve().then(() => new Promise((done) => defer(done)));
+
+export function programOn(lab: LabCore): Program {
+  const calls = new ProgramCalls();
+  return new Program({
+    quiet,
+    // As in the page, all parts of the program hear their answers before the next call changes anything.
+    start: (id, call) =>
+      quiet().then(() => calls.start(lab, id, call, (line) => beginLine(lab, line))),
+    move: () => calls.move(lab),
+  });
+}

@@ -1,0 +1,200 @@
+// Programs with several calls under way, in Node and through the page's threads. `LOOM_WAITS=200` tries more seeds.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { below, newRng, pick } from '../base/rng.ts';
+import { fakePage } from '../testing/harness/fakes/fake-page.ts';
+import { clientOf, startInMemory, type Client, type Lab, type Pair } from './library.ts';
+import type { BrowserLab } from './page.ts';
+
+interface Host {
+  readonly lab: Lab | BrowserLab;
+  readonly client: Client;
+}
+
+async function inNode(seed: number): Promise<Host> {
+  const lab = await startInMemory({ seed });
+  return { lab, client: clientOf(lab) };
+}
+
+/** The page's cluster starts at the same instant as Node's. */
+async function inPage(seed: number) {
+  vi.stubGlobal('navigator', {});
+  const page = await fakePage({ memory: 'This is a test.' });
+  onTestFinished(page.close);
+  await page.lab.import((await startInMemory({ seed })).export());
+  return { ...page, client: page.lab.client };
+}
+
+const isTrue = async ({ lab }: Host, condition: string): Promise<boolean> =>
+  (await lab.until(condition, { within: 0 })).met;
+const microsOf = async ({ lab }: Host): Promise<number> => Math.round((await lab.now()) * 1000);
+
+async function dawdle(depth: number): Promise<void> {
+  if (depth > 0) await dawdle(depth - 1);
+}
+
+async function written({ client }: Host, ...keys: string[]) {
+  const begun = await client.begin();
+  if (!begun.ok) throw new Error(begun.error.message);
+  for (const key of keys) await begun.value.set(key, '1');
+  return begun.value;
+}
+
+const pairs = (length: number): Pair[] => Array.from({ length }, (_, i) => [`k${i}`, 'v']);
+
+describe.each([
+  ['Node', inNode],
+  ['the page', inPage],
+])('in %s', (_name, open) => {
+  test('a client dies in mid-commit, however long the program takes to kill it', async () => {
+    const host = await open(4);
+    const { lab } = host;
+    await (await written(host, 'w')).commit();
+    const commit = (await written(host, 'x', 'y', 'z')).commit();
+    const { at } = await lab.until('locks().length == 3');
+    await sleep(1);
+    await lab.run('why c1');
+    expect(await isTrue(host, 'locks().length == 3')).toBe(true);
+    expect(await lab.run('kill c1')).toMatchObject({ at });
+    expect(await commit).toMatchObject({ error: { type: 'client-died' } });
+  });
+
+  test('waits overlap, and the losers of a race still end on time', async () => {
+    const { lab, client } = await open(2);
+    const put = client.raw.put('a', '1');
+    const batch = client.raw.batchPut(pairs(130));
+    const long = lab.run('wait 7ms');
+    const never = lab.until('false', { within: 5 });
+    expect(await Promise.race([put, long, never, lab.run('wait 3ms')])).toMatchObject({ at: 3 });
+    expect(await lab.now()).toBe(3);
+    expect(await Promise.all([long, never])).toMatchObject([{ at: 7 }, { at: 5 }]);
+    expect(await lab.idle()).toMatchObject({ idle: false });
+    expect(await batch.catch(() => null)).toMatchObject({ ok: true });
+    expect(await put).toMatchObject({ ok: true });
+  });
+
+  test('a call that nobody awaits ends by itself', async () => {
+    const { lab, client } = await open(2);
+    void client.raw.put('a', '1');
+    while ((await lab.state()).clients['c1']?.ended.length !== 1) await sleep(1);
+    expect(await lab.now()).toBeGreaterThan(0);
+  });
+
+  test('wrong conditions and lines are explained', async () => {
+    const { lab } = await open(1);
+    const words: unknown = expect.stringContaining('must be a string');
+    for (const wrong of [() => true, undefined, 5, ['true']] as never[]) {
+      expect(await lab.until(wrong)).toMatchObject({ kind: 'bad-expression', why: words });
+      expect(await lab.run(wrong)).toMatchObject({ kind: 'bad-line', reason: words });
+      const other =
+        'evaluate' in lab
+          ? lab.evaluate(wrong)
+          : (await lab.histories.actAt({ at: 0, records: null }, { line: wrong })).answer;
+      expect(other).toMatchObject({ ok: false, reason: words });
+    }
+    expect(await lab.until('true', { within: (() => 1) as never })).toMatchObject({ met: false });
+    const typo = "stores().some(s => s.statsu == 'up')";
+    const why: unknown = expect.stringContaining('no field `statsu`. Did you mean `status`?');
+    expect(await lab.until(typo, { within: 5 })).toMatchObject({ kind: 'timed-out', why });
+    expect(await lab.run(`wait until {${typo}} within 5ms`)).toMatchObject({
+      kind: 'timed-out',
+      reason: why,
+    });
+  });
+});
+
+test('in the page, a pending call holds up neither frames, nor polling, nor another cluster', async () => {
+  const { lab, client, call } = await inPage(3);
+  const played = client.raw.put('a', '1');
+  await lab.run('wait 1ms');
+  await call.pump({ by: 5_000_000, idleBy: 0 }, false);
+  expect([await played, await lab.now()]).toMatchObject([{ ok: true }, 5001]);
+
+  const polled = client.raw.get('a');
+  while ((await lab.now()) === 5001);
+  expect(await polled).toMatchObject({ value: '1' });
+
+  const waits = [lab.until('false'), lab.run('wait 1s'), lab.run('step')];
+  await lab.cancel();
+  for (const wait of waits) expect(await wait).toMatchObject({ kind: 'canceled' });
+
+  const left = client.raw.batchPut(pairs(130));
+  await lab.run('wait 1ms');
+  expect((await lab.state()).clients['c1']?.open).toHaveLength(1);
+  await lab.clusters.startOver();
+  expect(await left).toMatchObject({ ok: false });
+  expect(JSON.parse(await lab.export())).toMatchObject({ commands: [] });
+});
+
+test('a program that awaits one thing at a time has the hash that edition 4 was released with', async () => {
+  const lab = await startInMemory({ seed: 6, edition: 4 });
+  const client = clientOf(lab);
+  await client.raw.batchPut(pairs(400));
+  await (await written({ lab, client }, 'x')).commit();
+  for (const line of ['step --before', 'wait 0ms', 'kill s1', 'step', 'wait 20ms'])
+    await lab.run(line);
+  await lab.until('false', { within: 70 });
+  await client.raw.batchGet(pairs(300).map(([key]) => key));
+  await client.raw.get('k1');
+  expect(lab.hash()).toBe('ef798c3eb84385d0');
+});
+
+/** These come and go within a few inputs, and no command of the test changes them at once. */
+const CONDITIONS = [
+  'locks().length > 0',
+  'locks().length == 0',
+  "messages().some(m => m.to == 'c1')",
+  "messages().some(m => m.from == 's2')",
+];
+
+/** One of a program's concurrent parts. Returns the instants at which it acted. */
+async function strand(host: Host, seed: number, name: string): Promise<number[]> {
+  const { lab, client } = host;
+  const rng = newRng(seed, name);
+  const pending: Promise<{ ok: boolean }>[] = [];
+  const instants: number[] = [];
+  const acts: (() => unknown)[] = [
+    () => pending.push(client.raw.put(name, '1')),
+    () => pending.push(client.raw.get(name).then((answer) => answer)),
+    async () => {
+      await Promise.all(pending);
+      pending.push((await written(host, `${name}1`, `${name}2`)).commit());
+    },
+    async () => expect((await lab.step()).at).toBe(await lab.now()),
+  ];
+  for (let round = 0; round < 8; round++) {
+    await pick(rng, acts)();
+    const micros = below(rng, 150_000);
+    const condition = below(rng, 3) === 0 ? null : pick(rng, CONDITIONS);
+    const start = await microsOf(host);
+    const answer = await (condition === null
+      ? lab.run(`wait ${micros}us`)
+      : lab.until(condition, { within: micros / 1000 }));
+    await dawdle(below(rng, 200));
+    const isMet = 'met' in answer && answer.met;
+    expect(isMet ? await isTrue(host, condition ?? '') : (await microsOf(host)) - start).toBe(
+      isMet || micros,
+    );
+    expect((await lab.run('help')).at).toBe(answer.at);
+    instants.push(answer.at);
+  }
+  for (const answer of pending) expect(await answer).toMatchObject({ ok: true });
+  return instants;
+}
+
+const SEEDS = Array.from({ length: Number(process.env['LOOM_WAITS'] ?? 3) }, (_, i) => i + 1);
+
+test.each(SEEDS)(
+  'waits among pending calls stop on time, and both hosts agree: seed %i',
+  async (seed) => {
+    const runs: unknown[] = [];
+    for (const host of [await inNode(seed), await inPage(seed)]) {
+      await host.client.raw.put('first', '1');
+      const names = ['a', 'b', 'c'].slice(seed % 3);
+      const instants = await Promise.all(names.map((name) => strand(host, seed, name)));
+      runs.push([instants, await host.lab.hash()]);
+    }
+    expect(runs[1]).toEqual(runs[0]);
+  },
+);
