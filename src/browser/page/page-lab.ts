@@ -6,7 +6,7 @@ import { breath } from '../protocol/breath.ts';
 import { asWork } from '../protocol/pending-work.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { PageSession } from './page-session.ts';
-import type { ConductorCalls } from '../protocol/protocol.ts';
+import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
@@ -21,6 +21,7 @@ export function newPageLab(
     move: call['program.move'],
     quiet: () => asWork('program', breath()),
     isLazy: session.isScripted,
+    isStuck: () => isStuck(session.state()),
     sendsPartsSingly: true,
   });
   const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>

@@ -63,6 +63,10 @@ export const STARTING: EngineState = {
   playground: null,
 };
 
+/** The cluster is waiting for the browser's storage. */
+export const isStuck = ({ waitingFor, notices }: EngineState): boolean =>
+  waitingFor !== null || notices.some(({ kind }) => kind === 'nothing-stored');
+
 export interface OpenRequest {
   /** Nothing is stored, with the reason that is shown; null: IndexedDB. */
   readonly memory: string | null;

@@ -32,6 +32,7 @@ import { browserLocks, type Locks } from '../storage/locks.ts';
 import type { Stretch } from '../protocol/pace.ts';
 import {
   answersOfEnded,
+  isStuck,
   type ConductorCalls,
   type OpenRequest,
   type PumpAnswer,
@@ -305,9 +306,7 @@ class ConductorService {
   /** The running cluster, if it is waiting for the browser's storage. */
   get #stuck(): Running | null {
     const { running, state } = this.#cluster;
-    const waits =
-      state.waitingFor !== null || state.notices.some(({ kind }) => kind === 'nothing-stored');
-    return waits ? running : null;
+    return isStuck(state) ? running : null;
   }
 
   /** A file must not wait for the storage. A stuck cluster may be in the middle of a command, so its file has no hash. */

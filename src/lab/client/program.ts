@@ -13,6 +13,8 @@ export interface ProgramHost {
   move(): Promise<Progress>;
   /** Resolves once no promise has a reaction left to run, however long their chains are. */
   quiet(): Promise<void>;
+  /** The call in turn may never be answered, so saving or leaving the cluster must not queue behind it. */
+  isStuck?(): boolean;
   /** A client call moves no time until the program awaits it. */
   readonly isLazy?: boolean;
   /** The requests of a long batch go out one after another. The hashes of the page's programs depend on that. */
@@ -90,7 +92,7 @@ export class Program {
     this.#holds += 1;
     const held = new Promise<T>((resolve, reject) => {
       const start = (): void => void work().then(resolve, reject);
-      if (this.#queue.length === 0) start();
+      if (this.#queue.length === 0 || this.#host.isStuck?.()) start();
       else this.#queue.push(start);
     });
     return held.finally(() => {
