@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { saveFilm } from './film-files.ts';
 
-test('a subtitle ends at the next title, and a new take replaces only the pictures', () => {
+/** A short film, and a folder that is the only place to find programs in. */
+function studio() {
   const folder = mkdtempSync(join(tmpdir(), 'loom-film-'));
   vi.stubEnv('PATH', folder);
   onTestFinished(() => {
@@ -34,10 +35,39 @@ test('a subtitle ends at the next title, and a new take replaces only the pictur
     cropsBand: false,
     keepsPictures: false,
   } as const;
+  return { folder, pictures, footage, output };
+}
+
+test('a subtitle ends at the next title, and a new take replaces only the pictures', () => {
+  const { folder, pictures, footage, output } = studio();
   expect(saveFilm(footage, output)).toContain('Install ffmpeg');
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
   );
   expect(readFileSync(join(pictures, 'chapters.txt'), 'utf8')).toContain('END=9000\ntitle=a \\= 1');
   expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
+});
+
+// The fake ffmpeg is a shell script.
+test.skipIf(process.platform === 'win32')('a failed ffmpeg is an error, and spoils nothing', () => {
+  const { folder, pictures, footage, output } = studio();
+  const video = join(folder, 'talk.mp4');
+  const saveWith = (script: string, mode = 0o755): string => {
+    rmSync(join(folder, 'ffmpeg'), { force: true });
+    writeFileSync(join(folder, 'ffmpeg'), `#!/bin/sh\nfor out; do :; done\n${script}`, { mode });
+    return saveFilm(footage, output);
+  };
+  expect(saveWith('printf whole > "$out"')).toBe(video);
+  for (const [script, words, mode] of [
+    ['printf half > "$out"; exit 3', 'code 3'],
+    ['kill -KILL $$', 'SIGKILL'],
+    ['exit 0', 'wrote no video'],
+    [': > "$out"', 'wrote no video'],
+    ['exit 0', 'could not start', 0o644],
+  ] as const) {
+    const failure = { code: 1, message: expect.stringContaining(words) };
+    expect(() => saveWith(script, mode)).toThrow(expect.objectContaining(failure));
+    expect(readFileSync(video, 'utf8')).toBe('whole');
+    expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
+  }
 });

@@ -1,11 +1,21 @@
 // Writes a film: its pictures, chapters and subtitles, and a video or a GIF if ffmpeg is installed.
 
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
 import { PICTURE_SIZE } from '../package/stage.ts';
+import { ExitError } from './exit-error.ts';
 
 /** All times are milliseconds from the film's start. */
 export interface Picture {
@@ -59,22 +69,45 @@ export function saveFilm(footage: Footage, output: Output): string {
   const file = `${to}.${format}`;
   const video = ['-vf', filtersOf(output, isExact), '-t', `${length / 1000}`];
   if (format === 'mp4') video.push('-preset', 'veryfast', '-crf', '20');
-  const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...video, file], {
+  // An earlier video must neither pass for this one nor be lost to a failure.
+  const draft = join(folder, `unfinished.${format}`);
+  const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...video, draft], {
     cwd: folder,
     stdio: ['ignore', 'inherit', 'inherit'],
   });
-  if (made.status !== 0) {
-    const why = made.error === undefined ? 'ffmpeg failed.' : 'Install ffmpeg to get a video.';
-    return `${folder}: ${pictures.length} pictures. ${why}`;
+  const kept = `${folder}: ${pictures.length} pictures.`;
+  if (made.error !== undefined && !hasFfmpeg()) return `${kept} Install ffmpeg to get a video.`;
+  const failure = failureOf(made, draft);
+  if (failure !== null) {
+    rmSync(draft, { force: true });
+    throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);
   }
+  renameSync(draft, file);
   if (!output.keepsPictures) removeOwnFiles(folder);
   if (readdirSync(folder).length === 0) rmdirSync(folder);
   return file;
 }
 
+/** An error's code cannot tell: a broken program may give ENOENT, and an unreadable folder on the path gives EACCES. */
+const hasFfmpeg = (): boolean =>
+  (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .some((folder) => ['ffmpeg', 'ffmpeg.exe'].some((name) => existsSync(join(folder, name))));
+
+function failureOf(
+  { error, signal, status }: SpawnSyncReturns<Buffer>,
+  file: string,
+): string | null {
+  if (error !== undefined) return `it could not start (${error.message})`;
+  if (signal !== null) return `it was ended by ${signal}`;
+  if (status !== 0) return `it exited with code ${status}`;
+  return statSync(file, { throwIfNoEntry: false })?.size ? null : 'it wrote no video';
+}
+
 function removeOwnFiles(folder: string): void {
   for (const name of readdirSync(folder))
-    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt)$/.test(name)) rmSync(join(folder, name));
+    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt|unfinished\.(?:mp4|gif))$/.test(name))
+      rmSync(join(folder, name));
 }
 
 /** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */
