@@ -3,6 +3,7 @@
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { openStopped, reload } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { openCourse, openDoor, openItem } from './support/road.ts';
@@ -69,6 +70,27 @@ test('a wrong rule is written, refuted by its reproduction, and kept across a re
   await openCourse(page);
   await expect(button(page, /Who gets a vote/)).toContainText('1 try');
   expect(page.url()).not.toContain('rule=');
+});
+
+test('a log’s handle leaves the word beside it whole', async ({ page }) => {
+  for (const lang of ['en', 'zh']) {
+    await openStopped(page, `${CHEAP}&rule=vote&lang=${lang}`);
+    for (const width of [900, 950, 1100, 1240]) {
+      await page.setViewportSize({ width, height: 660 });
+      await settled(page);
+      const areWhole = await page.locator('.rule-log small').evaluateAll((notes) =>
+        notes.map((note) => {
+          const word = new Range();
+          word.selectNodeContents(note);
+          const handle = note.closest('.rule-log')!.querySelector('.rule-handle')!;
+          const isClear = word.getBoundingClientRect().left > handle.getBoundingClientRect().right;
+          return isClear && note.scrollWidth <= note.clientWidth;
+        }),
+      );
+      expect(areWhole, `${lang} at ${width}`).toEqual([true, true]);
+      await shootThemes(page, `rule-handle-${lang}-${width}`);
+    }
+  }
 });
 
 test('the other verdicts, a stopped test, a shared rule, and the rule in a cluster', async ({

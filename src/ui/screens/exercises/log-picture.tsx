@@ -102,6 +102,7 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
               ) : (
                 <LogCell
                   state="missing"
+                  data-under-handle={(column === last + 1 && !phone) || undefined}
                   tone={isSent && column === last + 1 ? 'replication' : undefined}
                   note={
                     column === last + 1 &&
