@@ -14,13 +14,13 @@ import { refuse, type Read, type RecordingFile } from '../lab/recording/recordin
 import { t } from '../language/translate.ts';
 import type { Wish } from '../projections/explanations/actions/offer.ts';
 import { offerOf } from '../projections/explanations/actions/offers.ts';
+import { asAsked } from '../projections/explanations/actions/request-offer.ts';
 import { clock } from '../projections/state/format.ts';
 import type { Command } from '../sim/command.ts';
 import { isBefore, startOf } from '../sim/key.ts';
 import { actionAround, isSetup } from '../sim/mark.ts';
 import { keyAt, rebase, type Place } from '../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../sim/recording.ts';
-import type { ClientRequest } from '../tikv/client/request.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
 
 export interface MadeDemo {
@@ -217,11 +217,4 @@ function wishesFor(command: Command): Wish[] {
   const { client, request } = command;
   if (request.type === 'move') return [{ type: 'move', client, payment: request }];
   return [{ type: 'request', client, request: asAsked(request) }];
-}
-
-/** `try` takes a raw request, and fits it to a transactional key by itself. */
-function asAsked(request: ClientRequest): ClientRequest {
-  if (request.type === 'txn-put') return { ...request, type: 'put' };
-  if (request.type === 'txn-delete') return { ...request, type: 'delete' };
-  return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;
 }

@@ -42,6 +42,11 @@ export interface Rebased {
   readonly conductor: Conductor;
 }
 
+export interface RebaseOptions extends Partial<Omit<ReplayOptions, 'until'>> {
+  /** Called just before each command is given. */
+  readonly onGiving?: (index: Dropped['index']) => void;
+}
+
 /** What shows whether a history is the one that was recorded. */
 export type Fitted = Pick<Rebased, 'hash' | 'dropped' | 'fits'>;
 
@@ -57,7 +62,7 @@ type Numbered = TimedCommand & Pick<Dropped, 'index'>;
 export async function rebase(
   recording: Recording,
   edit: Edit | null = null,
-  options: Partial<Omit<ReplayOptions, 'until'>> = {},
+  options: RebaseOptions = {},
 ): Promise<Rebased> {
   const { hosts = memoryHosts({ images: recording.base ?? [] }) } = options;
   const conductor = await Conductor.start({ ...options, hosts, ...planOf(recording) });
@@ -69,7 +74,7 @@ export async function rebaseOn(
   conductor: Conductor,
   recording: Recording,
   edit: Edit | null,
-  { onProgress }: Pick<ReplayOptions, 'onProgress'>,
+  { onProgress, onGiving }: Pick<RebaseOptions, 'onProgress' | 'onGiving'>,
 ): Promise<Rebased> {
   const before = conductor.commands.length;
   const commands = edited(recording.commands, edit);
@@ -82,6 +87,7 @@ export async function rebaseOn(
   for (const [done, { index, at, after, command, mark }] of commands.entries()) {
     if (done < before) continue;
     await goTo({ at, after }, done);
+    onGiving?.(index);
     const given = await conductor.give(command, { mark });
     if (!given.ok) dropped.push({ index, at, command, refusal: given.refusal });
     await onProgress?.({ commands: done + 1, at });

@@ -1,11 +1,15 @@
-// What if treats an action as one thing, and never leaves half a conversion.
+// What if treats an action as one thing, and never leaves half a conversion or a key of both kinds.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import { newRng, pick } from '../../base/rng.ts';
 import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
 import { rebase } from '../../sim/rebase.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import type { Change } from '../verbs/verb.ts';
 import { actionLine, actionsIn, changeProblem, numberedCommands } from './change.ts';
+import { keyPairs } from './data.ts';
 import { whatIf } from './what-if.ts';
 
 async function after(...lines: string[]) {
@@ -72,3 +76,124 @@ test('a conversion that cannot finish is left out with its action', async () => 
   expect(other.world.regions[1]?.data).toHaveLength(3);
   expect(versionsNow(other.world)).toEqual([]);
 });
+
+/** Removes the action that has this text, or moves it by so many seconds. */
+async function changed(lines: readonly string[], text: string, by?: number) {
+  const { recording, find } = await after(...lines);
+  const { index, at } = find(text);
+  const { other, dropped } = await whatIf(
+    recording,
+    by === undefined ? { type: 'remove', index } : { type: 'move', index, at: at + by * 1_000_000 },
+  );
+  expect(await rebase(other.rebased.recording)).toMatchObject({ hash: other.rebased.hash });
+  const bob = keyPairs(other.world, other.world).flatMap(({ yours: { space, key, value } }) =>
+    key === 'bob' && value !== null ? `${space} ${value}` : [],
+  );
+  return { bob: bob.join(', '), dropped: dropped.join('\n') };
+}
+
+test.each([
+  ['put bob 7', 'txn 7'],
+  ['delete bob', ''],
+  ['batch-put bob 7 joe 8', 'txn 7'],
+  ['batch-delete bob joe', ''],
+])('%s becomes a transaction if it moves past the conversion', async (line, bob) => {
+  expect(await changed([line, 'try split'], line, 6)).toEqual({ bob, dropped: '' });
+});
+
+test.each([
+  ['put bob 7', 'txn 7'],
+  ['delete bob', ''],
+])('try %s becomes raw if it moves before the conversion', async (line, bob) => {
+  const lines = ['wait 1s', 'try split', `try ${line}`];
+  expect(await changed(lines, line, -6)).toEqual({ bob, dropped: '' });
+});
+
+test.each([
+  [['cas bob 100 7', 'try split'], 'cas', 6, 'txn 100', /cas.*bob as a raw key/],
+  [['delete-range b c', 'try split'], 'range', 6, 'txn 100', /range.*bob as a raw key/],
+  [
+    ['load names 20/s for 2s', 'try prepare', 'wait 1s'],
+    'load',
+    6,
+    'txn 100',
+    /load.*as a raw key/,
+  ],
+  [['wait 1s', 'try split', 'try move 5 bob joe'], 'move', -6, 'txn 100', /move.*still.*raw/],
+  [['try split', 'begin', 'put bob 7', 'commit'], 'begin', undefined, 'txn 100', /as a raw key/],
+  [
+    ['begin', 'commit', 'put bob 7', 'begin', 'commit'],
+    'commit',
+    undefined,
+    'raw 100',
+    /still.*raw/,
+  ],
+  [
+    ['kill pd', 'restart pd', 'try split', 'try put bob 7'],
+    'restart',
+    undefined,
+    'raw 100',
+    /bob 7.*still.*raw/,
+  ],
+])('any other write of the wrong kind is left out: %j', async (...row) => {
+  const [lines, text, by, bob, words] = row;
+  expect(await changed(lines, text, by)).toEqual({ bob, dropped: expect.stringMatching(words) });
+});
+
+test('a write that is held up until after the conversion makes no twin', async () => {
+  const lines = ['isolate c2', 'c2: put bob 7', 'heal', 'try split'];
+  expect(await changed(lines, 'heal', 6)).toEqual({
+    bob: 'raw 7',
+    dropped: expect.stringContaining('could not have made'),
+  });
+});
+
+test('a conversion copies keys that only the changed history has', async () => {
+  for (const line of ['delete bob', 'batch-delete ann bob joe'])
+    expect(await changed([line, 'try prepare'], line)).toEqual({ bob: 'txn 100', dropped: '' });
+});
+
+test('a twin that the visitor made stays', async () => {
+  expect(await changed(['try split', 'put bob 7'], 'put bob 7', 1)).toEqual({
+    bob: 'raw 7, txn 100',
+    dropped: '',
+  });
+});
+
+const MOVES = [
+  ...['write', 'put bob 7', 'delete ann', 'put ann 3', 'move', 'conflict'].map((wish) => [
+    `try ${wish}`,
+  ]),
+  ['kill pd', 'restart pd'],
+  ['kill c1', 'restart c1'],
+  ['isolate c1', 'try put joe 1', 'heal'],
+  ['kill c1 at before-answer'],
+];
+
+// `LOOM_WHAT_IFS=200` tries more runs.
+test.each([...Array(Number(process.env['LOOM_WHAT_IFS'] ?? 3)).keys()])(
+  'no change to random run %i makes a twin',
+  async (seed) => {
+    const rng = newRng(seed, 'what-if');
+    const lab = await firstVisit(seed);
+    const some = () => [...pick(rng, MOVES), ...pick(rng, MOVES)];
+    for (const line of [...some(), 'try split', ...some()]) {
+      await lab.run(line);
+      await lab.run(`wait ${pick(rng, [1, 300, 1500])}ms`);
+    }
+    await lab.run('wait 3s');
+    const recording = lab.conductor.recording();
+    const actions = actionsIn(recording);
+    for (let i = 0; i < 6; i++) {
+      const { index } = pick(rng, actions);
+      const at = Math.max(0, pick(rng, recording.commands).at + pick(rng, [-1000, 0, 700_000]));
+      const change: Change = i < 2 ? { type: 'remove', index } : { type: 'move', index, at };
+      if (changeProblem(recording, change) !== null) continue;
+      const { world } = (await whatIf(recording, change)).other;
+      const keys = keyPairs(world, world).flatMap(({ yours }) =>
+        yours.value === null ? [] : yours.key,
+      );
+      expect(keys, JSON.stringify(change)).toEqual([...new Set(keys)]);
+    }
+  },
+);

@@ -4,7 +4,7 @@ import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -18,7 +18,7 @@ export interface RecordedAction extends TimedCommand {
   readonly asked: readonly Command[];
 }
 
-function actionAt({ commands }: Recording, index: number): RecordedAction | null {
+export function actionAt({ commands }: Recording, index: number): RecordedAction | null {
   const own = ownPartOf(commands, index).map((i) => ({
     ...must(commands[i], 'a command'),
     index: i,
@@ -93,33 +93,38 @@ export function changeProblem(recording: Recording, change: Change): string | nu
   return null;
 }
 
+/** The commands that a changed history gives in place of recorded ones, by their index. */
+export type Replaced = ReadonlyMap<number, readonly TimedCommand[]>;
+
 /**
- * Runs the recording with the change, and without the commands at `leftOut`. A removed action keeps its setup, because later
- * actions rely on it.
+ * Runs the recording with the change. A removed action keeps its setup, because later actions rely on it. Every index that
+ * this reports is one of `recording`.
  */
 export async function runChanged(
   recording: Recording,
   change: Change,
-  leftOut: readonly number[],
-  options: Parameters<typeof rebase>[2],
+  replaced: Replaced,
+  options: RebaseOptions,
 ): Promise<Rebased> {
-  const gone = new Set([
-    ...leftOut,
-    ...(change.type === 'remove' ? ownPartOf(recording.commands, change.index) : []),
-  ]);
-  const kept = [...recording.commands.entries()].filter(([index]) => !gone.has(index));
-  const commands = kept.map(([index, timed]) =>
+  const own = ownPartOf(recording.commands, change.index);
+  const kept = recording.commands.flatMap((recorded, index) =>
+    change.type === 'remove' && own.includes(index)
+      ? []
+      : (replaced.get(index) ?? [recorded]).map((timed) => ({ index, timed })),
+  );
+  const commands = kept.map(({ index, timed }) =>
     index === change.index && change.type === 'step' && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }
       : timed,
   );
-  const index = kept.findIndex(([each]) => each === change.index);
+  const index = kept.findIndex((each) => own.includes(each.index));
   const edit = change.type === 'move' && index >= 0 ? { ...change, index } : null;
-  const rebased = await rebase({ ...recording, commands }, edit, options);
-  const dropped = rebased.dropped.map((each) => ({
-    ...each,
-    index: kept[each.index ?? -1]?.[0] ?? null,
-  }));
+  const originOf = (place: number | null): number | null => kept[place ?? -1]?.index ?? null;
+  const rebased = await rebase({ ...recording, commands }, edit, {
+    ...options,
+    onGiving: (place) => options.onGiving?.(originOf(place)),
+  });
+  const dropped = rebased.dropped.map((each) => ({ ...each, index: originOf(each.index) }));
   return { ...rebased, dropped };
 }
 

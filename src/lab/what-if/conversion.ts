@@ -1,94 +1,217 @@
-// Fits the conversion of the sample keys to a changed history. Its recorded commands carry the values of the original one,
-// and would delete the raw keys even after a commit that failed.
+// Fits a changed history to the conversion of the sample keys. The recorded conversion carries the values of the original
+// history, and each recorded write takes its key for the kind that it was there.
 
+import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { actionAround, isSetup } from '../../sim/mark.ts';
-import type { JournalRecord } from '../../sim/record.ts';
+import { equalPlain } from '../../base/plain.ts';
+import {
+  asAsked,
+  writeInTransaction,
+} from '../../projections/explanations/actions/request-offer.ts';
+import { SETUP_TXN } from '../../projections/state/samples.ts';
+import { actionAround, ownPartOf, type Mark } from '../../sim/mark.ts';
+import { rebase } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Change } from '../verbs/verb.ts';
-import { forkOf, runChanged } from './change.ts';
+import { actionAt, changedCommand, forkOf, runChanged, type Replaced } from './change.ts';
+import { samplesIn, Trial, type Stray } from './trial.ts';
 
 interface Fitted {
-  readonly recording: Recording;
-  /** The indexes of the commands that the changed history does without. */
-  readonly leftOut: readonly number[];
+  readonly replaced: Replaced;
+  /** Why each action is left out, by its index. Null means that its conversion could not finish. */
+  readonly leftOut: ReadonlyMap<number, Stray | null>;
 }
 
-/** The conversion copies what the changed history holds. If it cannot finish there, its whole action is left out. */
+/**
+ * A conversion copies what the changed history holds, or is left out with its action. A moved write takes the kind that its
+ * key has by then, if it can, and any other write of the wrong kind is left out.
+ */
 export async function fitConversion(
   recording: Recording,
   change: Change,
   onProgress: () => void | Promise<void>,
 ): Promise<Fitted> {
-  const { commands } = recording;
-  const fork = forkOf(recording, change);
-  const first = commands.findIndex(({ at, mark }) => at >= fork && mark?.role === 'convert');
-  if (first < 0) return { recording, leftOut: [] };
-  const { from, to } = actionAround(commands, first);
-  const action = [...commands.keys()].slice(from, to);
-  const tryOut = async (fitted: Fitted): Promise<Trial> => {
-    const trial = new Trial(commands[from]?.at ?? 0, commands[to - 1]?.at ?? 0);
-    const onRecords = (records: readonly JournalRecord[]): void =>
-      records.forEach((record) => trial.take(record));
-    await runChanged(fitted.recording, change, fitted.leftOut, { onRecords, onProgress });
-    return trial;
-  };
-  const trial = await tryOut({ recording, leftOut: [] });
-  const fitted = withValues(recording, action, trial.values);
-  const isSame =
-    fitted.leftOut.length === 0 &&
-    action.every((i) => fitted.recording.commands[i] === commands[i]);
-  return (isSame ? trial : await tryOut(fitted)).isWhole()
-    ? fitted
-    : { recording, leftOut: action };
-}
-
-function withValues(
-  recording: Recording,
-  action: readonly number[],
-  values: ReadonlyMap<Bytes, Bytes>,
-): Fitted {
-  const leftOut: number[] = [];
-  const commands = recording.commands.map((timed, index): TimedCommand => {
-    const { command, mark } = timed;
-    if (mark?.role !== 'convert' || !action.includes(index)) return timed;
-    if (command.type !== 'request' || command.request.type !== 'txn-put') return timed;
-    const value = values.get(command.request.key);
-    if (value === undefined) leftOut.push(index);
-    if (value === undefined || value === command.request.value) return timed;
-    return { ...timed, command: { ...command, request: { ...command.request, value } } };
-  });
-  return { recording: { ...recording, commands }, leftOut };
-}
-
-/** Follows the requests of the setup between two instants. */
-class Trial {
-  values: ReadonlyMap<Bytes, Bytes> = new Map();
-  readonly #unfinished = new Map<number | null, ClientRequest['type']>();
-  readonly #from: Micros;
-  readonly #to: Micros;
-  #hasDeleted = false;
-
-  constructor(from: Micros, to: Micros) {
-    this.#from = from;
-    this.#to = to;
-  }
-
-  take({ at, event, mark }: JournalRecord): void {
-    const isOwn = at >= this.#from && at <= this.#to && isSetup({ mark });
-    if (isOwn && event.type === 'command/given' && event.command.type === 'request')
-      this.#unfinished.set(event.op, event.command.request.type);
-    if (event.type !== 'client/op-ended' || event.outcome.status !== 'ok') return;
-    const { result } = event.outcome;
-    const type = this.#unfinished.get(event.op);
-    this.#unfinished.delete(event.op);
-    if (type === 'batch-get' && 'pairs' in result) this.values = new Map(result.pairs);
-    this.#hasDeleted ||= type === 'batch-delete';
-  }
-
-  isWhole(): boolean {
-    return this.#hasDeleted && this.#unfinished.size === 0;
+  const fitting = new Fitting(recording, change);
+  if (!fitting.isNeeded()) return fitting;
+  let meant: readonly Stray[] | undefined;
+  // Each repair changes the run, so the next one needs a new trial.
+  for (;;) {
+    const trial = new Trial(recording);
+    await runChanged(recording, change, fitting.replaced, { ...trial.listeners, onProgress });
+    const found = trial.strays();
+    // A visitor may give a key a twin on purpose.
+    if (found.length > 0 && meant === undefined) {
+      const original = new Trial(recording);
+      await rebase(recording, null, { ...original.listeners, onProgress });
+      meant = original.strays();
+    }
+    const strays = found.filter((stray) => !meant?.some((each) => equalPlain(each, stray)));
+    if (!fitting.repair(trial, strays)) return fitting;
   }
 }
+
+const COMMIT: ClientRequest = { type: 'commit', name: null };
+/** A read that is held up can depend on the writes that follow it, so the values may never settle. */
+const COPIES_MAX = 8;
+
+class Fitting implements Fitted {
+  readonly replaced = new Map<number, readonly TimedCommand[]>();
+  readonly leftOut = new Map<number, Stray | null>();
+  readonly #recording: Recording;
+  readonly #change: Change;
+  readonly #fork: Micros;
+  /** The first command of each conversion after the fork that is not left out. */
+  readonly #conversions: Set<number>;
+  /** Why the moved write was given the other kind. */
+  #turned: Stray | null = null;
+  #copies = 0;
+
+  constructor(recording: Recording, change: Change) {
+    const { commands } = recording;
+    this.#recording = recording;
+    this.#change = change;
+    this.#fork = forkOf(recording, change);
+    this.#conversions = new Set(
+      commands.flatMap(({ at, mark }, i) =>
+        at >= this.#fork && mark?.role === 'convert' ? actionAround(commands, i).from : [],
+      ),
+    );
+  }
+
+  isNeeded(): boolean {
+    const asks = ({ at, command }: TimedCommand): boolean =>
+      at >= this.#fork && (command.type === 'request' || command.type === 'load');
+    return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
+  }
+
+  /** Repairs the earliest kind of misfit, which may be the cause of the others. False if there is none. */
+  repair(trial: Trial, strays: readonly Stray[]): boolean {
+    const free = strays.filter(({ index }) => this.#timed(index).at >= this.#fork);
+    if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
+    // Both histories share what came before the fork, so the conversion has to give way to such a write.
+    const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
+    for (const first of this.#conversions) {
+      const hasChanged = this.#copy(first, trial.valuesFor(first));
+      if (hasChanged && ++this.#copies <= COPIES_MAX) return true;
+      if (!hasChanged && trial.isWhole(first) && !isOvertaken) continue;
+      this.#conversions.delete(first);
+      for (const index of this.#actionOf(first)) this.replaced.set(index, []);
+      this.leftOut.set(this.#nameOf(first), null);
+      return true;
+    }
+    return this.#fitWrites(free);
+  }
+
+  #fitWrites(strays: readonly Stray[]): boolean {
+    const seen = new Set<number>();
+    for (const stray of strays) {
+      const name = this.#nameOf(stray.index);
+      if (seen.has(name)) continue;
+      seen.add(name);
+      for (const index of ownPartOf(this.#recording.commands, name)) this.replaced.set(index, []);
+      const isMoved = name === this.#nameOf(this.#change.index);
+      if (!isMoved) this.leftOut.set(name, stray);
+      else if (!this.#turn(stray)) this.leftOut.set(name, this.#turned ?? stray);
+    }
+    return strays.length > 0;
+  }
+
+  /** Gives the moved write the other kind. False if it has none, or if that was wrong too. */
+  #turn(stray: Stray): boolean {
+    const { index, command, asked } = changedCommand(this.#recording, stray);
+    if (this.#turned !== null || asked.length > 1 || command.type !== 'request') return false;
+    const requests =
+      stray.space === 'raw'
+        ? asTransaction(command.request, samplesIn(this.#recording))
+        : asRaw(command.request);
+    this.#turned = stray;
+    this.replaced.set(
+      index,
+      requests.map((request, i) => this.#asking(index, request, i > 0 ? { continues: true } : {})),
+    );
+    return requests.length > 0;
+  }
+
+  /** Makes the conversion write these values. False if it already does. */
+  #copy(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
+    const action = this.#actionOf(first);
+    const find = (type: ClientRequest['type'], role: Mark['role']): number[] =>
+      action.filter((index) => requestIn(this.#timed(index), role)?.type === type);
+    const [deletion] = find('batch-delete', 'convert');
+    const puts = values.map(([key, value]): ClientRequest => ({ type: 'txn-put', key, value }));
+    const written = action
+      .flatMap((index) => this.replaced.get(index) ?? this.#timed(index))
+      .map((timed) => requestIn(timed, 'convert'))
+      .filter((request) => request?.type === 'txn-put');
+    if (deletion === undefined || equalPlain(written, puts)) return false;
+    const [begin] = find('begin', 'setup');
+    const place = begin ?? deletion;
+    const step = (request: ClientRequest): TimedCommand =>
+      this.#asking(place, request, {
+        continues: true,
+        role: 'key' in request ? 'convert' : 'setup',
+      });
+    for (const index of find('txn-put', 'convert')) this.replaced.set(index, []);
+    // If the original had nothing to copy, it has no transaction either.
+    const transaction: ClientRequest[] = [{ type: 'begin', name: SETUP_TXN }, ...puts, COMMIT];
+    this.replaced.set(
+      place,
+      begin === undefined
+        ? [...transaction.map(step), this.#timed(deletion)]
+        : [this.#timed(begin), ...puts.map(step)],
+    );
+    return true;
+  }
+
+  /** Another request from the same client at the same instant. */
+  #asking(index: number, request: ClientRequest, mark: Mark): TimedCommand {
+    const timed = this.#timed(index);
+    const { command } = timed;
+    return command.type === 'request'
+      ? { ...timed, command: { ...command, request }, mark }
+      : timed;
+  }
+
+  #timed(index: number): TimedCommand {
+    return must(this.#recording.commands[index], 'a recorded command');
+  }
+
+  #actionOf(index: number): number[] {
+    const { from, to } = actionAround(this.#recording.commands, index);
+    return Array.from({ length: to - from }, (_, i) => from + i);
+  }
+
+  /** The index that the action goes by. */
+  #nameOf(index: number): number {
+    return actionAt(this.#recording, index)?.index ?? index;
+  }
+}
+
+const requestIn = ({ command, mark }: TimedCommand, role: Mark['role']): ClientRequest | null =>
+  command.type === 'request' && mark?.role === role ? command.request : null;
+
+/** Empty if no transaction does the same, or if the request also writes keys that stay raw. */
+function asTransaction(request: ClientRequest, samples: readonly Bytes[]): ClientRequest[] {
+  const writes = singleWrites(request).map(writeInTransaction);
+  const fitting = writes.flatMap((write) =>
+    write && 'key' in write && samples.includes(write.key) ? write : [],
+  );
+  return writes.length > 0 && fitting.length === writes.length
+    ? [{ type: 'begin', name: null }, ...fitting, COMMIT]
+    : [];
+}
+
+function singleWrites(request: ClientRequest): Parameters<typeof writeInTransaction>[0][] {
+  if (request.type === 'batch-put')
+    return request.pairs.map(([key, value]) => ({ type: 'put', key, value }));
+  if (request.type === 'batch-delete') return request.keys.map((key) => ({ type: 'delete', key }));
+  return request.type === 'put' || request.type === 'delete' || request.type === 'cas'
+    ? [request]
+    : [];
+}
+
+/** Empty if no raw request does the same. */
+const asRaw = (request: ClientRequest): ClientRequest[] =>
+  [asAsked(request)].filter((raw) => raw !== request);

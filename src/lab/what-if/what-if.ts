@@ -2,11 +2,11 @@
 
 import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
-import { clock } from '../../projections/state/format.ts';
+import { clock, shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { givesAway, OWN_VOICE, type Voice } from '../../projections/topics/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -28,6 +28,7 @@ import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
 import { isSetup, ownPartOf } from '../../sim/mark.ts';
 import { fitConversion } from './conversion.ts';
+import type { Stray } from './trial.ts';
 
 export type Side = 'yours' | 'other';
 
@@ -70,10 +71,10 @@ export async function whatIf(
       change.type === 'move' && part.find((each) => operationId(change.at, each.command) === id);
     return moved ? operationId(moved.at, command) : id;
   };
-  const fitted = await fitConversion(recording, change, () => onProgress?.(0));
+  const { replaced, leftOut } = await fitConversion(recording, change, () => onProgress?.(0));
   const run = async (side: Side) => {
     const reader = new OutcomeReader(recording, fork, side === 'yours' ? operationId : movedIds);
-    const options: Parameters<typeof rebase>[2] = {
+    const options: RebaseOptions = {
       onRecords: (records) => {
         for (const record of records) {
           onRecord?.(side, record, reader.world);
@@ -84,7 +85,7 @@ export async function whatIf(
     };
     const rebased = await (side === 'yours'
       ? rebase(recording, null, options)
-      : runChanged(fitted.recording, change, fitted.leftOut, options));
+      : runChanged(recording, change, replaced, options));
     return { ...reader.outcome(), rebased };
   };
   const yours = await run('yours');
@@ -93,9 +94,15 @@ export async function whatIf(
     ({ command, index }) =>
       !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  const spoiled = actionsIn(recording).filter(({ index }) => fitted.leftOut.includes(index));
+  const spoiled = actionsIn(recording)
+    .filter(({ index }) => leftOut.has(index))
+    .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
+  // A write that took the other kind has other operations, so only its data is compared.
+  const isTurned = replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
-    change.type === 'remove' ? part.map(({ at, command }) => operationId(at, command)) : [];
+    change.type === 'remove' || isTurned
+      ? part.map(({ at, command }) => operationId(at, command))
+      : [];
   return {
     change,
     fork,
@@ -104,15 +111,29 @@ export async function whatIf(
     other,
     ...changeWords(recording, change, voice),
     ...verdictOf(yours, other, removed, voice.actor),
-    dropped: [...spoiled.map(spoiledWords), ...droppedWords(dropped, refusalWithoutAdvice)],
+    dropped: [...spoiled, ...droppedWords(dropped, refusalWithoutAdvice)],
   };
 }
 
-const spoiledWords = (action: RecordedAction): string =>
-  t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
-    number: action.index + 1,
-    line: actionLine(action),
-  });
+function leftOutWords(action: RecordedAction, stray: Stray | null): string {
+  const number = action.index + 1;
+  const line = actionLine(action);
+  if (stray === null)
+    return t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
+      number,
+      line,
+    });
+  const key = shown(stray.key);
+  return stray.space === 'raw'
+    ? t(
+        'Command {number} ({line}): It would have written {key} as a raw key, but {key} would already have been transactional.',
+        { number, line, key },
+      )
+    : t(
+        'Command {number} ({line}): It would have written {key} as a transactional key, but {key} would still have been raw.',
+        { number, line, key },
+      );
+}
 
 /** The answer of the console and the command line. */
 export function whatIfLines(recording: Recording, compared: Compared): string[] {

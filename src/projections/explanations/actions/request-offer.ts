@@ -81,7 +81,14 @@ type OnKeys = Extract<RawClientRequest, { type: (typeof FITTED)[number] }>;
 const isOnKeys = (request: ClientRequest): request is OnKeys =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
 
-function writeInTransaction(
+/** `try` takes a raw request, and fits it to a transactional key by itself. */
+export function asAsked(request: ClientRequest): ClientRequest {
+  if (request.type === 'txn-put') return { ...request, type: 'put' };
+  if (request.type === 'txn-delete') return { ...request, type: 'delete' };
+  return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;
+}
+
+export function writeInTransaction(
   request: Exclude<OnKeys, { type: 'get' | 'scan' }>,
 ): ClientRequest | null {
   const { key } = request;
