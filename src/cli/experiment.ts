@@ -34,7 +34,7 @@ import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
-import { ensureWritable, writeOut } from './run.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 import { jobCount, withThreads } from './threads.ts';
 
 export const EXPERIMENT_USAGE = `loom experiment [NAME|FILE|LINK] [--csv FILE] [--svg FILE] [--seeds N] [--jobs N]

@@ -15,8 +15,9 @@ import { textOfParts } from '../projections/topics/wording/line.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
-import { ensureWritable, playQuietly, writeOut } from './run.ts';
+import { playQuietly } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 
 export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N]
 

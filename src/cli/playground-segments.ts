@@ -1,6 +1,5 @@
 // Judges each segment of a playground, and saves or keeps those that have ended.
 
-import { writeFile } from 'node:fs/promises';
 import { format, parse } from 'node:path';
 import type { Lab } from '../lab/lab.ts';
 import { canonicalPieces } from '../lab/recording/recording-format.ts';
@@ -12,6 +11,7 @@ import { SEGMENTS_KEPT } from './playground/limits.ts';
 import { finishInTurns } from './playground/turns.ts';
 import { say } from './program.ts';
 import { summaryInSteps, summaryOf } from './summary.ts';
+import { cannotWrite, writeChunks } from './write-file.ts';
 
 interface Ended {
   readonly number: number;
@@ -44,11 +44,11 @@ function* chunksOf({ recording, hash }: Saved): Generator<string> {
 /** A full disk must not end the playground, so a failure is only reported. */
 async function write(file: string, saved: Saved): Promise<boolean> {
   try {
-    await writeFile(file, chunksOf(saved));
+    await writeChunks(file, chunksOf(saved));
     say(`Saved ${file}.`);
     return true;
   } catch (error) {
-    say(`Cannot write ${file}: ${(error as Error).message}`);
+    say(cannotWrite(file, error));
     return false;
   }
 }

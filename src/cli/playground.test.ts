@@ -1,7 +1,10 @@
 // What `loom playground` says when it cannot start.
 
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runPlayground } from './playground.ts';
 
@@ -16,11 +19,13 @@ test.each([
   await expect(runPlayground(['--port', '0', ...options.split(' ')])).rejects.toThrow(words);
 });
 
-test('a port that is taken is named, with a remedy', async () => {
+test('a port that is taken is named with a remedy, and nothing is saved', async () => {
   const taken = createServer().listen(0, '127.0.0.1');
   await once(taken, 'listening');
   const { port } = taken.address() as AddressInfo;
-  await expect(runPlayground(['--port', `${port}`]).finally(() => taken.close())).rejects.toThrow(
-    new RegExp(`Port ${port} is in use.*--port 0`),
-  );
+  const file = join(tmpdir(), `loom-${crypto.randomUUID()}.json`);
+  await expect(
+    runPlayground(['--port', `${port}`, '--save', file]).finally(() => taken.close()),
+  ).rejects.toThrow(new RegExp(`Port ${port} is in use.*--port 0`));
+  expect(existsSync(file)).toBe(false);
 });

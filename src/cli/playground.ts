@@ -1,7 +1,8 @@
 // `loom playground`: a cluster for TiKV's own clients, until `quit` or Ctrl-C.
 
-import { closeSync, openSync } from 'node:fs';
+import { closeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { isatty } from 'node:tty';
 import { parseArgs } from 'node:util';
 import { clusterProblem, pdsProblem } from '../lab/recording/recording-format.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
@@ -18,6 +19,7 @@ import { Playground } from './playground/playground.ts';
 import { PD_PORT } from './playground/ports.ts';
 import { say, wholeNumber } from './program.ts';
 import { readRules, readSeed, readText } from './run.ts';
+import { ensureWritable } from './write-file.ts';
 
 const text = { type: 'string' } as const;
 const texts = { type: 'string', multiple: true } as const;
@@ -94,15 +96,6 @@ function readPlan(args: string[]) {
 
 type Plan = ReturnType<typeof readPlan>;
 
-/** A run that cannot be saved should fail now, not after an hour. */
-function checkWritable(file: string): void {
-  try {
-    closeSync(openSync(file, 'a'));
-  } catch (error) {
-    throw wrong(`Cannot write ${file}: ${(error as Error).message}`);
-  }
-}
-
 const lagWords = (lag: Micros | null): string =>
   lag === null
     ? 'The cluster has caught up with the wall clock.'
@@ -155,15 +148,27 @@ async function readInput(console: PlaygroundConsole): Promise<void> {
   }
 }
 
+/** The listeners stay, so that neither a second signal nor a line that cannot be printed cuts the save short. */
+function onEnd(quit: () => void): void {
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'])
+    process.on(signal, quit);
+  // The listener from closed-pipe.mjs would exit at once.
+  for (const stream of [process.stdout, process.stderr])
+    stream.removeAllListeners('error').on('error', quit);
+  // Node restores the modes of its open terminals as it exits, and aborts if one of them has hung up.
+  for (const terminal of [0, 1, 2].filter(isatty))
+    process.on('exit', () => isatty(terminal) || closeSync(terminal));
+}
+
 export async function runPlayground(args: string[]): Promise<number> {
   const plan = readPlan(args);
-  if (plan.save !== undefined) checkWritable(plan.save);
+  if (plan.save !== undefined) ensureWritable(plan.save);
   const segments = new PlaygroundSegments(plan.save);
   const playground = await start(plan, segments);
   const page = plan.hasPage ? await startPage(plan, playground) : null;
   const script = new PlaygroundScript(plan.script, say);
   await new Promise<void>((quit) => {
-    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => quit());
+    onEnd(quit);
     if (!/^(?:localhost|127(?:\.\d+){3}|::1)$/.test(plan.host))
       say(
         `TiKV’s protocol has no login here: anybody who can reach ${plan.host} can read and write.`,

@@ -19,7 +19,7 @@ import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
-import { writeOut } from './run.ts';
+import { writeOut } from './write-file.ts';
 
 export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--json]
 

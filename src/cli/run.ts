@@ -1,6 +1,6 @@
 // `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the judges' verdict and the hash.
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync } from 'node:fs';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -44,6 +44,7 @@ import {
 } from '../lab/recording/script.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
+import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
@@ -388,24 +389,4 @@ export async function playQuietly(name: string): Promise<Lab> {
   for (const notice of await runSource(source, plan, running)) say(notice);
   progress.clear();
   return running.lab;
-}
-
-export const writeOut = (file: string, text: string): void => {
-  const out = openForWriting(file);
-  writeSync(out, text);
-  closeSync(out);
-};
-
-/** Long work calls this first, so that a wrong path does not cost its results. An existing file keeps its contents. */
-export const ensureWritable = (file: string): void => closeSync(openForWriting(file, 'a'));
-
-function openForWriting(file: string, mode: 'w' | 'a' = 'w'): number {
-  try {
-    return openSync(file, mode);
-  } catch (error) {
-    throw new ExitError(
-      2,
-      `Cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  }
 }

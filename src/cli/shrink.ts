@@ -14,7 +14,8 @@ import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
-import { playQuietly, writeOut } from './run.ts';
+import { playQuietly } from './run.ts';
+import { writeOut } from './write-file.ts';
 
 export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
 

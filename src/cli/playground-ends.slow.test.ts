@@ -1,0 +1,93 @@
+// What `--save` leaves behind, for each way in which a playground's process can end.
+
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { root } from '../scripts/house.mjs';
+import { namesIn } from '../scripts/listing.mjs';
+import { replayProblem } from '../testing/playground/test-playground.ts';
+
+const EARLIER = 'an earlier recording';
+const VALUE = 'v'.repeat(50_000);
+
+interface Ending {
+  readonly end: (child: ChildProcess) => void;
+  /** JavaScript that the process runs first. */
+  readonly preload?: string;
+  /** The largest file that the process may write, in the shell's blocks. */
+  readonly blocks?: number;
+}
+
+const signal = (name: NodeJS.Signals): Ending => ({ end: (child) => void child.kill(name) });
+
+const runs = (code: string): Ending => ({
+  ...signal('SIGUSR2'),
+  preload: `process.on('SIGUSR2', () => { ${code} });`,
+});
+
+/** The signal comes when the file is open, and nothing is in it yet. */
+const duringSave = (name: NodeJS.Signals): Ending => ({
+  ...signal('SIGTERM'),
+  preload: `import fs from 'node:fs/promises';
+    import { syncBuiltinESMExports } from 'node:module';
+    const { writeFile } = fs;
+    function* signaled(chunks) { process.kill(process.pid, '${name}'); yield* chunks; }
+    fs.writeFile = (file, chunks, options) => writeFile(file, signaled(chunks), options);
+    syncBuiltinESMExports();`,
+});
+
+async function after({ end, preload = '', blocks }: Ending) {
+  const folder = mkdtempSync(join(tmpdir(), 'loom-'));
+  const file = join(folder, 'run.json');
+  writeFileSync(file, EARLIER);
+  const shell = ['-c', `ulimit -c 0; ulimit -f ${blocks ?? 'hard'}; exec "$0" "$@"`];
+  const node = [process.execPath, `--import=data:text/javascript,${encodeURIComponent(preload)}`];
+  const loom = 'src/scripts/run-entry.mjs src/cli/loom.ts playground --port 0 --no-page --save';
+  const child = spawn('bash', [...shell, ...node, ...loom.split(' '), file], { cwd: root });
+  onTestFinished(() => {
+    child.kill('SIGKILL');
+    rmSync(folder, { recursive: true });
+  });
+  const ended = once(child, 'exit');
+  child.stdin.write(`put ann ${VALUE}\nno-such-word\n`);
+  await new Promise<void>((resolve) =>
+    child.stdout.on('data', (data) => String(data).includes('no-such-word') && resolve()),
+  );
+  end(child);
+  const [code, killedBy] = await ended;
+  // A killed process cannot remove its draft.
+  if (killedBy !== 'SIGKILL') expect(namesIn(folder)).toEqual(['run.json']);
+  return { exit: code ?? killedBy, text: readFileSync(file, 'utf8') };
+}
+
+describe.skipIf(process.platform === 'win32')('a playground', () => {
+  test.each<[string, Ending]>([
+    ['SIGQUIT', signal('SIGQUIT')],
+    ['Ctrl-Break', runs(`process.emit('SIGBREAK') || process.exit(149)`)],
+    [
+      'its terminal has closed',
+      runs(`process.stdout._write = (data, encoding, done) => done(new Error('write EIO'));
+        process.kill(process.pid, 'SIGHUP')`),
+    ],
+    [
+      'its reader has gone',
+      { end: ({ stdout, stdin }) => stdout?.destroy().on('close', () => stdin?.write('help\n')) },
+    ],
+    ['a second signal', duringSave('SIGHUP')],
+  ])('saves after %s', async (_, ending) => {
+    const { exit, text } = await after(ending);
+    expect([exit, text.includes(VALUE), await replayProblem(text)]).toEqual([0, true, null]);
+  });
+
+  test.each<[string, Ending, number | string]>([
+    ['SIGKILL during the save', duringSave('SIGKILL'), 'SIGKILL'],
+    ['a crash', runs(`throw new Error('a bug')`), 1],
+    ['running out of room', { ...signal('SIGINT'), blocks: 20 }, 1],
+  ])('keeps the earlier file after %s', async (_, ending, expected) => {
+    const { exit, text } = await after(ending);
+    expect([exit, text.slice(0, 100)]).toEqual([expected, EARLIER]);
+  });
+});

@@ -1,0 +1,110 @@
+// Writes a file whole or not at all. The text goes into a hidden draft beside the file, and the draft then takes its place.
+
+import {
+  chmodSync,
+  closeSync,
+  lstatSync,
+  openSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { ExitError } from './exit-error.ts';
+
+interface Draft {
+  readonly path: string;
+  /** Whether the text has to reach the disk before `finish`. */
+  readonly flush: boolean;
+  readonly finish: () => void;
+  readonly discard: () => void;
+}
+
+/** A draft's name ends like its file's, so that a name which the system forbids fails early. */
+const NAME_KEPT = 50;
+
+export const cannotWrite = (file: string, error: unknown): string =>
+  `Cannot write ${file}: ${(error as Error).message}`;
+
+function orRefuse<T>(file: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw new ExitError(2, cannotWrite(file, error));
+  }
+}
+
+/** A file may be writable but not replaceable: its folder is read-only, or it is mounted by itself. */
+const cannotReplace = (error: unknown): boolean =>
+  ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '');
+
+/** Follows symbolic links, even to a file that does not exist yet. */
+function targetOf(file: string): string {
+  const folder = realpathSync.native(dirname(file));
+  return lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink()
+    ? targetOf(resolve(folder, readlinkSync(file)))
+    : join(folder, basename(file));
+}
+
+const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
+
+function draftOf(file: string): Draft {
+  const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
+  const earlier = statSync(file, { throwIfNoEntry: false });
+  const namesFolderOrStream = /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file);
+  if (namesFolderOrStream || earlier?.isFile() === false) return inPlace;
+  // Renaming would replace a read-only file too.
+  if (earlier !== undefined) checkOpens(file);
+  const target = targetOf(file);
+  const unique = crypto.randomUUID().slice(0, 8);
+  const path = join(dirname(target), `.${unique}-${basename(target).slice(-NAME_KEPT)}.part`);
+  try {
+    closeSync(openSync(path, 'wx', earlier?.mode));
+  } catch (error) {
+    if (cannotReplace(error)) return inPlace;
+    throw error;
+  }
+  const finish = (): void => {
+    try {
+      if (earlier !== undefined) chmodSync(path, earlier.mode);
+      renameSync(path, target);
+    } catch (error) {
+      if (!cannotReplace(error)) throw error;
+      writeFileSync(target, readFileSync(path));
+    }
+  };
+  return { path, flush: true, finish, discard: () => rmSync(path, { force: true }) };
+}
+
+function withDraft(file: string, work: (draft: Draft) => void): void {
+  const draft = orRefuse(file, () => draftOf(file));
+  try {
+    orRefuse(file, () => work(draft));
+  } finally {
+    draft.discard();
+  }
+}
+
+/** Long work calls this first, so that a wrong path does not cost its results. It leaves nothing behind. */
+export const ensureWritable = (file: string): void =>
+  withDraft(file, ({ path }) => checkOpens(path));
+
+export const writeOut = (file: string, text: string): void =>
+  withDraft(file, ({ path, flush, finish }) => {
+    writeFileSync(path, text, { flush });
+    finish();
+  });
+
+/** Other work gets a turn after each chunk. It rejects with the system's error. */
+export async function writeChunks(file: string, chunks: Iterable<string>): Promise<void> {
+  const { path, flush, finish, discard } = draftOf(file);
+  await writeFile(path, chunks, { flush }).then(finish).finally(discard);
+}
+
+/** Opens the file itself, for a trace that is useful even if its run does not end. */
+export const openForWriting = (file: string): number => orRefuse(file, () => openSync(file, 'w'));
