@@ -18,6 +18,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   'power-cut': ['fails everywhere'],
   'split-vote': ['nobody wins'],
   embed: ['two lessons and a moment'],
+  'embed-update': ['that is playing'],
   'experiment-setup': ['varies any setting'],
   experiments: ['has Node’s runs', 'on a phone', 'a dropped file', 'guessed by keyboard'],
   'failed-parts': ['every later file'],

@@ -6,7 +6,7 @@ import { startKeys } from '../navigation/keys.ts';
 import { onVisit, startNavigation } from '../navigation/navigate.ts';
 import { followLanguage } from '../platform/language.ts';
 import { loadStyles } from '../screens/embed/embed-files.ts';
-import { openEmbed } from '../screens/embed/embed-store.ts';
+import { reloadOnUpdate, resumeEmbed } from '../screens/embed/embed-update.ts';
 import { Embed } from '../screens/embed/embed.tsx';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import * as extras from '../views/cluster/extras.ts';
@@ -35,7 +35,8 @@ export async function startEmbed(): Promise<void> {
   setExtras(extras);
   startNavigation(undefined);
   startKeys();
-  onVisit(openEmbed);
+  reloadOnUpdate();
+  onVisit(resumeEmbed);
   window.loomTest = TEST_HOOKS;
   await asWork('styles', loadStyles());
   createRoot(must(document.getElementById('root'), 'the root')).render(<Embed />);

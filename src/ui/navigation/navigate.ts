@@ -19,6 +19,8 @@ interface Entry {
   readonly visit: string;
   /** The open layers that added an entry each, lowest first. The entry before this one lacks only the last of them. */
   readonly layers: readonly (keyof Layers)[];
+  /** What a page without storage has to know after a reload. */
+  readonly note?: object;
 }
 
 export const useNavigation = create<Navigation>()(() => ({
@@ -80,11 +82,13 @@ function readAddress(): void {
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
-function store(how: 'pushState' | 'replaceState', entry: Entry | null, address: string): void {
+function store(how: 'pushState' | 'replaceState', entry: Entry | null, address: string): boolean {
   try {
     history[how](entry, '', address);
+    return true;
   } catch {
     // Safari refuses more than 100 changes in a short time. The screen still follows the route.
+    return false;
   }
 }
 
@@ -191,5 +195,11 @@ export function updatePageParameter(name: string, value: string): void {
   if (hasAddress && search !== location.search)
     store('replaceState', history.state as Entry, location.pathname + search + location.hash);
 }
+
+/** Returns whether the browser has taken it. It lasts until the route changes. */
+export const leaveNote = (note: object): boolean =>
+  store('replaceState', { ...(history.state as Entry), note }, location.href);
+
+export const noteLeft = (): object => (history.state as Entry | null)?.note ?? {};
 
 export const reloadPage = (): void => location.reload();

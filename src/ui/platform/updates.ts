@@ -1,7 +1,7 @@
 // A deployment removes the files of the build before it. A tab that still needs one of them says so, instead of reporting a bug.
 
 import { create } from 'zustand';
-import { isStalled, onDownloads } from '../../browser/protocol/downloads.ts';
+import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads.ts';
 
 interface Updates {
   /** A part of the page could not be loaded, and the server now has another build. */
@@ -17,7 +17,9 @@ export async function ownFiles(): Promise<string[] | null> {
   const listed = await fetch('./files.json', { cache: 'no-store' });
   const names = (await listed.json()) as string[];
   const files = names.map((name) => new URL(name, document.baseURI).href);
-  return files.includes(import.meta.url) ? files : null;
+  // Some scripts keep their names in the next build, so one alone proves nothing.
+  const scripts = [import.meta.url, ...loaded].filter((address) => !address.endsWith('.css'));
+  return scripts.every((address) => files.includes(address)) ? files : null;
 }
 
 export function watchForUpdates(): void {

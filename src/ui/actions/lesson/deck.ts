@@ -27,6 +27,13 @@ let hasPlayed = false;
 /** These words reveal nothing, so a parent of any origin may hear them. */
 const tell = (word: Way | 'ready' | 'taken'): void => parent.postMessage({ loom: word }, '*');
 
+export const isInDeck = (): boolean => hasDeck;
+
+/** For a frame that has reloaded itself. If it said `ready` again, the deck would start the slide over. */
+export function stayInDeck(): void {
+  hasDeck = true;
+}
+
 /** Call it with each cluster that the frame shows, or with null when it shows an error. */
 export function joinDeck(live: Live | null): void {
   const hasJoined = shown !== undefined;
@@ -42,7 +49,7 @@ export function joinDeck(live: Live | null): void {
   useScene.subscribe(({ phase }, before) => {
     if (hasDeck && phase !== before.phase) settle();
   });
-  tell('ready');
+  tell(hasDeck ? 'taken' : 'ready');
 }
 
 const PAGES: Readonly<Record<string, Way>> = { PageDown: 'next', PageUp: 'prev' };

@@ -156,6 +156,7 @@ function touch(now: Thread): void {
 
 /** Plays so many steps from the scene's first instant, as fast as possible. */
 async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
+  now.step = steps;
   update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
   setViewer({ said: null });
   // What is drawn stands still until the cluster is where it should be.
@@ -268,6 +269,7 @@ function play(now: Thread): void {
     now.source.lookBack.backToNow();
     now.on.pace = 'shown';
     const { steps } = stateOf(now);
+    now.step = steps.length + 1;
     const answer = await runOf(now).next();
     // A press that comes as the step ends was meant for it, not for the step after it.
     update(now, { hastens: wallClock.now() - began > LONG_MS });

@@ -32,6 +32,8 @@ export interface Thread {
   run: SceneRun | null;
   /** Where the scene left its cluster. */
   left: Standing;
+  /** The step that the scene is at, or on its way to. */
+  step: number;
   /** The visitor went back to a question. */
   steppedBack: boolean;
   referee: Watch | null;
@@ -169,6 +171,7 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
     paused: NO_SCENE,
     run: null,
     left: { at: 0, commands: 0 },
+    step: 1,
     steppedBack: false,
     referee: null,
     turn: Promise.resolve(),

@@ -6,11 +6,13 @@ import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { actingInPast } from '../../actions/act-in-past.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
+import { shownThread } from '../../actions/lesson/scene-threads.ts';
 import { stopOrStart } from '../../actions/stop-start.ts';
 import { pageSearch, routeNow } from '../../navigation/navigate.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
+import { stepsAt } from '../../state/lesson/scene-places.ts';
 import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
 import { regionNow } from '../../state/view/use-view.ts';
@@ -35,6 +37,12 @@ export const useEmbed = create<EmbedState>()(() => ({
 export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
   scene === null || touched || ownAt.length > 0;
 
+/** Until a lesson has opened, its thread does not know the step. */
+let opening: { readonly step: number | undefined } | null = null;
+
+/** Undefined stands for the place that the address names. */
+export const stepWanted = (): number | undefined => (opening ?? shownThread())?.step;
+
 let endCluster = (): void => undefined;
 
 async function openCluster(link: string): Promise<void> {
@@ -56,7 +64,7 @@ async function openCluster(link: string): Promise<void> {
   useEmbed.setState({ cluster: { session: actingInPast(session, source), source } });
 }
 
-async function openRoute(): Promise<void> {
+async function openRoute(step: number | undefined): Promise<void> {
   const route = routeNow();
   if (route.screen === 'first' || route.screen === 'bench') return openCluster(route.moment ?? '');
   if (route.screen !== 'scene')
@@ -65,14 +73,21 @@ async function openRoute(): Promise<void> {
     });
   const found = await findScene(route.source);
   if (!found.ok) return useEmbed.setState({ problem: found.reason });
-  return playScene(found.scene, route.place ?? {});
+  const start = route.place ?? {};
+  // The address may also name a question or a sentence for its own step.
+  const isStart = step === undefined || step === stepsAt(found.scene, start);
+  await playScene(found.scene, isStart ? start : { step });
+  opening = null;
 }
 
 /** The address never changes, so this also starts over. */
-export function openEmbed(): void {
+export const openEmbed = (): void => openEmbedAt(undefined);
+
+export function openEmbedAt(step: number | undefined): void {
+  opening = { step };
   useEmbed.setState({ problem: null, refusal: null });
   setViewer({ failure: null, region: null, view: null });
-  openRoute().catch(reportFailure);
+  openRoute(step).catch(reportFailure);
 }
 
 export async function killOrRestart(live: Live, node: NodeId): Promise<void> {

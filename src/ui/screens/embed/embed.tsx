@@ -1,7 +1,6 @@
 // A live figure for somebody else's page: one sentence, the picture, and a small player.
 
-import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
-import { isStalled, onDownloads } from '../../../browser/protocol/downloads.ts';
+import { useEffect, type ReactNode } from 'react';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
@@ -12,12 +11,14 @@ import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { hasModifier, listenToKeys } from '../../navigation/keys.ts';
+import { useUpdates } from '../../platform/updates.ts';
 import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
 import { isFree, openEmbed, useEmbed } from './embed-store.ts';
+import { reloadEmbed, useNeedsReload } from './embed-update.ts';
 import { EmbedWords, Words } from './embed-words.tsx';
 
 export function Embed(): ReactNode {
@@ -43,7 +44,14 @@ function Opened(): ReactNode {
   const live = useScene((state) => state.live) ?? cluster;
   const failure = useViewer((viewer) => viewer.failure?.split('\n')[0]);
   const reason = problem ?? failure;
-  if (useSyncExternalStore(onDownloads, isStalled))
+  const { isStalled } = useUpdates();
+  if (useNeedsReload())
+    return (
+      <Problem>
+        {t('Loom was updated.')} <Button onClick={reloadEmbed}>{t('Reload the figure')}</Button>
+      </Problem>
+    );
+  if (isStalled)
     return (
       <Problem>
         <Button onClick={tryAgain}>{t('Check the network, and try again')}</Button>

@@ -1,0 +1,129 @@
+// An embed stays open in another site's page while Loom's site gets a new build.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { serveFolder } from '../src/package/server.ts';
+import { root } from '../src/scripts/house.mjs';
+import { expect, freshTest, type Page } from './support/test.ts';
+
+const DIST = join(root, 'dist');
+const TYPES: Readonly<Record<string, string>> = {
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.html': 'text/html',
+  '.json': 'application/json',
+};
+
+/** `stale`: the files are new, but a cache still hands out the old page. */
+interface Site {
+  state: 'old' | 'offline' | 'stale' | 'new';
+  loads: number;
+  open(query: string): Promise<unknown>;
+}
+
+/** The new build is the old one with other names for its scripts. */
+const renamed = (text: string): string => text.replaceAll(/(-[\w-]{8})\.js\b/g, '$1.new.js');
+
+const DECK = `<button onclick="tell('next')">Next</button><script>
+  const tell = (loom) => frames[0].postMessage({ loom }, '*');
+  onmessage = ({ data }) => data.loom === 'ready' && tell('first');</script>`;
+
+const test = freshTest.extend<{ site: Site }>({
+  site: async ({ page }, give) => {
+    const cached = new Set<string>();
+    const site: Site = {
+      state: 'old',
+      loads: 0,
+      open: (query) => page.goto(`http://localhost:${served.port}/?embed&${query}`),
+    };
+    function contentOf(path: string): string | null {
+      const file = join(DIST, path.replace('.new.js', '.js'));
+      if (!existsSync(file)) return null;
+      if (site.state === 'old') cached.add(path);
+      const text = readFileSync(file, 'latin1');
+      if (site.state !== 'new' && cached.has(path)) return text;
+      return renamed(path) === path ? renamed(text) : null;
+    }
+    const served = await serveFolder(DIST, 0, '127.0.0.1', {
+      answers({ headers, url = '', socket }, response) {
+        const path = url.startsWith('/?') ? '/index.html' : url;
+        response.setHeader('Content-Type', TYPES[extname(path)] ?? 'application/octet-stream');
+        if (headers.host?.startsWith('localhost'))
+          response.end(
+            `${DECK}<iframe width=700 height=490 src="${served.address}${url.slice(1)}"></iframe>`,
+          );
+        else if (site.state === 'offline') socket.destroy();
+        else {
+          if (path === '/index.html') site.loads += 1;
+          const content = contentOf(path);
+          response.writeHead(content === null ? 404 : 200).end(content ?? '', 'latin1');
+        }
+        return true;
+      },
+      upgrade: () => undefined,
+    });
+    await give(site);
+    served.close();
+  },
+});
+
+const embed = (page: Page) => page.frameLocator('iframe');
+const button = (page: Page, name: RegExp) => embed(page).getByRole('button', { name });
+const standsAt = (page: Page, step: number): Promise<void> =>
+  expect(embed(page).locator(`[data-phase=standing][data-step="${step}"]`)).toBeVisible();
+
+/** This step looks inside a store, which needs more scripts. */
+const INSIDE = 4;
+
+async function goInside(page: Page, site: Site, state: Site['state']): Promise<void> {
+  await site.open('scene=txn-two-keys');
+  await standsAt(page, 1);
+  await page.waitForLoadState('networkidle');
+  site.state = state;
+  await embed(page).getByRole('slider', { name: 'Playhead' }).fill(`${INSIDE}`);
+}
+
+test('a lesson reloads at its step, stays in its deck, and starts over where it began', async ({
+  page,
+  site,
+}) => {
+  await goInside(page, site, 'new');
+  await expect.poll(() => site.loads).toBe(2);
+  await standsAt(page, INSIDE);
+  await page.frames()[1]?.evaluate(() => window.loomTest.settled());
+  await standsAt(page, INSIDE);
+  await expect(button(page, /try again/i)).toBeHidden();
+  await button(page, /Start over/).click();
+  await standsAt(page, 1);
+  await page.getByRole('button', { name: 'Next' }).click();
+  await standsAt(page, 2);
+  expect(site.loads).toBe(2);
+});
+
+test('it does not reload offline, and only once if the old page comes back', async ({
+  page,
+  site,
+}) => {
+  const isList = (each: { url(): string }): boolean => each.url().endsWith('files.json');
+  const failed = page.waitForEvent('requestfailed', isList);
+  await goInside(page, site, 'offline');
+  await failed;
+  site.state = 'stale';
+  expect(site.loads).toBe(1);
+  await button(page, /try again/i).click();
+  await expect(button(page, /Reload/)).toBeVisible();
+  expect(site.loads).toBe(2);
+  site.state = 'new';
+  await button(page, /Reload/).click();
+  await standsAt(page, INSIDE);
+  expect(site.loads).toBe(3);
+});
+
+test('a step that is playing is not lost', async ({ page, site }) => {
+  await site.open('scene=txn-two-keys&question=2');
+  await standsAt(page, INSIDE - 1);
+  site.state = 'new';
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect.poll(() => site.loads).toBe(2);
+  await standsAt(page, INSIDE);
+});

@@ -1,0 +1,50 @@
+// An embed has no offline copy, so an update of the site removes files that it may still need. It then reloads at its step.
+
+import { create } from 'zustand';
+import { isInDeck, stayInDeck } from '../../actions/lesson/deck.ts';
+import { leaveNote, noteLeft, reloadPage } from '../../navigation/navigate.ts';
+import { useUpdates, watchForUpdates } from '../../platform/updates.ts';
+import { openEmbedAt, stepWanted } from './embed-store.ts';
+
+/** One build writes this and a later one reads it, so its fields must keep their meaning. */
+interface Note {
+  /** The builds that have reloaded. A cache may bring one of them back, and it must not reload again by itself. */
+  readonly builds?: readonly string[];
+  readonly step?: number | undefined;
+  readonly hasDeck?: boolean;
+}
+
+/** Whether the embed is out of date, and leaves the reload to the reader. */
+export const useNeedsReload = create<boolean>()(() => false);
+
+let builds: readonly string[] = [];
+
+const notePlace = (): boolean =>
+  leaveNote({
+    builds: [...builds, __BUILD_ID__],
+    step: stepWanted(),
+    hasDeck: isInDeck(),
+  } satisfies Note);
+
+export function reloadEmbed(): void {
+  notePlace();
+  reloadPage();
+}
+
+/** Opens the embed where it was before its reload, or else at its address. */
+export function resumeEmbed(): void {
+  const note: Note = noteLeft();
+  builds = note.builds ?? [];
+  leaveNote({ builds });
+  if (note.hasDeck) stayInDeck();
+  openEmbedAt(note.step);
+}
+
+export function reloadOnUpdate(): void {
+  watchForUpdates();
+  useUpdates.subscribe(({ updated }, before) => {
+    if (updated === before.updated) return;
+    if (updated && !builds.includes(__BUILD_ID__) && notePlace()) reloadPage();
+    else useNeedsReload.setState(updated);
+  });
+}
