@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import type { FrameLocator } from 'playwright/test';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
-import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
+import { writeAssignmentLink, assignmentFragment } from '../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import {
   assignmentWith,
@@ -20,7 +20,7 @@ import { OWN_EXPERIMENT } from '../src/testing/fixtures/own-experiment.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { openDoor } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
-import { expect, test, type Page } from './support/test.ts';
+import { expect, freshTest, test, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
 import { look } from './support/screen-page.ts';
 
@@ -95,7 +95,7 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await guessAndRun(page);
   await page.reload();
   await button(page, '<b>All</b>').click();
-  await expect(page.getByText('Your answer is saved.')).toBeVisible();
+  await expect(page.getByText('Thanks for your answer.')).toBeVisible();
   await look(page, 'experiment-answered');
   await button(page, 'All tasks').click();
   await expect(button(page, /^Who votes\? 3 points .* Answered$/)).toBeVisible();
@@ -491,4 +491,23 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
     await expect(frame.getByText('Finished.')).toBeVisible();
   });
   expect(ended.core).toMatchObject({ lesson_status: 'passed', exit: '', score: { raw: '100' } });
+});
+
+freshTest('with storage blocked, nothing promises to keep the work', async ({ page }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('Access is denied.', 'SecurityError');
+      },
+    }),
+  );
+  await page.goto(fast + assignmentFragment(assignmentWith([{ challenge: 'two-leaders' }])));
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, /^Start$/).click();
+  await expect(page.getByText('Your work is not stored.')).toBeVisible();
+  await expect(page.getByText('kept in this browser')).toBeHidden();
+  await button(page, 'Change the name').click();
+  await expect(page.getByText('lasts only until you close')).toBeVisible();
+  await page.goto(`${fast}&teachers`);
+  await expect(page.getByText('New lessons and progress last only')).toBeVisible();
 });

@@ -20,7 +20,11 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     // As on the page, the new cluster's world arrives only with the answer to the next call.
     const source = { live: lab.world };
     const session = {
-      state: () => ({ phase: { name: 'running' }, cluster: { name: 'Cluster 1' } }),
+      state: () => ({
+        phase: { name: 'running' },
+        cluster: { name: 'Cluster 1' },
+        storage: { kind: 'indexeddb' },
+      }),
       clusters: {
         create: async ({ seed, clients }: ClusterPlan) => {
           lab = await labOf(seed, { clients });

@@ -23,7 +23,7 @@ import { withPins } from '../state/view/pins.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 import { asActor } from '../state/lesson/staged.ts';
 import { t } from '../../language/translate.ts';
-import { say } from './say-done.ts';
+import { wayBack } from './way-back.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
@@ -64,19 +64,12 @@ function hasRoom(world: World): boolean {
 }
 
 async function open({ session, source }: Live): Promise<void> {
-  const { phase, cluster } = session.state();
+  const { phase } = session.state();
   if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
+    const { warning, buttons } = await wayBack(session);
     const made = await session.clusters.create({ name: t('The bank'), ...PLAN });
     if (!made.ok) return showStatus('', made.reason, true);
-    const goBack = async (id: string) => say('open', await session.clusters.open(id), '');
-    const back = cluster !== null && phase.name !== 'elsewhere' ? [cluster] : [];
-    showNotice({
-      text: t('The bank has its own cluster. Yours is kept.'),
-      buttons: back.map(({ id, name }) => ({
-        label: t('Back to {cluster}', { cluster: name }),
-        run: () => void goBack(id).then(() => chooseScreen('bench')),
-      })),
-    });
+    showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
   // Only after an answer from this cluster is `source.live` its world, and not that of the one before.
   const led = (await session.run(LED)) as RunAnswer;

@@ -72,6 +72,13 @@ export function forget(key: string): void {
   }
 }
 
+/** Whether localStorage takes a write now. Ask before promising that something will be kept. */
+export function canStore(): boolean {
+  const isTaken = writeText('localStorage', 'probe', '');
+  forget('probe');
+  return isTaken;
+}
+
 /** A key of localStorage and its value. */
 export interface Item {
   readonly key: string;

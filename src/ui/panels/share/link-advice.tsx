@@ -110,7 +110,7 @@ function AddressField(): ReactNode {
       <p aria-live="polite">
         {problem ??
           sentence(
-            'Loom remembers it for all links. To serve a class from this computer, run <code>loom serve 0.0.0.0</code> (in a checkout, <code>npm start 0.0.0.0</code>) and enter the network address that it prints.',
+            'Loom uses it for all links. To serve a class from this computer, run <code>loom serve 0.0.0.0</code> (in a checkout, <code>npm start 0.0.0.0</code>) and enter the network address that it prints.',
           )}
       </p>
     </>

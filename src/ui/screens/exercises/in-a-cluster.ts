@@ -7,6 +7,7 @@ import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { t } from '../../../language/translate.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
+import { wayBack, type WayBack } from '../../actions/way-back.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
@@ -16,7 +17,7 @@ import { asActor } from '../../state/lesson/staged.ts';
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
 /** Leaves the exercise for the cluster, or says why that did not work. */
-function enter(done: Done): boolean {
+function enter(done: Done, { warning }: WayBack): boolean {
   if (!done.ok) {
     showNotice({ topic: 'lesson', text: done.reason });
     return false;
@@ -24,14 +25,15 @@ function enter(done: Done): boolean {
   chooseScreen('bench');
   setViewer({ selection: null, region: null });
   closeSheet();
-  // A note would cover the banner that says what went wrong.
-  showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));
+  if (warning !== null) showNotice(warning);
+  else showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));
   return true;
 }
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
+  const back = await wayBack(session);
   const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
-  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) return;
+  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made, back)) return;
   showSide('rules');
   session.play();
 }
@@ -43,10 +45,11 @@ export async function askAbout(
 ): Promise<void> {
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
   const { session } = live;
+  const back = await wayBack(session);
   const opened = link.ok
     ? await asActor(session, 'referee', () => session.openLink(link.fragment))
     : link;
-  if (!enter(opened) || decision === null) return;
+  if (!enter(opened, back) || decision === null) return;
   // Only after an answer from this cluster has the page all its records.
   await live.session.run('hash');
   askWhy(live, { type: 'event', key: `${decision.seq}` });

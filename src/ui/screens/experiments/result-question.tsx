@@ -13,7 +13,7 @@ interface Props {
 
 function verdictOf(ask: Ask, answer: string): string {
   const right = ask.options.find(({ id }) => id === ask.answer);
-  if (right === undefined) return t('Your answer is saved.');
+  if (right === undefined) return t('Thanks for your answer.');
   return right.id === answer
     ? t('That’s right.')
     : t('Not quite. The answer is: {answer}', { answer: right.text });

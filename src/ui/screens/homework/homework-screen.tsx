@@ -22,7 +22,7 @@ import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
 import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { DeskPage } from '../bars/desk-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { report, useHomework } from './homework-store.ts';
+import { notStoredWords, report, useHomework } from './homework-store.ts';
 import { AskName, ChangeName } from './name-forms.tsx';
 import { openTask } from './open-task.ts';
 
@@ -126,6 +126,7 @@ const platformWords = (): Readonly<
 
 function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean }) {
   const isPackaged = useHomework((state) => state.platform !== null);
+  const isStored = useHomework((state) => state.isStored);
   const [said, setSaid] = useState('');
   const { work } = sheet;
   const save = () => {
@@ -148,6 +149,11 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
   };
   return (
     <>
+      {!quiet && !isStored && (
+        <p className="desk-note" role="alert">
+          <strong>{notStoredWords()}</strong>
+        </p>
+      )}
       <button
         type="button"
         className={quiet ? 'lesson-link' : 'big-button big-primary'}
@@ -167,9 +173,11 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
       </p>
       {!quiet && (
         <p className="desk-note desk-foot">
-          {t(
-            'You can hand in at any time, and again later. One hand-in has all your tasks. Your work is kept in this browser, and Loom sends nothing by itself.',
-          )}
+          {paragraph([
+            t('You can hand in at any time, and again later. One hand-in has all your tasks.'),
+            isStored ? t('Your work is kept in this browser.') : null,
+            t('Loom sends nothing by itself.'),
+          ])}
         </p>
       )}
     </>

@@ -24,6 +24,7 @@ import { isPackaged } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { joined } from './joined.ts';
 import {
+  canStore,
   forget,
   itemsOf,
   noRoomWords,
@@ -42,6 +43,8 @@ interface Homework {
   readonly body: string;
   /** Null until the student has given a name. */
   readonly sheet: Sheet | null;
+  /** Whether the browser keeps the sheet when this tab closes. */
+  readonly isStored: boolean;
   /** What became of the last report to a learning platform; null: this page is not a SCORM package. */
   readonly platform: 'heard' | 'refused' | 'missing' | 'finished' | null;
 }
@@ -50,6 +53,7 @@ export const useHomework = create<Homework>()(() => ({
   assignment: null,
   body: '',
   sheet: null,
+  isStored: false,
   platform: null,
 }));
 
@@ -63,22 +67,40 @@ export const useTask = (body: string, key: string): Task | undefined =>
 
 let lms: Lms | null = null;
 
+/** Sheets that the browser has refused, by key. They last until this tab closes. */
+const unstored = new Map<string, Sheet>();
+
 const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${nameKey(by)}`;
 
-const storedSheet = (assignment: Assignment, by: string): Sheet | null =>
+const knownSheet = (assignment: Assignment, by: string): Sheet | null =>
+  unstored.get(sheetKey(assignment, by)) ??
   readSheet(recall('localStorage', sheetKey(assignment, by)));
 
 function sheetOf(assignment: Assignment, by: string): Sheet {
-  const sheet = storedSheet(assignment, by) ?? emptySheet(assignment, by);
+  const sheet = knownSheet(assignment, by) ?? emptySheet(assignment, by);
   return { ...sheet, work: { ...sheet.work, by } };
 }
 
-const storeSheet = (assignment: Assignment, sheet: Sheet): boolean =>
-  writeText('localStorage', sheetKey(assignment, sheet.work.by), writeSheet(sheet));
+function storeSheet(assignment: Assignment, sheet: Sheet): boolean {
+  const key = sheetKey(assignment, sheet.work.by);
+  const isStored = writeText('localStorage', key, writeSheet(sheet));
+  if (isStored) unstored.delete(key);
+  else unstored.set(key, sheet);
+  if (sheet === useHomework.getState().sheet) useHomework.setState({ isStored });
+  return isStored;
+}
+
+function sheetsFor(id: string): (Sheet | null)[] {
+  const stored = itemsOf(`sheet.${id}`).filter(({ key }) => !unstored.has(key));
+  return [
+    ...stored.map(({ text }) => readSheet(parseJson(text))),
+    ...[...unstored].flatMap(([key, sheet]) => (key.startsWith(`sheet.${id}.`) ? [sheet] : [])),
+  ];
+}
 
 export const namesWithWork = ({ id, tasks }: Assignment): string[] =>
-  itemsOf(`sheet.${id}`)
-    .flatMap(({ text }) => readSheet(parseJson(text))?.work ?? [])
+  sheetsFor(id)
+    .flatMap((sheet) => sheet?.work ?? [])
     .filter((work) => tasks.some((task) => keyOf(task) in work.tasks))
     .map(({ by }) => by)
     .toSorted();
@@ -112,10 +134,11 @@ export function signAs(name: string): void {
   if (assignment !== null) openSheet(assignment, by === '' ? null : sheetOf(assignment, by));
 }
 
-function openSheet({ id, title }: Assignment, sheet: Sheet | null): void {
+function openSheet(assignment: Assignment, sheet: Sheet | null): void {
+  const { id, title } = assignment;
   const { body, platform } = useHomework.getState();
-  useHomework.setState({ sheet });
   const by = sheet?.work.by ?? '';
+  useHomework.setState({ sheet, isStored: canStore() && !unstored.has(sheetKey(assignment, by)) });
   if (platform === null) joined.put(JSON.stringify({ title, body, by }), { name: id });
 }
 
@@ -130,9 +153,10 @@ export function correctName(name: string): void {
   const oldKey = sheetKey(assignment, sheet.work.by);
   openSheet(assignment, renamed);
   // The old name gives up its work only once the new one has it in storage.
-  if (!storeSheet(assignment, renamed)) sayNotStored();
-  else if (left !== null) storeSheet(assignment, left);
-  else if (oldKey !== sheetKey(assignment, renamed.work.by)) forget(oldKey);
+  if (!storeSheet(assignment, renamed) || oldKey === sheetKey(assignment, renamed.work.by)) return;
+  unstored.delete(oldKey);
+  if (left === null) forget(oldKey);
+  else storeSheet(assignment, left);
 }
 
 /** The platform's copy counts, because a teacher may have reset the attempt. */
@@ -142,13 +166,16 @@ function joinPlatform(assignment: Assignment): void {
   // Untranslated: The seeds follow from the name, so it is the same in every language.
   const by = tidyName(lms.student) || 'Student';
   const sheet =
-    unpackSheet(lms.suspended, storedSheet(assignment, by)) ?? emptySheet(assignment, by);
+    unpackSheet(lms.suspended, knownSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });
   report();
-  addEventListener('pagehide', () => {
+  addEventListener('pagehide', ({ persisted }) => {
     report();
-    lms?.close();
+    // A page in the back/forward cache may return, and a finished session cannot be opened again.
+    if (!persisted) lms?.close();
   });
+  // The platform may have ended the session meanwhile, and the student should know before working on.
+  addEventListener('pageshow', ({ persisted }) => persisted && report());
 }
 
 /** Sends status and score to the platform, if there is one. */
@@ -170,21 +197,18 @@ export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
   useHomework.setState({ sheet });
   report();
   if (storeSheet(assignment, sheet)) askToPersist();
-  else if (lms === null) sayNotStored();
+  else if (useHomework.getState().platform !== 'heard')
+    showNotice({ topic: 'progress', text: notStoredWords() });
 }
 
-function sayNotStored(): void {
-  showNotice({
-    topic: 'progress',
-    text: t('Your work is not stored. {reason} Hand it in before you close this tab.', {
-      reason: noRoomWords(),
-    }),
+export const notStoredWords = (): string =>
+  t('Your work is not stored. {reason} Hand it in before you close this tab.', {
+    reason: noRoomWords(),
   });
-}
 
 // Otherwise this tab's next task would overwrite what another tab has solved.
 watchOtherTabs('sheet.', () => {
   const { assignment, sheet, platform } = useHomework.getState();
   if (assignment === null || sheet === null || platform !== null) return;
-  useHomework.setState({ sheet: storedSheet(assignment, sheet.work.by) ?? sheet });
+  useHomework.setState({ sheet: knownSheet(assignment, sheet.work.by) ?? sheet });
 });

@@ -11,7 +11,7 @@ import { inLanguage } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
-import { correctName, namesWithWork, renamingTo, signAs } from './homework-store.ts';
+import { correctName, namesWithWork, renamingTo, signAs, useHomework } from './homework-store.ts';
 
 interface FieldProps {
   readonly name: string;
@@ -102,6 +102,7 @@ interface ChangeProps {
 export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode {
   const { by } = sheet.work;
   const [name, setName] = useState(by);
+  const isStored = useHomework((state) => state.isStored);
   const isNew = ![by, ''].includes(tidyName(name));
   const correct = (): void => {
     if (!isNew) return;
@@ -134,7 +135,11 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
         <strong>{t('Correct my name')}</strong>
       </button>
       <p className="desk-note">
-        {t('Not you? The work of “{name}” stays in this browser.', { name: by })}
+        {isStored
+          ? t('Not you? The work of “{name}” stays in this browser.', { name: by })
+          : t('Not you? The work of “{name}” lasts only until you close or reload this tab.', {
+              name: by,
+            })}
       </p>
       <button type="button" className="big-button" onClick={makeWay}>
         <strong>{t('Start as another person')}</strong>

@@ -1,6 +1,6 @@
 // The lessons and exercises of one's own, which this browser keeps.
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
@@ -22,6 +22,7 @@ import { showLessonLink } from '../../actions/lesson/share.ts';
 import { Rows } from '../course/rows.tsx';
 import { openEditor } from '../authoring/editor-store.ts';
 import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
+import { canStore, noRoomWords } from '../../platform/memory.ts';
 
 export interface Said {
   readonly words: string;
@@ -39,14 +40,22 @@ export function OwnLessons({ said, say, forget }: Props) {
   const { phone } = useScreenKind();
   const { granted } = usePersistence();
   useEffect(checkPersistence, []);
-  const about = paragraph([
+  const [isStoring] = useState(canStore);
+  const kept = [
     t('Your lessons, progress and clusters are stored only in this browser.'),
     granted
       ? t('It has agreed to keep them until you clear this site’s data.')
       : t(
           'It may delete them when space runs low, and Safari does after seven days without a visit. Save what matters as a file.',
         ),
-  ]);
+  ];
+  const lost = [
+    noRoomWords(),
+    t(
+      'New lessons and progress last only until you close or reload this tab. Save what matters as a file.',
+    ),
+  ];
+  const about = paragraph(isStoring ? kept : lost);
   return (
     <div className="road-sheet own-lessons">
       <Rows icon="book" title={t('Your own lessons')} about={about}>

@@ -1,0 +1,79 @@
+// A student's work when the browser does not store it, and when a package goes into the back/forward cache.
+
+import { afterEach, expect, test, vi } from 'vitest';
+import { assignmentBody } from '../../../grading/assignment-link.ts';
+import { assignmentWith } from '../../../testing/fixtures/class.ts';
+
+const WEEK = assignmentWith([{ lesson: 'case-lost-write' }]);
+const BODY = assignmentBody(WEEK);
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.resetModules();
+});
+
+/** `room` is the longest text that the browser stores. With an `API`, the page is a package. */
+async function open(room: number, API?: object) {
+  const events = new EventTarget();
+  const items = new Map<string, string>();
+  vi.resetModules();
+  vi.stubGlobal('addEventListener', events.addEventListener.bind(events));
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    removeItem: (key: string) => items.delete(key),
+    setItem(key: string, text: string) {
+      if (text.length > room) throw new Error('refused');
+      items.set(key, text);
+    },
+  });
+  const store = await import('./homework-store.ts');
+  vi.stubGlobal('window', { API });
+  if (API) (await import('../../navigation/navigate.ts')).startNavigation(BODY);
+  store.loadHomework(BODY);
+  return {
+    ...store,
+    state: store.useHomework.getState,
+    answer: () => store.keepWork(WEEK.tasks[0]!, { kind: 'lesson', answers: { a: 'b' } }, [1, 2]),
+    fire: (type: string, persisted: boolean) =>
+      events.dispatchEvent(Object.assign(new Event(type), { persisted })),
+  };
+}
+
+test.each([
+  ['working', Infinity, [true, true]],
+  ['nearly full', 10, [true, false]],
+  ['blocked', -1, [false, false]],
+])('with %s storage, work outlasts a change of person', async (_, room, stored) => {
+  const page = await open(room);
+  page.signAs('Ann');
+  const before = page.state().isStored;
+  page.answer();
+  const { sheet } = page.state();
+  page.signAs('Bo');
+  page.signAs('Ann');
+  expect(page.state().sheet).toEqual(sheet);
+  expect([before, page.state().isStored]).toEqual(stored);
+  page.correctName('Anna');
+  if (room !== Infinity) expect(page.namesWithWork(WEEK)).toEqual(['Ann', 'Anna']);
+});
+
+test('a package that comes back from the cache goes on reporting', async () => {
+  const agree = (): string => 'true';
+  const api = {
+    LMSInitialize: agree,
+    LMSGetValue: () => '',
+    LMSSetValue: agree,
+    LMSCommit: vi.fn(agree),
+    LMSFinish: vi.fn(agree),
+  };
+  const page = await open(Infinity, api);
+  page.fire('pagehide', true);
+  expect([api.LMSCommit.mock.calls.length, api.LMSFinish.mock.calls.length]).toEqual([2, 0]);
+  api.LMSCommit.mockReturnValueOnce('false');
+  page.fire('pageshow', true);
+  expect(page.state().platform).toBe('refused');
+  page.report(true);
+  page.fire('pagehide', false);
+  expect(page.state().platform).toBe('finished');
+  expect(api.LMSFinish).toHaveBeenCalledOnce();
+});
