@@ -15,12 +15,13 @@ import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 
 /** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!limits\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
 /**
  * Each of these files gets a process of its own. They replace or load modules, patch a prototype for good, serve on the wall
  * clock, or use `AsyncLocalStorage`, which hooks every later promise.
  */
 const ISOLATED = [
+  'manual/limits.slow.test.ts',
   'browser/*/{cluster-histories,live-cluster,locks,untrusted-input,two-tabs}.slow.test.ts',
   'cli/serve.slow.test.ts',
   'cli/playground/*.slow.test.ts',

@@ -78,17 +78,19 @@ interface Parameter {
 class Walk {
   readonly #vocabulary: Vocabulary;
   #parameter: Parameter | null = null;
+  readonly #budget: number;
   #left: number;
 
   constructor(vocabulary: Vocabulary, budget: number) {
     this.#vocabulary = vocabulary;
+    this.#budget = budget;
     this.#left = budget;
   }
 
   /** Every step is paid for before the next. */
   #pay(at: Expression | Arrow, steps: number): void {
     this.#left -= steps;
-    if (this.#left < 0) throw new Stopped(at, { type: 'too-many-steps' });
+    if (this.#left < 0) throw new Stopped(at, { type: 'too-many-steps', limit: this.#budget });
   }
 
   #payFor(at: Expression, value: Value): Value {

@@ -55,7 +55,7 @@ type SyntaxMistake =
 export type WantedArgument = 'number' | 'numbers' | 'predicate' | 'value';
 
 type EvaluationMistake =
-  | { readonly type: 'too-many-steps' }
+  | { readonly type: 'too-many-steps'; readonly limit: number }
   | { readonly type: 'text-too-long' }
   | { readonly type: 'cannot-negate'; readonly operand: ValueKind }
   | {

@@ -102,7 +102,9 @@ export class PlaygroundSegments {
       return;
     this.#kept.push(ended);
     if (this.#kept.length > SEGMENTS_KEPT)
-      say(`Segment ${this.#kept.shift()?.number} was dropped. To keep them all, use --save.`);
+      say(
+        `Segment ${this.#kept.shift()?.number} was dropped. Only ${SEGMENTS_KEPT} earlier ones stay in memory. To keep them all, use --save.`,
+      );
   }
 
   /** Writes the live segment as it is now to the file, and those that are still in memory beside it. */

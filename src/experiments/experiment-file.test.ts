@@ -3,8 +3,6 @@ import { experimentWith, SMALL_EXPERIMENT } from '../testing/fixtures/experiment
 import { experimentFragment, readExperimentLink } from './experiment-link.ts';
 import { readExperimentText, writeExperimentText } from './experiment-text.ts';
 
-const upTo = (length: number) => Array.from({ length }, (_, i) => i);
-
 test.each([
   [{ format: 'loom-experiment/2' }, 'A newer version of Loom'],
   [{ format: 'loom/1' }, 'This is not an experiment.'],
@@ -12,8 +10,6 @@ test.each([
   [{ vary: { n: [1] } }, 'starts with $'],
   [{ vary: { $a: [1], $b: [1], $c: [1] } }, 'one or two names'],
   [{ vary: { $n: [1, 1] } }, '1 is listed twice'],
-  [{ vary: { $n: upTo(41) } }, 'more than 40 values'],
-  [{ vary: { $n: [1], $s: upTo(9) } }, 'at most 8 series'],
   [{ vary: { $n: { values: [0, 1], scale: 'log' } } }, 'numbers above 0'],
   [{ seeds: 60_000 }, 'Use 50,000 seeds or fewer.'],
   [{ seeds: 9000, script: [{ until: '60s' }] }, 'virtual seconds together'],

@@ -49,14 +49,3 @@ test('a measure can ask the judges', async () => {
     { values: [1] },
   ]);
 });
-
-test('a run that only turns out to be too long fails at the limit', async () => {
-  const experiment = experimentWith({
-    vary: { $n: [1] },
-    seeds: 1,
-    script: [{ until: '{{now + 9000}}s' }],
-  });
-  expect(await runExperiment(experiment, { threads })).toMatchObject([
-    { ok: false, reason: expect.stringContaining('at most 600 virtual seconds') },
-  ]);
-});

@@ -157,6 +157,11 @@ export class Ports {
   async #listen(port: Port): Promise<void> {
     const listener = createServer({ noDelay: true }, (socket) => this.#accept(port, socket));
     listener.maxConnections = CONNECTIONS_MAX;
+    listener.on('drop', () =>
+      this.#options.onRefusal(
+        `${port.node.toUpperCase()} closed a new connection, because a port takes at most ${CONNECTIONS_MAX}. Reuse your clients, or close some.`,
+      ),
+    );
     await once(listener.listen(port.number, this.#options.host), 'listening');
     listener.on('error', ({ message }) =>
       this.#options.onRefusal(

@@ -170,12 +170,6 @@ test('a stream that a client opens and never uses is not a refusal', async () =>
   session.destroy();
 });
 
-test('a write that is too large for the log is printed', async () => {
-  const route = await running.client.route('raw', 'k');
-  await running.client.store(route, 'RawPut', { key: 'k', value: 'v'.repeat(8 * MIB) });
-  expect(running.said.join()).toMatch(/Refused RawPut.*raft-entry-max-size/);
-});
-
 test('a message that gRPC itself turns away is printed', async () => {
   const session = connect(`http://${running.playground.status().pd}`);
   const announces4GiB = Buffer.from([0, 0xff, 0xff, 0xff, 0xff]);

@@ -14,7 +14,7 @@ import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
 import { LONGEST_WAIT } from '../../scenes/scene-format.ts';
-import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
+import { KEYS_MAX, SCAN_PAIRS_MAX, WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';
 import {
   COLLECTED_KEPT,
@@ -54,9 +54,10 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'The name of a history. Longer ones are cut': characters(input.HISTORY_NAME_MAX),
   },
   'Commands and conditions': {
-    'A key, as in TiKV': `${countText(input.KEY_BYTES_MAX)} bytes`,
+    'A key, as in TiKV. A raw batch put does not check it': `${countText(input.KEY_BYTES_MAX)} bytes`,
     'Keys in one request': countText(KEYS_MAX),
-    'Pairs in one scan': countText(SCAN_LIMIT_MAX),
+    'Pairs in one scan of the console': countText(SCAN_LIMIT_MAX),
+    'Pairs in one scan of the client library': countText(SCAN_PAIRS_MAX),
     'A console line': characters(LINE_MAX),
     'One wait': `One day, which you write as ${WITHIN_MAX / 60_000_000}m`,
     'A condition': characters(CONDITION_MAX),
@@ -65,7 +66,8 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   Experiments: {
     Runs: countText(experiment.RUNS_MAX),
-    Points: `${experiment.COLUMNS_MAX} values on the x axis, in each of ${experiment.SERIES_MAX} series`,
+    'Values on the x axis': countText(experiment.COLUMNS_MAX),
+    Series: countText(experiment.SERIES_MAX),
     Measures: countText(experiment.MEASURES_MAX),
     'Virtual seconds of one run': countText(experiment.RUN_SECONDS_MAX),
     'Virtual seconds of the fixed waits in all runs': countText(experiment.TOTAL_SECONDS_MAX),
@@ -81,11 +83,11 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Virtual time of a script that the page opens': minutes(SCRIPT_TIME_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson or an assignment that Loom makes': characters(SCENE_LINK_MAX),
-    'A link that Loom opens': characters(LINK_LENGTH_MAX),
+    'A link that Loom opens, after its `#m=` or other mark': characters(LINK_LENGTH_MAX),
   },
   'The playground': {
     'A request, alone or in a batch': bytesText(playground.REQUEST_BYTES_MAX),
-    'The keys and values of one write, which is one Raft entry': bytesText(
+    'One write as a Raft entry, which adds some bytes to each key and value': bytesText(
       playground.ENTRY_BYTES_MAX,
     ),
     'A gRPC message with a batch of requests': bytesText(playground.MESSAGE_BYTES_MAX),
@@ -99,7 +101,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Regions that one call looks up': countText(playground.LOOKUPS_MAX),
     'Ranges in one `RawBatchScan` or `RawChecksum`': countText(playground.RANGES_MAX),
     'Service safe points': countText(playground.SERVICES_MAX),
-    'How far a timestamp may be ahead of PD': durationText(playground.DRIFT_MS_MAX),
+    'How far a timestamp may be ahead of PD': `${playground.DRIFT_MS_MAX / 1000} s`,
     'The age of a version that can be read, by default': durationText(playground.GC_LIFE_TIME_MS),
     'Commands of one segment, or half of a store’s data if that is more': bytesText(
       playground.SEGMENT_BYTES_MAX,
@@ -113,7 +115,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Earlier segments in memory': countText(playground.SEGMENTS_KEPT),
   },
   Lessons: {
-    'A scene file': bytesText(input.SCENE_BYTES_MAX),
+    'An assignment file': bytesText(input.SCENE_BYTES_MAX),
     'The YAML text of a scene': characters(SCENE_TEXT_MAX),
     'Steps in a scene': countText(STEPS_MAX),
     'The text of a step': characters(LONGEST_SAY),

@@ -9,7 +9,13 @@ import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { LOAD_KINDS, RATE_MAX, ROUND_MAX } from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, StalePath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { AMOUNT_MAX, KEYS_MAX, STALENESS_MAX_MS, TXN_NAME } from '../syntax/argument-limits.ts';
+import {
+  AMOUNT_MAX,
+  KEYS_MAX,
+  SCAN_PAIRS_MAX,
+  STALENESS_MAX_MS,
+  TXN_NAME,
+} from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
@@ -72,7 +78,7 @@ const keys = v.pipe(
   v.minLength(1, () => t('must name a key')),
 );
 const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
-const range = { from: bytes, to: bytes, limit: whole(1, 1_000_000) };
+const range = { from: bytes, to: bytes, limit: whole(1, SCAN_PAIRS_MAX) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
   `${wordOf(from)}${to === '' ? '' : ` ${wordOf(to)}`} limit ${limit}`;
 

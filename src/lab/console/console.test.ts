@@ -202,10 +202,6 @@ describe('what is wrong, where, and what exists', () => {
     expect(refused.reason).toContain(reason);
   });
 
-  test('a line longer than any person types is refused', () => {
-    expect(refusalOf(`put a ${'x'.repeat(200_000)}`).reason).toContain('at most 100000 characters');
-  });
-
   test('nothing that people type throws', () => {
     const piece = fc.oneof(
       fc.constantFrom(...VERBS.map((verb) => verb.word)),

@@ -4,6 +4,7 @@
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { COMMANDS } from '../commands/all.ts';
 import type { FieldProblem } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
@@ -29,7 +30,8 @@ export class Gate {
       ? null
       : refuse(
           t(
-            'This cluster’s recording is full, so it cannot take this command. Save the recording if you need it, and continue in a new cluster.',
+            'This cluster’s recording is full: its commands can have at most {most, number} characters. Save the recording if you need it, and continue in a new cluster.',
+            { most: ROOM },
           ),
           'recording-full',
         );
@@ -38,7 +40,7 @@ export class Gate {
 
 /** The limit that this command exceeds in a cluster of so many Regions, or null. Edition 1 had neither limit. */
 export function limitProblem(command: Command, regions: number): Refused | null {
-  if (hasLongKey(command))
+  if (hasLongKey(withTypedKeys(command)))
     return refuse(
       t('A key can have at most {most, number} bytes. Use a shorter one.', { most: KEY_BYTES_MAX }),
       'key-too-long',
@@ -55,6 +57,12 @@ export function limitProblem(command: Command, regions: number): Refused | null 
 }
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);
+
+/** A split at a leader carries encoded bounds, which are longer than the keys that were typed. */
+const withTypedKeys = (command: Command): object =>
+  command.type === 'admin' && command.request.type === 'split'
+    ? { keys: command.request.keys.map((bound) => keyOfBound(bound)?.key ?? bound) }
+    : command;
 
 function hasLongKey(value: unknown, isKey = false): boolean {
   if (typeof value === 'string') return isKey && value.length > KEY_BYTES_MAX;

@@ -100,7 +100,6 @@ describe('a link to a moment', () => {
     expect(reasonOf(link.slice(0, -3))).toMatch(/end of this link is missing/);
     expect(reasonOf('#m=')).toMatch(/not a link to a moment/);
     expect(reasonOf('')).toMatch(/not a link to a moment/);
-    expect(reasonOf(`#m=${'x'.repeat(300_000)}`)).toMatch(/300000 characters/);
   });
 
   test('a link of another format says so', async () => {

@@ -63,6 +63,8 @@ export function readScript(
   const warnings: string[] = [];
   let named: number | null = null;
   const all = text.split(/\r\n?|\n/);
+  // A line end finishes its line, and begins no other.
+  if (all.at(-1) === '') all.pop();
   if (all.length > LINES_MAX)
     return refuse(
       t('The script has {count} lines, and Loom reads at most {most}.', {

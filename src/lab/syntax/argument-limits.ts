@@ -8,10 +8,12 @@ export const TXN_NAME = /^[A-Za-z][A-Za-z0-9-]{0,30}$/;
 /** Keys that one request may name. */
 export const KEYS_MAX = 64;
 
+/** Pairs that a program's scan may ask for. The console allows fewer. */
+export const SCAN_PAIRS_MAX = 1_000_000;
+
 /** Money that one transfer may move. */
 export const AMOUNT_MAX = 999_999_999;
 
-/** What names in a line may mean. */
 /** The longest that one wait may last: a day. */
 export const WITHIN_MAX: Micros = 86_400_000_000;
 /** How far back a stale read may go. */

@@ -403,12 +403,21 @@ export class Args {
     return this.value({ type: 'free', what: 'timestamp' }, read, wrong);
   }
 
+  /** Refuses the next key of a request that already has `count` of them, if that is the limit. */
+  checkRoomForKey(count: number): void {
+    if (count < KEYS_MAX) return;
+    throw new LineProblem(
+      t('A line can have at most {most} keys. Send the rest in another line.', { most: KEYS_MAX }),
+      this.place(),
+    );
+  }
+
   /** One or more keys, up to `end` or the end of the line. */
   keys(end?: string): Bytes[] {
     const keys: Bytes[] = [];
-    const isOver = () =>
-      this.done || keys.length === KEYS_MAX || (end !== undefined && this.isWord(end));
+    const isOver = () => this.done || (end !== undefined && this.isWord(end));
     do {
+      this.checkRoomForKey(keys.length);
       const token = keys.length === 0 ? this.key() : this.optionalKey('another-key');
       if (token.bytes === '') throw new LineProblem(t('A key must have at least one byte.'), token);
       keys.push(token.bytes);

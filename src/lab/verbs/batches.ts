@@ -4,7 +4,6 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { type Args } from '../syntax/line-args.ts';
-import { KEYS_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { does, key, type Verb } from './verb.ts';
 
@@ -58,13 +57,7 @@ export const BATCH_VERBS: readonly Verb[] = [
 function pairsOf(args: Args): [Bytes, Bytes][] {
   const pairs: [Bytes, Bytes][] = [];
   do {
-    if (pairs.length === KEYS_MAX)
-      throw new LineProblem(
-        t('A line can have at most {most} keys. Send the rest in another batch.', {
-          most: KEYS_MAX,
-        }),
-        args.place(),
-      );
+    args.checkRoomForKey(pairs.length);
     pairs.push([key(args), args.bytes('value')]);
   } while (!args.done);
   return pairs;

@@ -108,8 +108,11 @@ const MISTAKES: ByType<Mistake, string> = {
       suggestion(word.near, word.known),
     ]),
 
-  'too-many-steps': () =>
-    t('This expression checks too many things. Narrow it down, for example to one kind of event.'),
+  'too-many-steps': ({ limit }) =>
+    t(
+      'This expression checks too many things: it can take at most {most, number} steps. Narrow it down, for example to one kind of event.',
+      { most: limit },
+    ),
   'text-too-long': () => t('This text gets too long.'),
   'cannot-negate': ({ operand }) =>
     t('`-` needs a number, not {found}.', { found: VALUE_KINDS[operand]() }),

@@ -1,0 +1,174 @@
+// Trials of the limits on experiments, lessons and assignments, through the text that an author writes.
+
+import { onTestFinished, vi } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { readExperimentText } from '../../experiments/experiment-text.ts';
+import { readAssignmentText } from '../../grading/assignment-text.ts';
+import { listCsv } from '../../grading/hand-in-list.ts';
+import { readHandIn, writeHandIn } from '../../grading/hand-in.ts';
+import { LIBRARY } from '../../lessons/library.ts';
+import { runExperiment } from '../../package/library.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import { runTrial } from '../../scenes/range-or-hash.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
+import { readSceneText } from '../../scenes/scene-text.ts';
+import { SMALL_EXPERIMENT } from '../fixtures/experiment-fields.ts';
+import { challengesNamed, graded, markerOf } from '../fixtures/graded.ts';
+import { runAll } from '../harness/drivers/lab-of.ts';
+import { cutTo, keys, refusalOf, times, type Trial, type Trials } from './trial.ts';
+
+const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
+
+/** Reading decides whether an experiment may start. */
+const read =
+  (fields: (size: number) => object): Trial =>
+  (size) =>
+    refusalOf(readExperimentText(JSON.stringify({ ...ONE_RUN, ...fields(size) })));
+
+const run =
+  (fields: (size: number) => object): Trial =>
+  (size) =>
+    runExperiment({ ...ONE_RUN, ...fields(size) }).then(
+      ({ failures }) => failures[0]?.reason ?? null,
+      (error: Error) => error.message,
+    );
+
+const STEP = { id: 'a', until: '1ms', say: 'Look.' };
+const SCENE = {
+  format: 'loom/1',
+  id: 'own',
+  title: 'Own',
+  seed: 1,
+  cluster: { stores: 1 },
+  script: [STEP],
+};
+
+export function sceneWith(fields: object): Scene {
+  const found = readSceneText(JSON.stringify({ ...SCENE, ...fields }));
+  if (!found.ok) throw new Error(found.reason);
+  return found.scene;
+}
+
+const steps =
+  (script: (size: number) => object[]): Trial =>
+  (size) =>
+    refusalOf(
+      readSceneText(
+        JSON.stringify({ ...SCENE, script: script(size).map((step) => ({ ...STEP, ...step })) }),
+      ),
+    );
+
+export const assignmentText = (tasks: number): string =>
+  JSON.stringify({
+    format: 'loom-assignment/1',
+    id: 'week',
+    title: 'Week',
+    tasks: keys(tasks).map((id) => ({
+      experiment: {
+        ...ONE_RUN,
+        id,
+        ask: {
+          question: 'So?',
+          answer: 'k0',
+          options: keys(2).map((text) => ({ id: text, text })),
+        },
+      },
+    })),
+  });
+
+const placed = async (regions: number, count: number): Promise<string | null> =>
+  refusalOf(
+    await runTrial({
+      by: 'hash',
+      borders: keys(regions - 1),
+      keys: keys(count),
+      scan: null,
+      written: [],
+    }),
+  );
+
+const CHALLENGE = 'stop-writes';
+
+async function handIn(by: string, ms: number): Promise<string> {
+  const { lab } = await playScene(must(LIBRARY.revisions(CHALLENGE).at(-1), CHALLENGE));
+  await runAll(lab, [`wait ${ms}ms`]);
+  const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: __BUILD_ID__ };
+  return writeHandIn({ challenge: CHALLENGE, by, hints: 0, moment });
+}
+
+export const AUTHORED: Trials = {
+  Runs: { file: read((seeds) => ({ seeds })) },
+  'Values on the x axis': { run: run((n) => ({ vary: { $n: times(n, Number) } })) },
+  Series: { run: run((n) => ({ vary: { $n: [1], $s: times(n, Number) } })) },
+  Measures: {
+    run: run((n) => ({ measure: Object.fromEntries(keys(n).map((name) => [name, 'now'])) })),
+  },
+  'Virtual seconds of one run': {
+    'fixed wait': run((n) => ({ script: [{ until: `${n}s` }] })),
+    'computed wait': run((n) => ({ script: [{ until: `{{now + ${n}}}s` }] })),
+    within: run((n) => ({ script: [{ until: 'true', within: `${n}s` }] })),
+  },
+  'Virtual seconds of the fixed waits in all runs': {
+    file: read((n) => ({ seeds: 10_000, script: [{ until: `${n / 10}ms` }] })),
+  },
+  'Records of one run': 'The engine has to produce every one of them.',
+  'Lines that the lists in one line give': {
+    run: run((n) => {
+      const rows = must(
+        [20, 13].find((each) => n % each === 0),
+        'a divisor',
+      );
+      return {
+        script: [
+          {
+            do: `put {{[${times(rows, Number).join()}]}} {{[${times(n / rows, () => 1).join()}]}}`,
+          },
+        ],
+      };
+    }),
+  },
+  'The YAML text of a scene': {
+    file: (n) => refusalOf(readSceneText(`${JSON.stringify(SCENE)}\n`.padEnd(n, '#'))),
+  },
+  'Steps in a scene': { file: steps((n) => keys(n).map((id) => ({ id }))) },
+  'The text of a step': { file: steps((n) => [{ say: 'a'.repeat(n) }]) },
+  'Regions in the picture `range-or-hash`': { picture: (n) => placed(n, 1) },
+  'Keys in the picture `range-or-hash`': { picture: (n) => placed(2, n) },
+  'One wait in a scene': {
+    until: steps((ms) => [{ until: `${ms}ms` }]),
+    within: steps((ms) => [{ until: 'true', within: `${ms}ms` }]),
+  },
+  'Virtual time of a graded attempt': {
+    async grade(ms) {
+      const book = await graded(markerOf(challengesNamed(CHALLENGE)), {
+        'ann.json': await handIn('Ann', ms),
+      });
+      const table = listCsv(book);
+      return /solved/i.test(table.split('\n')[1] ?? '') ? null : table;
+    },
+  },
+  'A name in a hand-in. Longer ones are cut': {
+    async file(n) {
+      const found = readHandIn(await handIn('n'.repeat(n), 1));
+      return cutTo(found.ok ? found.handIn.by.length : 0, n);
+    },
+  },
+  'Tasks in an assignment': {
+    file: (n) => refusalOf(readAssignmentText(assignmentText(n), LIBRARY)),
+  },
+  'Your own lessons in one browser': {
+    async library(n) {
+      const items: Record<string, string> = Object.create({
+        getItem: (name: string) => items[name] ?? null,
+        setItem: (name: string, text: string) => (items[name] = text),
+      });
+      vi.stubGlobal('localStorage', items).stubGlobal('addEventListener', () => undefined);
+      onTestFinished(() => void vi.unstubAllGlobals());
+      vi.resetModules();
+      const { keepScene } = await import('../../ui/state/library/own-scenes.ts');
+      const { noticesNow } = await import('../../ui/platform/notices.ts');
+      for (const id of keys(n)) keepScene(sceneWith({ id }));
+      return noticesNow()[0]?.text ?? null;
+    },
+  },
+};

@@ -1,0 +1,51 @@
+// What the trials of the manual's limits share. `manual/limits.slow.test.ts` runs them.
+
+import { startInMemory, type Lab } from '../../package/library.ts';
+
+/** Does something of this size. It gives null if that worked, or else what the user is told. */
+export type Trial = (size: number) => Promise<string | null> | string | null;
+
+/** For each row of the manual: the ways to reach its limit, or the reason why none is quick. */
+export type Trials = Readonly<Record<string, Readonly<Record<string, Trial>> | string>>;
+
+type Outcome =
+  | { readonly ok: true }
+  | { readonly ok: false; readonly reason: string }
+  | { readonly ok: false; readonly error: { readonly message: string } };
+
+export function refusalOf(outcome: Outcome): string | null {
+  if (outcome.ok) return null;
+  return 'reason' in outcome ? outcome.reason : outcome.error.message;
+}
+
+export const rejectionOf = (work: Promise<unknown>): Promise<string | null> =>
+  work.then(
+    () => null,
+    (error: Error) => error.message,
+  );
+
+/** For a limit that cuts instead of refusing. */
+export const cutTo = (kept: number | undefined, size: number): string | null =>
+  kept === size ? null : `Loom kept ${kept}.`;
+
+export const times = <T>(length: number, make: (i: number) => T): T[] =>
+  Array.from({ length }, (_, i) => make(i));
+
+export const keys = (count: number): string[] => times(count, (i) => `k${i}`);
+
+/** Stops at the first line that is refused. */
+export async function runLines(lab: Lab, lines: readonly string[]): Promise<string | null> {
+  for (const line of lines) {
+    const answer = await lab.run(line);
+    if (!answer.ok) return answer.reason;
+  }
+  return null;
+}
+
+/** A cluster with one store, which leads. It throws if a line is refused. */
+export async function clusterAfter(...lines: string[]): Promise<Lab> {
+  const lab = await startInMemory({ cluster: { stores: 1 } });
+  const refusal = await runLines(lab, ['wait 3s', ...lines]);
+  if (refusal !== null) throw new Error(refusal);
+  return lab;
+}
