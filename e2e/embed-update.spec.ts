@@ -90,7 +90,7 @@ test('a lesson reloads at its step, stays in its deck, and starts over where it 
   await goInside(page, site, 'new');
   await expect.poll(() => site.loads).toBe(2);
   await standsAt(page, INSIDE);
-  await page.frames()[1]?.evaluate(() => window.loomTest.settled());
+  await page.frames()[1]?.evaluate(() => window.loomTest?.settled());
   await standsAt(page, INSIDE);
   await expect(button(page, /try again/i)).toBeHidden();
   await button(page, /Start over/).click();

@@ -5,13 +5,22 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { root } from '../scripts/house.mjs';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { bundleForNode } from '../scripts/bundle.mjs';
 import { namesIn } from '../scripts/listing.mjs';
 import { replayProblem } from '../testing/playground/test-playground.ts';
 
 const EARLIER = 'an earlier recording';
 const VALUE = 'v'.repeat(50_000);
+
+let bundle = '';
+
+// Another test may be rebuilding the bundle of `npm run lab`.
+beforeAll(async () => {
+  bundle = mkdtempSync(join(tmpdir(), 'loom-'));
+  await bundleForNode(['src/cli/bin.ts'], bundle);
+  return () => rmSync(bundle, { recursive: true });
+});
 
 interface Ending {
   readonly end: (child: ChildProcess) => void;
@@ -45,8 +54,8 @@ async function after({ end, preload = '', blocks }: Ending) {
   writeFileSync(file, EARLIER);
   const shell = ['-c', `ulimit -c 0; ulimit -f ${blocks ?? 'hard'}; exec "$0" "$@"`];
   const node = [process.execPath, `--import=data:text/javascript,${encodeURIComponent(preload)}`];
-  const loom = 'src/scripts/run-entry.mjs src/cli/loom.ts playground --port 0 --no-page --save';
-  const child = spawn('bash', [...shell, ...node, ...loom.split(' '), file], { cwd: root });
+  const loom = 'bin.mjs playground --port 0 --no-page --save';
+  const child = spawn('bash', [...shell, ...node, ...loom.split(' '), file], { cwd: bundle });
   onTestFinished(() => {
     child.kill('SIGKILL');
     rmSync(folder, { recursive: true });
