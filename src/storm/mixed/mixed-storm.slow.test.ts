@@ -2,6 +2,7 @@
 // then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
 
 import { expect, test } from 'vitest';
+import { lackedBy } from '../../tikv/editions.ts';
 import { SAFE_TS_MIXES, stormWithout } from '../storm-rules.ts';
 import { drawMix, INGREDIENT_NAMES, staleReadMix, type IngredientName } from './mix.ts';
 import { runSwarm, swarmBreach } from './mixed-storm.ts';
@@ -42,7 +43,8 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   async (seed, names, cause) => {
     const mix = drawMix(seed);
     expect(mix.drawn).toEqual(expect.arrayContaining(names));
-    const { breaches, counts } = await runSwarm(seed, mix);
+    // These seeds reach their situations in edition 4.
+    const { breaches, counts } = await runSwarm(seed, mix, lackedBy(4));
     expect(breaches).toEqual([]);
     // A stale lease ends its storm early.
     if (cause !== 'lateTimeoutNow') expect(counts.ok).toBeGreaterThan(10);

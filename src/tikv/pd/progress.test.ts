@@ -128,7 +128,7 @@ describe('a step that cannot succeed', () => {
     await runAll(lab, ["wait until {leader('r1')}", 'transfer-leader r1 s1', 'wait 3s']);
     await runAll(lab, ['disk s2 full', 'wait 2s', 'operator add transfer-leader r1 s2', 'wait 7s']);
     expect(await said('why pd')).toContain(
-      'S2 has not taken over the leadership. S2 rejected the order: its own disk has no room',
+      'S2 is short of disk space. S2 rejected the order: its own disk has no room',
     );
     await runAll(lab, ['disk s2 ok', 'scheduler add evict-leader s3', 'load uniform 10/s for 2s']);
     await runAll(lab, ['wait 3s', 'config set server.snap-io-max-bytes-per-sec 16']);
