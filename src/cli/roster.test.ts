@@ -61,6 +61,7 @@ test.each([
   'Last Name,First Name,Total [Total Pts: up to 9 Score] |1,Raft [Total Pts: 9 Score] |2\nKim,Bo,,{Needs Grading>3}',
   'Last Name,First Name,Email Address,Raft\n,,Points,60\nKim,Bo,b@x.org,{>20}',
   'Name,{>Raft,}End-of-Line Indicator\nBo Kim,{>33.33,}#',
+  'Name,MaxGrade,Grade\nBo Kim,6,{>2}\nCy Wu,N/A,',
   "Name,A,B,C,D,Raft\nPoints,,,,,3\nBo Kim,{>'}=1+1,{>'}-1+A1,+49 30 1,007,{->1}",
 ])('only the marked cells change in %j', async (marked) => {
   const side = (group: string): string => marked.replaceAll(/\{(.*?)>(.*?)\}/g, group);
@@ -138,6 +139,12 @@ test.each([',', '9,'])(
     expect(notes).toMatch(/^A new column.*instead: “HW \(1\)” and “Exam \(2\)”\..*--into/);
   },
 );
+
+test('a table of points is not a worksheet, so another column or a new one can be chosen', async () => {
+  const csv = 'Name,Points,Max points,Extra\nBo Kim,4,6,';
+  expect((await returned(csv, { into: 'Extra' })).csv).toMatch(/4,6,2$/);
+  expect((await returned(csv, { into: 'Raft' })).csv).toMatch(/4,6,,33.33$/);
+});
 
 test('a full column can be chosen, and only `--replace` changes its grades', async () => {
   const csv = 'Name,Quiz,HW\nPoints,3,6\nBo Kim,3,1\nCy Wu,3,5';

@@ -3,7 +3,7 @@
 import { filledCells } from './files/cells.ts';
 import { IDENTIFYING } from './files/columns.ts';
 import type { Row } from './files/table.ts';
-import { hasPhrase, readGradeHeading, type Subject } from './grade-headings.ts';
+import { hasPhrase, isInPoints, readGradeHeading, type Subject } from './grade-headings.ts';
 import type { RosterTable } from './roster.ts';
 
 export interface GradeColumn {
@@ -52,9 +52,11 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): Row[] {
 const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/** Empty unless all rows agree. */
+/** Empty unless all rows that state one agree. */
 function worksheetMaximum(table: RosterTable, rows: readonly Row[]): string {
-  const stated = limitsOf(table).flatMap((at) => filledCells(rows, at));
+  const stated = limitsOf(table)
+    .flatMap((at) => filledCells(rows, at))
+    .filter((cell) => numberIn(cell) > 0);
   const [first = ''] = stated.toSorted();
   return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
 }
@@ -100,13 +102,18 @@ function columnAt(
 
 const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
+/** A worksheet's importer reads only its grade, so no other column can be chosen. Any table may have points. */
+const isOnlyChoice = (table: RosterTable, column: GradeColumn | Unfit): boolean =>
+  typeof column !== 'string' &&
+  isOwn(column) &&
+  column.subject === 'grade' &&
+  limitsOf(table).some((at) => !isInPoints(table.headings[at] ?? ''));
+
 /** Each of the table's columns, or why it cannot take grades. */
 export function judgedColumns(table: RosterTable, title: string): (GradeColumn | Unfit)[] {
   const rows = rowsAbout(table, title);
   const all = table.headings.map((_, at) => columnAt(table, title, at, rows));
-  const isWorksheet = all.some(
-    (each) => typeof each !== 'string' && isOwn(each) && each.subject === 'grade',
-  );
+  const isWorksheet = all.some((each) => isOnlyChoice(table, each));
   return all.map((each) =>
     isWorksheet && typeof each !== 'string' && !isOwn(each) ? 'worksheet' : each,
   );
@@ -115,7 +122,7 @@ export function judgedColumns(table: RosterTable, title: string): (GradeColumn |
 export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
   const columns = judgedColumns(table, title).filter((column) => typeof column !== 'string');
   // A platform would take a second column with this title for the same assignment.
-  if (columns.some(isOwn)) return columns;
+  if (columns.some((each) => each.subject === 'title' || isOnlyChoice(table, each))) return columns;
   const added: GradeColumn = {
     at: table.headings.length,
     heading: title,

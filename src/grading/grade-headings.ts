@@ -46,6 +46,10 @@ function wordsAround(text: string, part: string): string[] | null {
   return at < 0 ? null : words.toSpliced(at, wanted.length);
 }
 
+/** Whether a maximum's heading speaks of points, and not of a grade. */
+export const isInPoints = (heading: string): boolean =>
+  /point|score|out of|punkte|p[uo]ntos|满分|配点/i.test(heading);
+
 export const hasPhrase = (text: string, part: string): boolean => wordsAround(text, part) !== null;
 
 /** With the title `Lab 3`, these are examples of each subject. */

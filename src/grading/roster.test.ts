@@ -31,6 +31,7 @@ test.each([
   ['Prénom de l’étudiant,Nom de famille de l’étudiant\nLi,Liu', 'Li Liu'],
   ['Display name,Name des Teilnehmers\n,Li Liu', 'Li Liu'],
   ['姓名Name,学生\n王芳,是', '王芳'],
+  ['NomPrénom,userid\nLi Liu,u7\nLi Liu,u7', 'Li Liu'],
   ['Guest,Email\nYes,l@x.org', 'l@x.org'],
   ['First name,Last name\nJa,No\nMax,Marks', 'Ja No|Max Marks'],
   ['Name,ID\nLi Liu,7\nLi Liu,7\nBo Kim,7', 'Li Liu|Li Liu|Bo Kim'],

@@ -17,7 +17,7 @@ const WORDS = {
     nazwisko, příjmení, vezetéknév, nume, soyad, soyadı, фамилия, прізвище, επώνυμο, επίθετο, nama belakang,
     اسم العائلة, الاسم الأخير, שם משפחה, 姓, 姓氏, 성`,
   secondLast: 'second surname, second last name, segundo apellido, apellido materno, apellido 2',
-  name: `name, names, full name, display name, name first last, name last first,
+  name: `name, names, full name, display name, name first last, name last first, nome e cognome, imię i nazwisko,
     vollständiger name, vor nachname, nom complet, nombre completo, nome completo, naam, volledige naam, namn, navn, nimi,
     фио, полное имя, họ và tên, الاسم الكامل, 姓名, 全名, 氏名, 名前, お名前, 성명`,
   /** A column with such a heading may also hold numbers or answers. */
@@ -63,15 +63,15 @@ export const NAMING: readonly Meaning[] = [
 const FILLERS = [
   /^(?:whats?|is|please|enter|your|the|of|legal|real|original|required|optional|and|und|et|[yi]|dein|ihr|votre|[st]u|seu|de[lrs]?|d[ou]|请输入|请填写|[你您]的|真实)$/,
   /^(?:(?:student|learner|participante?|attendee|registrant|member|candidate|employee|trainee|pupil|teilnehmer|l?etudiant|l?eleve)s?|estudiante|alumno|aluno|studente|deelnemer|студента|участника|学生|學生|学员|成员|参[会与加][者人])$/,
-  /^(?:user|sis|benutzer|用户)$/,
+  /^(?:(?:sis)?user|sis|benutzer|用户)$/,
 ];
 
 /** These fillers are written without a space after them. */
 const JOINED =
-  /请输入|请填写|[你您]的|真实|学生|學生|学员|成员|用户|参[会与加][者人]|\b(?:students?|teilnehmers?|attendee|participant)(?=\w{2})/gi;
+  /请输入|请填写|[你您]的|真实|学生|學生|学员|成员|用户|参[会与加][者人]|\b(?:students?|teilnehmers?|attendee|participant|(?:sis)?user|sis)(?=\p{L})/giu;
 const NOTE = /\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】/g;
 const LINK = /^(?:(?:\w+ ){0,3}(?:link|url)s?|response(?: \d+)?)$/;
-const HIGHEST = /^(?:max|maxim(?:um|a|al[et]?)|massim[ao]|maksymalna|максимальная)$/;
+const HIGHEST = /max(?:im(?:um|al[et]?|a))?|massim[ao]|maksymalna|максимальная/;
 
 const wordsOf = (text: string): string[] =>
   nameWords(text.replaceAll(JOINED, ' $& ').replaceAll(/\p{sc=Han}+/gu, ' $& '));
@@ -98,12 +98,14 @@ function together(meanings: readonly (Meaning | undefined)[]): Meaning | undefin
 
 /** The meaning of two known phrases in a row, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
 function compound(words: readonly string[]): Meaning | undefined {
-  const limited = lookUp(words.filter((word) => !HIGHEST.test(word)));
+  const limited = lookUp([words.join('').replace(HIGHEST, '')]);
   if (limited === 'grade' || limited === 'points') return 'maximum';
-  const joined = words.filter((word) => word !== 'e');
-  return joined
-    .map((_, at) => together([lookUp(joined.slice(0, at)), lookUp(joined.slice(at))]))
-    .find(Boolean);
+  const text = words.filter((word) => word !== 'e').join('');
+  return Array.from({ length: text.length }, (_, at) => {
+    // A doubled syllable, as in Tenten, is somebody's name.
+    const halves = [text.slice(0, at), text.slice(at)];
+    return halves[0] === halves[1] ? undefined : together(halves.map((half) => MEANINGS.get(half)));
+  }).find(Boolean);
 }
 
 function phraseMeaning(text: string): Meaning | undefined {
