@@ -1,5 +1,6 @@
 // Which replicas a stale or follower read asks. Each case also runs with its rule off, where the result differs.
 import { expect, test } from 'vitest';
+import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
 import {
   type Lab,
   labAfter,
@@ -30,7 +31,9 @@ async function courseOf(lab: Lab, line: string) {
     if (event.type === 'client/routed') return event.to;
     if (event.type !== 'client/op-ended') return [];
     const { outcome } = event;
-    return outcome.status === 'ok' ? (outcome.result.pairs[0]?.[1] ?? 'nothing') : 'failed';
+    return outcome.status === 'ok' && outcome.result.type === 'read'
+      ? (outcome.result.pairs[0]?.[1] ?? 'nothing')
+      : 'failed';
   });
   return words.join(' ');
 }
@@ -74,7 +77,9 @@ test('a client returns to a store after its health check, or at once if a read n
   expect(await courseOf(lab, `c2: ${OLD} --store s2`)).toBe('s2 1');
   const from = lab.world.records;
   await lab.pass(3_000_000);
-  const sent = lab.journal.since(from).map(({ event }) => event.message?.type);
+  const sent = lab.journal
+    .since(from)
+    .map(({ event }) => event.type === 'network/sent' && event.message.type);
   expect(sent).not.toContain('health-check');
 });
 
@@ -82,7 +87,7 @@ test('a read tries an avoided store before it gives up', async () => {
   const steps = ['kill s1', 'kill s3', 'cut c2 s2', 'c2: read ann --path replica --store s2', 0.01];
   const lab = await labWith([...steps, 'heal'], [], { 'client.max-backoff': 100 });
   await runAll(lab, [`c2: ${OLD}`, DONE]);
-  const stale = lab.world.clients.c2?.ended.find(({ request }) => request.read?.type === 'stale');
+  const stale = lab.world.clients.c2?.ended.find(({ request }) => isStaleRead(request));
   expect(stale?.outcome).toMatchObject({ status: 'ok' });
 });
 

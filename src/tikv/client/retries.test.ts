@@ -10,9 +10,14 @@ import {
   put,
   rollback,
 } from '../../testing/harness/drivers/client-harness.ts';
+import type { RegionError } from '../raftstore/message.ts';
+import type { TxnAnswer } from '../txn/message.ts';
+import type { ClientRequest } from './request.ts';
 
 const keys = { startTs: 1, key: 'a' };
-const refusal = (error) => ({ answer: { type: 'refused', errors: [error] } }) as const;
+const refusal = (error: object) => ({
+  answer: { type: 'refused', errors: [error] } as unknown as TxnAnswer,
+});
 const EXPIRED = refusal({ kind: 'CommitTsExpired', ...keys, commitTs: 2, minCommitTs: 3 });
 const CONFLICT = refusal({
   kind: 'WriteConflict',
@@ -36,19 +41,27 @@ function withLocks(key: string, broken: string[]) {
   return bench;
 }
 
-function outcomeOf(bench: ClientHarness, requests, ms: number) {
+function outcomeOf(bench: ClientHarness, requests: ClientRequest[], ms: number) {
   const ops = requests.map((request) => bench.begin(2, request));
   bench.run(ms);
-  return bench.outcome(ops.at(-1));
+  return bench.outcome(ops.at(-1)!);
 }
 
-test.each([
-  ['KeyNotInRegion', WRITE, meddling('prewrite', null, { refuse: { type: 'KeyNotInRegion' } })],
+test.each<[string, ClientRequest[], ClientHarness['meddle']]>([
+  [
+    'KeyNotInRegion',
+    WRITE,
+    meddling('prewrite', null, { refuse: { type: 'KeyNotInRegion' } as RegionError }),
+  ],
   [
     'NotLeader',
     WRITE,
     ({ region, to }) => ({
-      refuse: { type: 'NotLeader', leader: region.peers[to === 's1' ? 1 : 0] },
+      refuse: {
+        type: 'NotLeader',
+        regionId: region.id,
+        leader: region.peers[to === 's1' ? 1 : 0]!,
+      },
     }),
   ],
   [
@@ -74,11 +87,11 @@ test.each([
 });
 
 test('a client forgets a commit that the primary’s lock contradicts', () => {
-  const after = (requests, broken: string[]) => {
+  const after = (requests: ClientRequest[], broken: string[]) => {
     const bench = withLocks('a', broken);
     // Client 2 hears of the commit, as from a replica that is then lost with all its entries.
-    const { commitTs } = bench.calls.at(-1).request;
-    const answer = { type: 'check-txn-status', lockTtl: 0, commitTs };
+    const { commitTs } = bench.calls.at(-1)!.request as { commitTs: number };
+    const answer = { type: 'check-txn-status', lockTtl: 0, commitTs } as TxnAnswer;
     bench.meddle = meddling('check-txn-status', null, { answer });
     bench.do(2, begin(), get('x'), rollback);
     bench.meddle = () => null;
