@@ -182,6 +182,10 @@ Name,Lab 3 feedback (5 pts)
 Bo Kim,
 new: 50
 
+Name,Lab 3,Lab 3 - Max Points,Lab 3 - Submission Time,Lab 4,Lab 4 - Max Points
+Bo Kim,,8.0,,,30.0
+Lab 3: 4
+
 Name,Grade,Score
 Bo Kim,,
 asks
@@ -219,6 +223,23 @@ test.each(CASES)('in any order of its columns, %j comes to %j', (text, outcome) 
     expect(outcomeOf(rows.map((cells) => order.map((at) => cells[at] ?? '')))).toBe(outcome);
   });
   fc.assert(property, { numRuns: 15, examples: [[columns], [columns.toReversed()]] });
+});
+
+function notesFor(text: string) {
+  const table = rosterTable(text)!;
+  const column = likelyColumn(table, gradeColumns(table, 'Lab 3'))!;
+  const book = gradebookOf(week, entries, table.students);
+  return returnedTable(book, table, column, { maximum: 10, replaces: true }).notes.join('\n');
+}
+
+test('every replaced grade of a repeated student is listed', () => {
+  expect(notesFor('Name,Email,Lab 3\nBo Kim,b@x.org,3\nBo Kim,b@x.org,9')).toContain(
+    'Bo Kim gets 5 instead of 3 and 9.',
+  );
+});
+
+test('a column for comments is not suggested for the grades', () => {
+  expect(notesFor('Name,Email,Comments\nBo Kim,b@x.org,')).not.toContain('Comments');
 });
 
 test('no mix of columns gets another outcome when it is shuffled', () => {

@@ -3,7 +3,13 @@
 import { filledCells } from './files/cells.ts';
 import { IDENTIFYING } from './files/columns.ts';
 import type { Row } from './files/table.ts';
-import { hasPhrase, isInPoints, readGradeHeading, type Subject } from './grade-headings.ts';
+import {
+  hasPhrase,
+  isMaximumOf,
+  isInPoints,
+  readGradeHeading,
+  type Subject,
+} from './grade-headings.ts';
 import type { RosterTable } from './roster.ts';
 
 export interface GradeColumn {
@@ -52,11 +58,12 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): Row[] {
 const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/** Empty unless all rows that state one agree. */
-function worksheetMaximum(table: RosterTable, rows: readonly Row[]): string {
-  const stated = limitsOf(table)
-    .flatMap((at) => filledCells(rows, at))
-    .filter((cell) => numberIn(cell) > 0);
+/** The maximum that another column states for this one, or else for the whole worksheet. It is empty unless all rows agree. */
+function maximumInCells(table: RosterTable, heading: string, rows: readonly Row[]): string {
+  const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
+  const stated = (paired.length > 0 ? paired : limitsOf(table)).flatMap((at) =>
+    filledCells(rows, at),
+  );
   const [first = ''] = stated.toSorted();
   return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
 }
@@ -84,7 +91,7 @@ function columnAt(
   const stated = pointsRow?.cells[at] || said.maximum;
   // A computed column has words there, such as `(read only)` or `up to 100`.
   if (stated !== '' && Number.isNaN(numberIn(stated))) return 'total';
-  const maximum = stated || worksheetMaximum(table, rows);
+  const maximum = stated || maximumInCells(table, heading, rows);
   const isForGrades = stated !== '' || subject === 'grade' || isActivity;
   const column = { at, heading, maximum, subject, isForGrades, rows };
   if (subject === 'title') return { ...column, kind: 'own' };

@@ -52,6 +52,10 @@ export const isInPoints = (heading: string): boolean =>
 
 export const hasPhrase = (text: string, part: string): boolean => wordsAround(text, part) !== null;
 
+/** Whether a heading names the maximum of another, as `Lab 3 - Max Points` does for `Lab 3`. */
+export const isMaximumOf = (heading: string, other: string): boolean =>
+  meaningOf(wordsAround(heading, other)?.join(' ') ?? '') === 'maximum';
+
 /** With the title `Lab 3`, these are examples of each subject. */
 export type Subject =
   | 'title' // `Lab 3 Points (101)`

@@ -103,7 +103,8 @@ export function returnedTable(
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
     // A repeated student gets the grade in every row, because an importer may go by any of them.
     const changing = own.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
-    const before = changing.map(({ cells }) => cells[column.at]).find((cell) => !isUngraded(cell));
+    const earlier = new Set(changing.map(({ cells }) => cells[column.at] ?? ''));
+    const before = listed([...earlier].filter((cell) => !isUngraded(cell)));
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
     else if (own.length === 0) rowless.push(name);
     else if (changing.length > 0) {
@@ -143,7 +144,8 @@ const differenceWords = (name: string, before: string, grade: string, replaces: 
       });
 
 function otherColumns(table: RosterTable, { kind, heading }: GradeColumn): string[] {
-  const others = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
+  const existing = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
+  const others = existing.filter(({ subject }) => subject !== 'comment');
   if (others.length === 0) return [];
   const columns = columnLabels(
     table,

@@ -4,6 +4,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { journalWords } from '../../projections/topics/journal/journal-sentences.ts';
 import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import { hasSpace } from '../../tikv/pd/stores.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
@@ -65,6 +66,7 @@ function storeLine({ pd }: World, id: StoreId): string {
           '{regions, plural, one {# Region} other {# Regions}}, {leaders, plural, one {# leader} other {# leaders}}, {size}',
           { regions, leaders, size: byteCount(stats.usedBytes) },
         ),
+    hasSpace({ stats: stats ?? null }) ? null : t('short of disk space'),
     stats?.slowScore === undefined ? null : t('slow score {score}', { score: stats.slowScore }),
   );
   const labels = store.labels.map(({ key, value }) => `${key}=${value}`);

@@ -10,6 +10,7 @@ test.each(['full', 'almost-full'])('PD waits until a disk is no longer %s', asyn
   const why = JSON.stringify(await lab.run('why pd'));
   expect(why).toMatch(/S4 is short of disk space/);
   expect(why).toMatch(/You .*disk of S4/);
+  expect(JSON.stringify(await lab.run('store s4'))).toMatch(/short of disk space/);
   await runAll(lab, ['disk s4 ok', 'wait 8s']);
   expect(membersOf(lab)).toBe('1V 2V 4V');
   expect(membersOf(await labAfter(steps, ['raftstore/report-full-disk']))).toMatch(/4/);

@@ -59,7 +59,7 @@ export const isUp = (store: KnownStore | undefined): boolean =>
 /** A store that is this full gets nothing more. (PD: low-space-ratio 0.8) */
 const LOW_SPACE_PERCENT = 80;
 
-export function hasSpace({ stats }: KnownStore): boolean {
+export function hasSpace({ stats }: Pick<KnownStore, 'stats'>): boolean {
   const { capacityBytes = 0, availableBytes = 0 } = stats ?? {};
   const used = capacityBytes - availableBytes;
   return capacityBytes <= 0 || used * 100 < capacityBytes * LOW_SPACE_PERCENT;
