@@ -22,7 +22,7 @@ describe('a few storms; the many are for `npm run storm`', () => {
 });
 
 test.each([
-  { rule: 'mut:M09', judge: 'inv:R11', profile: 'elections', seed: 10, stores: 5 },
+  { rule: 'mut:M09', judge: 'inv:R11', profile: 'elections', seed: 44, stores: 5 },
   { rule: 'mut:M12', judge: 'inv:R4', profile: 'elections', seed: 1, stores: 5 },
   { rule: 'mut:M15', judge: 'inv:key-in-region', profile: 'regions', seed: 1, stores: 5 },
   { rule: 'mut:M16', judge: 'inv:S1', profile: 'regions', seed: 3, stores: 7 },
