@@ -231,3 +231,16 @@ test('a store whose safe-ts is late says what holds it back', async ({ page }) =
   await page.keyboard.press('y');
   await expect(why(page).locator('#why-sentence')).toContainText('T had a prewrite lock on ann');
 });
+
+test('a tie is a step, and its link shows the votes', async ({ page }) => {
+  await openStopped(page, `?bench${REST}`);
+  const led = ['wait 400ms', 'set-timer r1 s1 1000ms s2 1900ms s3 1900ms', 'wait 2s'];
+  for (const line of [...led, 'kill s1', 'campaign s2 r1', 'campaign s3 r1']) await run(page, line);
+  await complete(page, 'put a 1');
+  await page.getByRole('button', { name: 'Why so slow?' }).click();
+  const tie = why(page).getByRole('listitem').filter({ hasText: 'split the vote' });
+  await tie.getByRole('button', { name: 'See the votes' }).click();
+  await expect(page).toHaveURL(/bench=election/);
+  await expect(why(page)).toBeHidden();
+  await expect(page.getByRole('main')).toContainText('The tie cost');
+});

@@ -26,6 +26,7 @@ import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
+import { tieBefore } from '../topics/raft/vote.ts';
 
 type Item<Type> = ActivityItem & { readonly type: Type };
 
@@ -124,7 +125,14 @@ export function noteElection(
   const earlier = openItem(world, 'elections');
   const regions = [...new Set([...(earlier?.regions ?? []), region])];
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
-  put(world, at, { type: 'elections', regions, stores, store, term, isOnlyRegion }, earlier);
+  const tiedTerm = tieBefore(world, region, term);
+  const tie = tiedTerm !== null && { tiedTerm };
+  put(
+    world,
+    at,
+    { type: 'elections', regions, stores, store, term, isOnlyRegion, ...tie },
+    earlier,
+  );
 }
 
 /** Call before the split is folded. Only the first store that applies it counts. */

@@ -17,9 +17,9 @@ import {
   CALLS_KEPT,
   ENDED_KEPT,
   type ClientState,
-  type Fallback,
   type Operation,
   type Try,
+  type ReadCall,
 } from '../state/clients.ts';
 import { setbackOf } from '../topics/clients/setback.ts';
 import { unseenBy } from '../topics/clients/unseen.ts';
@@ -27,6 +27,9 @@ import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { isSetupOp } from '../state/samples.ts';
+import { creditFor, isFollowed, withRead } from './fold-reads.ts';
+import { stateIn } from '../topics/raft/replica-state.ts';
+import type { Message } from '../../tikv/node/message.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -75,17 +78,23 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/op-ended':
       return end(world, client, at, event);
     case 'client/routed':
+      client.routed = { at, ops: [...routedAt(client, at), event.op] };
+      return goOn(world, client, at, event);
     case 'client/backed-off':
       return goOn(world, client, at, event);
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, client, (each) => each.op === event.op);
-      if (operation !== undefined) operation.readTs = event.readTs;
+      // A read that chooses again starts over.
+      if (operation !== undefined) Object.assign(operation, { readTs: event.readTs, reads: [] });
       return;
     }
     default:
       return;
   }
 }
+
+const routedAt = ({ routed }: ClientState, at: Micros): readonly number[] =>
+  routed?.at === at ? routed.ops : [];
 
 function goOn(
   world: World,
@@ -189,7 +198,17 @@ function end(
   const unlocked = writesUnlocked(world, operation) && { isUnlocked: true };
   const setback = setbackOf(world, operation, outcome);
   const behind = setback !== null && { setback };
-  ended.push({ ...operation, endedAt: at, outcome, unseen, ...unlocked, ...behind, waiting: null });
+  const credit = outcome.status === 'ok' && operation.reads && creditFor(world, operation);
+  ended.push({
+    ...operation,
+    ...credit,
+    endedAt: at,
+    outcome,
+    unseen,
+    ...unlocked,
+    ...behind,
+    waiting: null,
+  });
   if (ended.length > ENDED_KEPT) ended.shift();
   endWrite(world, op, { endedAt: at, outcome: outcome.status });
 }
@@ -203,23 +222,32 @@ export function foldLookup(world: World, at: Micros, node: NodeId): void {
 /** A message is on its way: a call for the operation that has just chosen that store, or news of such a call. */
 export function foldCall(
   world: World,
+  at: Micros,
   { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
 ): void {
   if (message.type === 'raft') return foldReadIndex(world, from, to, message);
   if (message.type === 'pd-request') return foldPdCall(world, from, message);
   if (message.type === 'kv-response' || message.type === 'txn-response') {
     const { id, result } = message;
-    return noteCall(world, to, id, result.ok ? { isAnswered: true } : { failure: result.error });
+    const state = stateIn(world, { store: from, region: message.regionId });
+    noteRead(world, to, id, () =>
+      result.ok ? { state, hasMetLock: hasLock(result.response) } : { state, error: result.error },
+    );
+    return noteCall(
+      world,
+      to,
+      id,
+      result.ok ? { isAnswered: true } : { failure: result.error, state },
+    );
   }
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
   const client = ownEntry(world, own(world, world, 'clients'), from);
+  if (client !== undefined) foldRead(world, client, { at, to }, message);
   const isCalling = (each: Operation) => each.calling && each.to === to;
   const operation = client && ownOperation(world, client, isCalling);
   if (operation === undefined) return;
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
-  if ('read' in operation.request && isRead(message.request))
-    operation.readCalls = [...(operation.readCalls ?? []), message.id].slice(-CALLS_KEPT);
   const { id: call, context, request } = message;
   const tried: Try = {
     call,
@@ -234,6 +262,50 @@ export function foldCall(
   };
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }
+
+/** A read sends its calls for several Regions together, so each call is matched with its own route. */
+function foldRead(
+  world: World,
+  client: Own<ClientState>,
+  { at, to: store }: { readonly at: Micros; readonly to: NodeId },
+  { id: call, context, request }: Extract<Message, { type: 'kv-request' | 'txn-request' }>,
+): void {
+  const { regionId: region } = context;
+  const [op, ...ops] = routedAt(client, at);
+  client.routed = { at, ops };
+  const operation =
+    isRead(request) && ownOperation(world, client, (each) => each.op === op && isFollowed(each));
+  if (!operation) return;
+  const keys =
+    request.type === 'batch-get' || request.type === 'raw-batch-get'
+      ? request.keys
+      : [firstKeyOf(request)];
+  const isStale = context.read === 'stale';
+  operation.reads = withRead(operation.reads ?? [], { call, store, region, keys, isStale });
+}
+
+function noteRead(world: World, node: NodeId, call: number, news: () => Partial<ReadCall>): void {
+  const isMeant = (each: ReadCall): boolean => each.call === call;
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const operation =
+    client && ownOperation(world, client, ({ reads }) => reads?.some(isMeant) === true);
+  if (operation?.reads === undefined) return;
+  // The network may deliver a request twice, and the client takes the first answer.
+  operation.reads = operation.reads.map((each) =>
+    isMeant(each) && each.state === undefined ? { ...each, ...news() } : each,
+  );
+}
+
+type Response = Extract<
+  Extract<Message, { type: 'kv-response' | 'txn-response' }>['result'],
+  { ok: true }
+>['response'];
+
+const hasLock = (response: Response): boolean =>
+  response.type === 'refused'
+    ? response.errors.some(({ kind }) => kind === 'KeyIsLocked')
+    : (response.type === 'batch-get' || response.type === 'scan') &&
+      response.pairs.some(({ error }) => error?.kind === 'KeyIsLocked');
 
 /** Every store that it called has answered, and the answers have arrived. So the operation is about to take its next step. */
 function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
@@ -308,6 +380,7 @@ export function foldServed(
     readIndex,
   }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
 ): void {
+  noteRead(world, client, call, () => ({ path }));
   const asked = ownEntry(world, own(world, world, 'clients'), client);
   const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
@@ -316,32 +389,4 @@ export function foldServed(
   const { request, scanned = [] } = operation;
   if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
     operation.scanned = [...scanned, region];
-  const fallback = fallbackOf(world, operation, call);
-  if (fallback !== null) operation.fallback = fallback;
-}
-
-/** Null if this call, which a store has just served, took the path that its operation asked for. */
-function fallbackOf(world: World, operation: Operation, call: number): Fallback | null {
-  const { request, served, readCalls = [], tries = [] } = operation;
-  const read = 'read' in request ? request.read : undefined;
-  const region = tries.find((each) => each.call === call)?.region;
-  if (!read || !served || region === undefined || !readCalls.includes(call)) return null;
-  const { store, path } = served;
-  if (read.type === 'lease' && path !== 'local')
-    return { store, region, asked: store, why: 'no-lease' };
-  if (!('store' in read) || path === read.type) return null;
-  const first = tries.findLast(
-    (each) =>
-      each.region === region && (read.type === 'stale' ? each.isStaleRead : each.isReplicaRead),
-  );
-  const asked = read.store === null ? first?.store : storeNode(read.store);
-  if (asked === undefined) return null;
-  const because = (why: Fallback['why']): Fallback => ({ store, region, asked, why });
-  const absent = because(world.replicas[asked]?.[region] ? 'unavailable' : 'no-replica');
-  if (read.type === 'replica') return asked === store ? null : absent;
-  // Later attempts have reasons of their own, such as a lock at the leader.
-  if (operation.fallback !== undefined) return null;
-  if (first === undefined) return absent.why === 'no-replica' ? absent : null;
-  if (first.call === call || first.failure?.type === 'DataIsNotReady') return because('not-ready');
-  return first.isAnswered && !first.failure ? because('locked') : absent;
 }

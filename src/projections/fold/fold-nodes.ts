@@ -91,6 +91,7 @@ export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void 
     case 'node/booted':
       node.incarnation = event.incarnation;
       node.bootedAt = at;
+      if (node.kind === 'store') node.isStarting = true;
       node.tickAt = at;
       node.panic = null;
       changeStatus(node, 'up', at);

@@ -46,7 +46,8 @@ export function foldRaftstore(
   if (event.type === 'raftstore/peer-started') return startPeer(world, at, store, event);
   if (event.type === 'raftstore/store-started') {
     const node = ownNode(world, store);
-    if (node !== undefined) node.tickAt = at + event.firstTickIn;
+    if (node !== undefined)
+      Object.assign(node, { tickAt: at + event.firstTickIn, isStarting: false });
     return forgetReplicas(world, store, event.regions);
   }
   if (!('region' in event)) return;
@@ -164,6 +165,10 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
       replica.progress = [];
       beginLeadership(world, replica, at);
       return;
+    case 'raft/transfer-started':
+    case 'raft/transfer-aborted':
+      replica.isTransferring = event.type === 'raft/transfer-started';
+      return;
     case 'raft/voted':
       if (event.pre || !event.granted) return;
       replica.vote = event.candidate;
@@ -233,6 +238,7 @@ function changeRole(world: World, replica: Own<Replica>, role: Role, at: Micros)
   if (replica.campaign !== null) endCampaign(world, replica, wonBy(replica.campaign, role));
   if (replica.role !== role) replica.since = at;
   replica.role = role;
+  if (replica.isTransferring) replica.isTransferring = false;
   replica.campaign = null;
   replica.leaderId = 0;
   replica.leader = null;

@@ -175,7 +175,7 @@ const FOLDS: {
 
   'network/sent': (world, at, id, event) => {
     foldNetwork(world, at, id, event);
-    foldCall(world, event);
+    foldCall(world, at, event);
   },
   'network/delivered': foldNetwork,
   'network/lost': foldNetwork,
@@ -214,6 +214,8 @@ const FOLDS: {
   'raft/voted': inRaft,
   'raft/vote-received': inRaft,
   'raft/timeout-set': inRaft,
+  'raft/transfer-started': inRaft,
+  'raft/transfer-aborted': inRaft,
   'raft/progress-changed': inRaft,
   'raft/appended': inRaft,
   'raft/truncated': inRaft,

@@ -71,6 +71,8 @@ export type ActivityFacts =
       /** The newest winner. */
       readonly store: NodeId;
       readonly term: number;
+      /** Several stores stood in this term before it, and none won. */
+      readonly tiedTerm?: number;
       /** The cluster had only this Region, so it needs no name. */
       readonly isOnlyRegion: boolean;
     }

@@ -10,6 +10,7 @@ import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts'
 import type { StoreRequest } from '../../tikv/client/wait.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
+import type { ReplicaState } from './raft.ts';
 
 export interface ClientState {
   readonly node: NodeId;
@@ -25,6 +26,8 @@ export interface ClientState {
   readonly load: { load: Load; since: Micros } | null;
   /** The step of its next commit at which it will be killed; null: it is safe. */
   readonly trap: CommitStep | null;
+  /** The operations that have chosen a store at this instant. Their calls go out in this order. */
+  readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
 }
 
 export interface CachedRegion {
@@ -36,13 +39,42 @@ export interface CachedRegion {
 /** A key and its value in the other key space. */
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
-/** A store has served a read, or a part of it, by another path than the one that the request named. */
+/** A store has served a read, or a part of it, in another's place or by another path than the request named. */
 export interface Fallback {
   readonly store: NodeId;
   readonly region: RegionId;
   /** The store that was meant to serve it. */
   readonly asked: NodeId;
-  readonly why: 'no-lease' | 'no-replica' | 'unavailable' | 'not-ready' | 'locked';
+  readonly why:
+    | 'no-lease'
+    | 'no-replica'
+    | 'unavailable'
+    | 'not-ready'
+    | 'locked'
+    | 'starting'
+    | 'empty';
+  /** Only the store differs. */
+  readonly isSamePath?: true;
+  /** The other stores that served a part of the read. */
+  readonly others?: readonly NodeId[];
+}
+
+export type ServedPath = 'local' | 'read-index' | 'replica' | 'stale';
+
+/** A call in which a read asked for its keys. Its other calls resolve locks. */
+export interface ReadCall {
+  readonly call: number;
+  readonly store: NodeId;
+  readonly region: RegionId;
+  /** For a scan, the key at which this call begins. */
+  readonly keys: readonly Bytes[];
+  readonly isStale: boolean;
+  /** How the store read, if it did. */
+  readonly path?: ServedPath;
+  /** What the store was when it answered, and what its answer said. The client may never have got it. */
+  readonly state?: ReplicaState;
+  readonly error?: RegionError;
+  readonly hasMetLock?: boolean;
 }
 
 /** What was behind an operation's outcome, although the client could not see it. */
@@ -82,6 +114,8 @@ export interface Try {
     | RegionError
     | { readonly type: 'unreachable' }
     | { readonly type: 'timed-out' };
+  /** What the store was when it refused the call. */
+  readonly state?: ReplicaState;
   /** Of a follower read: the follower's request for a read index. */
   readonly round?: Bytes;
   /** The store must have applied this entry before it reads. */
@@ -108,11 +142,12 @@ export interface Operation {
   /** It has chosen a store, and the call is not sent yet. */
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
-  readonly served: { store: NodeId; path: 'local' | 'read-index' | 'replica' | 'stale' } | null;
+  readonly served: { store: NodeId; path: ServedPath } | null;
   /** The timestamp that a stale read has chosen. */
   readonly readTs?: number;
-  /** Of a read that names its path: its newest calls that read. Its other calls resolve locks, always at a leader. */
-  readonly readCalls?: readonly number[];
+  readonly reads?: readonly ReadCall[];
+  /** Of a read that has succeeded: the calls whose answers it used. */
+  readonly used?: readonly ReadCall[];
   readonly fallback?: Fallback;
   /** Of a scan: the Regions that have served a part of it, in order. */
   readonly scanned?: readonly RegionId[];

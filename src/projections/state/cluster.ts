@@ -24,6 +24,8 @@ export interface NodeState {
   /** Disks so far, from 1: destroy begins a new one. */
   readonly generation: number;
   readonly bootedAt: Micros;
+  /** A store has booted, and has not opened its replicas yet. */
+  readonly isStarting?: boolean;
   /** The text of a bug of ours that stopped the node. */
   readonly panic: string | null;
   /** Synced writes on their way to the disk, oldest first. */

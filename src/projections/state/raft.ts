@@ -8,6 +8,21 @@ import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
+/** What a store is to a Region. */
+export type ReplicaState =
+  | 'down'
+  /** The store runs, but has not opened its replicas. */
+  | 'starting'
+  | 'absent'
+  /** The replica waits for its first snapshot. */
+  | 'empty'
+  | 'learner'
+  | 'follower'
+  | 'candidate'
+  | 'leader'
+  /** It leads, but takes no writes while it hands its leadership over. */
+  | 'transferring';
+
 export interface Replica {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -58,6 +73,8 @@ export interface Replica {
   readonly round: { readonly at: Micros; readonly outcome: ResolvedTsEvent } | null;
   /** The last term that it led by force, in an unsafe recovery. */
   readonly forcedTerm?: number;
+  /** As the leader, it is handing its leadership over. */
+  readonly isTransferring?: boolean;
   /** Only while it is frozen: the target of its merge. */
   readonly mergingInto?: RegionId | undefined;
   /** The snapshot that is coming in, and how many of its chunks have come. */

@@ -1,7 +1,7 @@
 // Opens and closes Why. While it is open, time is paused and the picture shows one of its steps.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
-import type { Brief } from '../../projections/explanations/why/answer/brief.ts';
+import type { ElectionLink, Brief } from '../../projections/explanations/why/answer/brief.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import {
@@ -25,6 +25,7 @@ import { useWhy } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
+import { showWithTrace } from './open-trace.ts';
 
 /** What closing Why has to put back. It lasts from the first question through any that follow. */
 interface Stay {
@@ -98,6 +99,17 @@ export function showWhyStep(index: number): void {
   stay.live.session.stop();
   moveTo(stay.live, open.answer.brief, index);
   if (routeNow().why !== undefined) setMode({ whyStep: index + 1 });
+}
+
+/** Leaves Why for the figure Election, with time stopped at that election. */
+export function showElection({ region, at }: ElectionLink): void {
+  if (stay === null) return;
+  const { source } = stay.live;
+  stay = { ...stay, wasPlaying: false };
+  showWithTrace('election', undefined);
+  closeWhy();
+  setViewer({ region });
+  source.lookBack.to(at);
 }
 
 function moveTo({ source }: Live, brief: Brief, index: number | null): void {

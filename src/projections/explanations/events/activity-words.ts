@@ -159,7 +159,7 @@ export function commandSentence(
 }
 
 function electionsText(item: ActivityItem & { readonly type: 'elections' }): string {
-  const { count, regions, stores, term, isOnlyRegion } = item;
+  const { count, regions, stores, term, isOnlyRegion, tiedTerm } = item;
   const [region = 0] = regions;
   const winner = nodeName(item.store);
   if (regions.length > 1)
@@ -173,6 +173,11 @@ function electionsText(item: ActivityItem & { readonly type: 'elections' }): str
       count,
       winner,
     });
+  if (tiedTerm !== undefined)
+    return t(
+      'Nobody won term {tiedTerm}{isOnlyRegion, select, true {} other { of Region {region}}}. {winner} won term {term}.',
+      { tiedTerm, isOnlyRegion, region, winner, term },
+    );
   return isOnlyRegion
     ? t('{winner} was elected leader in term {term}.', { winner, term })
     : t('{winner} took over Region {region}.', { winner, region });

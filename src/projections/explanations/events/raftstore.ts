@@ -16,6 +16,7 @@ import {
   type LinesTable,
   type Site,
 } from './table.ts';
+import { readWay, stateIn, type ReadWay } from '../../topics/raft/replica-state.ts';
 
 const ofRegion = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
   namingRegion(replicates(site, glyph, parts));
@@ -63,16 +64,18 @@ export const raftstore = {
     });
     return replicates(site, 'append', parts, index);
   },
-  'raftstore/read-served': ({ client, path, readIndex }, site) =>
-    serves(site, 'read', READS[path](site.name, nodeName(client), readIndex)),
-  'raftstore/request-refused': ({ client, error }, site) =>
+  'raftstore/read-served': ({ client, path, readIndex, region }, site) => {
+    const way = readWay(path, stateIn(site.world, { store: site.node, region }));
+    return serves(site, 'read', READS[way](site.name, nodeName(client), readIndex));
+  },
+  'raftstore/request-refused': ({ client, error, region }, site) =>
     serves(
       site,
       'refused',
       rich("{store} rejected {client}'s request: {reason}", {
         store: site.name,
         client: nodeName(client),
-        reason: regionErrorWords(error),
+        reason: regionErrorWords(error, stateIn(site.world, { store: site.node, region })),
       }),
     ),
 
@@ -212,16 +215,18 @@ const WAKES = {
 const READS = {
   stale: (store: string, client: string) =>
     rich("{store} answered {client}'s stale read from its own data", { store, client }),
-  'read-index': (store, client, index) =>
+  confirmed: (store, client, index) =>
     rich(
       '{store} read for {client} as of entry {index}, after a majority confirmed its leadership',
       { store, client, index },
     ),
   local: (store, client, index) =>
     rich('{store} read for {client} as of entry {index}, from its lease', { store, client, index }),
-  replica: (store, client, index) =>
+  learner: (store, client, index) =>
+    rich('{store} read for {client} as of entry {index}, as a learner', { store, client, index }),
+  follower: (store, client, index) =>
     rich('{store} read for {client} as of entry {index}, as a follower', { store, client, index }),
-} satisfies Record<string, (store: string, client: string, index: number) => Part[]>;
+} satisfies Record<ReadWay, (store: string, client: string, index: number) => Part[]>;
 
 const SPLITS = {
   size: (store, region) =>

@@ -56,12 +56,15 @@ function underWay(world: World, asked: Operation): Told | null {
   if (last === undefined || waiting !== null || silentNode(world, asked) !== null) return null;
   const tell = telling('asking', 'watch');
   const refusing = notReadyStore(asked);
-  if (refusing !== undefined)
+  if (refusing !== undefined && (last.store === refusing || !last.isStaleRead))
     return tell(
       t('{store} is not ready for this read.', { store: nodeName(refusing) }),
-      t('Its safe-ts has not reached that moment, so {client} falls back to an ordinary read.', {
-        client,
-      }),
+      t(
+        'Its safe-ts has not reached that moment, so {client} has to try the leader or another replica.',
+        {
+          client,
+        },
+      ),
     );
   const store = nodeName(last.store);
   if (last.type === 'get-store-safe-ts')

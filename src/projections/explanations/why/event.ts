@@ -29,6 +29,7 @@ import {
   unexplained,
   type Cause,
   type Root,
+  claiming,
 } from './answer/cause.ts';
 import { whyLocked } from './waits/delays.ts';
 import { operatorWaits } from './causes/disk-waits.ts';
@@ -43,7 +44,6 @@ import {
 } from './causes/elections.ts';
 import { commitOf, entryName, sourceOf, type Entry } from './replicas/entry.ts';
 import { explain, type Explanation, type Topic } from './blame/explanation.ts';
-import { regionAt } from './causes/majority.ts';
 import {
   commandBehind,
   commandCause,
@@ -72,6 +72,10 @@ import {
 } from './causes/scheduling.ts';
 import { commandOf, isWork } from './blame/suspects.ts';
 import { treeOf } from './answer/chain.ts';
+import { regionAt } from '../../topics/raft/past-state.ts';
+import { led } from './answer/claims.ts';
+import { avoidance } from './clients/servers.ts';
+import { storeNode } from '../../../tikv/ids.ts';
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
   const sent = withId(asked, 'network/sent', asked.world.at, id);
@@ -357,6 +361,15 @@ function resolving(record: JournalRecord): Cause {
 function whySent(asked: Asked, sent: Sent): Cause[] {
   const { from, to, message: content } = sent.event;
   if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
+  if (content.type === 'health-check') {
+    const avoided = last(
+      asked,
+      'client/store-avoided',
+      sent.at,
+      ({ id, event }) => id.node === from && storeNode(event.store) === to && event.isAvoided,
+    );
+    return avoided === null ? [] : [avoidance(asked, avoided, sent.at)];
+  }
   if (content.type === 'snapshot-chunk')
     return whyBehind(asked, { store: to, region: content.regionId }, from, sent.at);
   if (
@@ -393,7 +406,10 @@ function whySent(asked: Asked, sent: Sent): Cause[] {
   );
   const won = lastElection(asked, region, sent);
   return [
-    cause('routine', sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : [])),
+    claiming(
+      cause('routine', sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : [])),
+      led({ store: from, region }, sent.at),
+    ),
   ];
 }
 

@@ -14,14 +14,13 @@ import {
   type Member,
 } from '../../topics/journal/search.ts';
 import { neededWords } from '../../topics/raft/quorum-words.ts';
-import { roleOf } from '../../topics/raft/replica-status.ts';
 import { votersFor } from '../../topics/raft/vote.ts';
 import { clock, duration, nodeName, series } from '../../state/format.ts';
 import { majoritiesOf, membersOf } from '../../state/membership.ts';
 import type { Replica } from '../../state/raft.ts';
 import { linkKey } from '../../state/world.ts';
 import { asSentence } from '../../topics/wording/line.ts';
-import { catchingUp, whyMembership } from './causes/catching-up.ts';
+import { catchingUp, whyMembership, whyBehind } from './causes/catching-up.ts';
 import {
   answer,
   decided,
@@ -30,6 +29,8 @@ import {
   isWhole,
   unexplained,
   type Root,
+  claiming,
+  type Cause,
 } from './answer/cause.ts';
 import { gapEffect } from './waits/delay-words.ts';
 import { diskWaits, regionWaits } from './causes/disk-waits.ts';
@@ -46,21 +47,36 @@ import {
 import { causesOf } from './event.ts';
 import { explain, type Explanation, type Topic } from './blame/explanation.ts';
 import { leaderGaps, regionEnd } from './replicas/leader-gaps.ts';
-import { messagesFor, noMajority, regionAt, shortfallWords } from './causes/majority.ts';
+import { messagesFor, noMajority, shortfallWords } from './causes/majority.ts';
 import { freezeOf } from './causes/scheduling.ts';
 import { diskTroubles, linkTroubles, outages } from './causes/obstacles.ts';
 import { recoveryOf } from './causes/recovery-waits.ts';
 import { forceOrder } from './causes/recovery.ts';
 import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
+import { regionAt } from '../../topics/raft/past-state.ts';
+import { stateIn } from '../../topics/raft/replica-state.ts';
+import { led, was } from './answer/claims.ts';
+import { whyStarting } from './causes/starting.ts';
 
 export function whyStore(asked: Asked, member: Member): Explanation {
   const down = whyDown(asked, member.store);
   if (down !== null) return down;
   const { region } = member;
   const replica = asked.world.replicas[member.store]?.[region];
+  const state = stateIn(asked.world, member);
+  const topic =
+    state === 'starting'
+      ? startTopic(asked, member)
+      : replica === undefined
+        ? absenceTopic(asked, member)
+        : roleTopic(asked, replica);
   return explain(asked, {
-    ...(replica === undefined ? absenceTopic(asked, member) : roleTopic(asked, replica)),
+    ...topic,
+    claims: [
+      ...(topic.claims ?? []),
+      was({ store: member.store, region, state, at: asked.world.at, n: null }),
+    ],
     region,
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
   });
@@ -90,14 +106,32 @@ function regionTopic(asked: Asked, region: RegionId): Topic {
   return leader === null ? vacancyTopic(asked, region) : leaderTopic(asked, leader);
 }
 
+function startTopic(asked: Asked, member: Member): Topic {
+  const store = nodeName(member.store);
+  const effect = t('{store} is still starting', { store });
+  const causes = whyStarting(asked, member.store, asked.world.at);
+  return {
+    question: t('Why is {store} held up?', { store }),
+    answer: answer(null, asSentence(effect), () => causes),
+    effect,
+  };
+}
+
 function absenceTopic(asked: Asked, member: Member): Topic {
   const { region } = member;
   const store = nodeName(member.store);
   const destroyed = newest(asked, 'raftstore/peer-destroyed', isOf(member));
   const sentence = t('{store} has no replica of Region {region}.', { store, region });
+  // A store that the leader has added has no replica until the leader's first message reaches it.
+  const leader = leaderOf(asked.world, region);
+  const isAwaited = leader?.progress.some((each) => each.store === member.store) === true;
+  const because = (): Cause[] => {
+    if (isAwaited) return whyBehind(asked, member, leader.store, asked.world.at);
+    return destroyed === null ? [] : causesOf(asked, destroyed);
+  };
   return {
     question: t('Why does {store} have no replica of Region {region}?', { store, region }),
-    answer: answer(null, sentence, () => (destroyed === null ? [] : causesOf(asked, destroyed))),
+    answer: answer(null, sentence, because),
   };
 }
 
@@ -128,6 +162,7 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
   const root = answer(won, sentence, () => [...(won ? [election(asked, won)] : []), ...holdUps]);
   const claims = [
     { type: 'leads', region, store: replica.store, term, since: won?.at ?? null },
+    led(leaderOf(asked.world, region) ?? replica, now.to),
   ] as const;
   const [first] = holdUps;
   const leads = t('Why is {store} the leader of Region {region}?', { store, region });
@@ -177,7 +212,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const { region } = replica;
   const store = nodeName(replica.store);
   const now = present(asked);
-  const role = roleOf(replica);
+  const role = stateIn(world, replica);
   const state = followerState(asked, replica);
   const leader = leaderOf(world, region);
   const unled = t('Why does {store} hear from no leader?', { store });
@@ -198,7 +233,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const elected = won?.id.node === leader.store ? [election(asked, won)] : [];
   // A replica that came after the election had no part in it.
   const added = whyMembership(asked, replica, world.at).filter(
-    ({ record }) => role === 'learner' || record.n > (won?.n ?? -1),
+    ({ record }) => role !== 'follower' || record.n > (won?.n ?? -1),
   );
   const causes = added.length > 0 ? added : elected;
   const root = explained(state, () => [...holdUps, ...unheard, ...causes]);
@@ -208,10 +243,13 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(asked) / 2);
-  const question = t('Why is {store} a {role, select, learner {learner} other {follower}}?', {
-    store,
-    role,
-  });
+  const question = t(
+    'Why is {store} {role, select, empty {waiting for its data} learner {a learner} other {a follower}}?',
+    {
+      store,
+      role,
+    },
+  );
   if (!isCutOff) return { question, answer: root, causes };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
   return { question: unled, answer: root, causes: unheard, effect };
@@ -226,26 +264,23 @@ function followerState(asked: Asked, replica: Replica): Root {
   if (replica.leader === leaderOf(world, replica.region)?.store) {
     const sentences = [
       t(
-        '{store} is a {role, select, learner {learner that follows} other {follower of}} {leader}, the leader of term {term}.',
-        { store, role: roleOf(replica), leader, term },
+        '{store} is {role, select, empty {waiting for its data from} learner {a learner that follows} other {a follower of}} {leader}, the leader of term {term}.',
+        { store, role: stateIn(world, replica), leader, term },
       ),
       heardAt === null ? null : t('It last heard from it {time} ago.', { time }),
       sleep.asleep ? t('The Region is idle, so it hibernates.') : null,
     ];
-    return answer(null, paragraph(sentences));
+    return claiming(
+      answer(null, paragraph(sentences)),
+      led({ ...replica, store: replica.leader }, world.at),
+    );
   }
   const known =
     replica.leader === null || heardAt === null
       ? t('{store} knows of no leader in term {term}.', { store, term })
-      : t('{store} last heard from {leader}, which led term {term}, {time} ago.', {
-          store,
-          leader,
-          term,
-          time,
-        });
+      : t('{store} last heard from {leader} about {time} ago.', { store, leader, time });
   const learner = t('{store} is a learner, so it cannot start an election.', { store });
-  if (replica.described?.peers.some(({ id, role }) => id === replica.peer && role === 'Learner'))
-    return answer(null, paragraph([learner, known]));
+  if (stateIn(world, replica) === 'learner') return answer(null, paragraph([learner, known]));
   const refused = newest(asked, 'raft/campaign-refused', isOf(replica));
   if (refused?.event.term === term && refused.at >= (heardAt ?? 0))
     return decided(

@@ -12,9 +12,15 @@ import {
   PD_DUE_WITHIN,
 } from '../../../testing/harness/oracles/why-oracle.ts';
 import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
-import { FIRST_STALE_SEED, subjectsOf, whyRun } from '../../../testing/harness/drivers/why-runs.ts';
+import {
+  FIRST_STALE_SEED,
+  subjectsOf,
+  whyRun,
+  FIRST_ROLE_SEED,
+} from '../../../testing/harness/drivers/why-runs.ts';
 import { askedOf } from '../../../lab/why-asked.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { atNow } from '../../topics/journal/search.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
@@ -50,6 +56,7 @@ const RARE = process.env['LOOM_WHY_RUNS']
       100_111,
       100_115,
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
+      ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 
@@ -62,7 +69,8 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
     let askedAt = 0;
     for await (const { lab, records, script, isOver } of whyRun(seed)) {
       const { now } = lab.conductor;
-      const asked = askedOf(lab.world, lab.journal, now);
+      // Without a `now` to apply, the questions of one moment share their traces.
+      const { now: _, ...asked } = atNow(askedOf(lab.world, lab.journal, now));
       truth.follow(records);
       for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
         const answer = why(asked, subject);

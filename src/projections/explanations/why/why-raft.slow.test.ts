@@ -77,7 +77,7 @@ test('an entry of an earlier term is committed by the rule about terms', async (
   const lab = await after(`put ann 1; ${onAll}`);
   expect(await told(lab, 'why entry 7')).toMatch(/^Nothing has gone wrong so far: S1 appended/);
   await runAll(lab, ['kill s1', 'wait 300ms']);
-  expect(await told(lab, 'why s2')).toContain('S2 last heard from S1, which led term 6');
+  expect(await told(lab, 'why s2')).toContain('S2 last heard from S1 about');
   await runAll(lab, ['wait 5s']);
   const answer = await told(lab, 'why entry 7');
   expect(answer).toContain('committed it only along with entry 8');

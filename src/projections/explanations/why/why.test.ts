@@ -84,7 +84,7 @@ describe('why', () => {
     const read = await ask(lab, 'why read 2');
     expect(read).toContain('c1 read ann = 43');
     expect(read).toMatch(
-      /S\d answered it at [\d.]+ with everything up to entry \d+, after a majority/,
+      /S\d answered it at [\d.]+ with everything up to entry \d+, after checking that it was still the leader: 2 of 3/,
     );
     expect(read).toContain('rule raft/read-index-quorum');
     expect(await ask(lab, 'why op 77')).toContain('Operation 77 is unknown');

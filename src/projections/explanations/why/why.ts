@@ -32,6 +32,8 @@ export interface WhyAnswer {
     readonly rule: string | null;
     readonly record: RecordId | null;
     readonly at: Micros | null;
+    /** The one sentence says this too. */
+    readonly isInBrief?: true;
   }[];
   readonly chain: readonly Step[];
   readonly claims: readonly Claim[];
@@ -73,14 +75,19 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
     brief,
     reasons: roots
       .filter(({ sentence }) => sentence !== '')
-      .map(({ sentence, rule = null, record }) => ({
+      .map(({ sentence, rule = null, record, isInBrief }) => ({
+        ...(isInBrief && { isInBrief }),
         sentence,
         rule,
         record: record?.id ?? null,
         at: record?.at ?? null,
       })),
     chain: chain.steps,
-    claims: [...claims, ...roots.flatMap((root) => root.claims ?? []), ...chain.claims],
+    claims: [
+      ...claims,
+      ...[...roots, ...brief.steps].flatMap((told) => told.claims ?? []),
+      ...chain.claims,
+    ],
   };
 }
 
@@ -104,6 +111,7 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   );
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
   const first = reasonSentence(brief.reason);
-  const details = first === answer[0] ? answer.slice(1) : answer;
+  const [opening] = reasons;
+  const details = first === answer[0] || opening?.isInBrief ? answer.slice(1) : answer;
   return [first, ...brief.remarks, ...details, ...heading, ...steps].join('\n');
 }

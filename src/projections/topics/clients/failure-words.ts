@@ -160,9 +160,10 @@ export function callErrorWords(error: CallError): string {
 
 type StoreError = Extract<CallError, { type: 'refused' }>['error'];
 
+/** A client knows only the error, so these must also hold for a leader in a transfer, and for a store that is starting. */
 const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
-  NotLeader: () => t('it has not found the leader'),
-  RegionNotFound: () => t('the store has no replica of the Region'),
+  NotLeader: () => t('it has found no leader that takes the request'),
+  RegionNotFound: () => t('the store is not serving the Region'),
   EpochNotMatch: () => t('the Region has changed'),
   StaleCommand: () => t('the Region’s leadership has changed'),
   ServerIsBusy: () => t('the store is busy'),

@@ -10,7 +10,7 @@ import {
   type ClientResult,
 } from '../../../tikv/client/request.ts';
 import type { Fallback, Setback, UnseenPair } from '../../state/clients.ts';
-import { nodeName, series, shown } from '../../state/format.ts';
+import { nodeName, series, shown, nodeNames } from '../../state/format.ts';
 import { setbackStatement, statements, whyWords } from './failure-words.ts';
 import { wordOf } from '../wording/line-word.ts';
 import { asSentence, textOfParts } from '../wording/line.ts';
@@ -62,7 +62,7 @@ export function endedDetail(ended: Ended): string | null {
       outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null,
     );
   const [note, ...more] = [
-    fallbackNote(request, fallback),
+    fallback === undefined ? null : fallbackNote(request, fallback),
     idleWaitNote(request, outcome.result),
     setback && setbackStatement(setback),
     isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
@@ -82,32 +82,34 @@ export const endedSentence = (client: string, ended: Ended): string =>
 export const endedHeadline = (client: string, ended: Ended): string =>
   textOfParts(endedLine(client, ended).filter(({ tone }) => tone === 'strong'));
 
-function fallbackNote(request: ClientRequest, fallback: Fallback | undefined): string | null {
-  if (fallback === undefined || !('read' in request)) return null;
+function fallbackNote(request: ClientRequest, fallback: Fallback): string {
+  const { why, region, isSamePath = false, others = [] } = fallback;
   const store = nodeName(fallback.store);
-  if (fallback.why === 'no-lease')
-    return t('{store} used a read index, because it could not use its lease', { store });
-  const asked = nodeName(fallback.asked);
-  if (fallback.why === 'not-ready')
-    return t(
-      '{store} served it as an ordinary read, because {asked}’s safe-ts had not reached that moment',
-      { store, asked },
+  const rest =
+    others.length === 0 ? null : t('{stores} served the rest', { stores: nodeNames(others) });
+  if (why === 'no-lease')
+    return statements(
+      t('{store} used a read index, because it could not use its lease', { store }),
+      rest,
     );
-  if (fallback.why === 'locked')
-    return t('{store} served it as an ordinary read, because it met a lock on {asked}', {
-      store,
-      asked,
-    });
-  return fallback.why === 'no-replica'
-    ? t('{store} served this read, because {asked} has no replica of Region {region}', {
-        store,
-        asked,
-        region: fallback.region,
-      })
-    : t('{store} served this read, because the replica on {asked} was not available', {
-        store,
-        asked,
-      });
+  const reason = t(
+    '{why, select, behind {{asked}’s safe-ts had not reached that moment} locked {it met a lock on {asked}} absent {{asked} has no replica of Region {region}} starting {{asked} was still starting} empty {{asked} had no data of the Region yet} other {the replica on {asked} was not available}}',
+    {
+      why: why === 'not-ready' ? 'behind' : why === 'no-replica' ? 'absent' : why,
+      asked: nodeName(fallback.asked),
+      region,
+    },
+  );
+  const isStale = 'read' in request && request.read?.type === 'stale';
+  const isOrdinary =
+    isStale &&
+    !isSamePath &&
+    (why === 'not-ready' || why === 'locked' || fallback.asked === fallback.store);
+  const note = t(
+    '{store} served {how, select, part {a part of this read} ordinary {it as an ordinary read} other {this read}}, because {reason}',
+    { store, how: rest === null ? (isOrdinary ? 'ordinary' : 'whole') : 'part', reason },
+  );
+  return statements(note, rest);
 }
 
 /** Only an optimistic transaction locks keys without learning their values. */

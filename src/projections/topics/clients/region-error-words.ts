@@ -6,6 +6,8 @@ import { storeNode } from '../../../tikv/ids.ts';
 import type { RegionError, WriteDoubt } from '../../../tikv/raftstore/message.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { nodeName, nodeNames } from '../../state/format.ts';
+import { isLeading } from '../raft/replica-state.ts';
+import type { ReplicaState } from '../../state/raft.ts';
 
 const ERRORS: ByType<RegionError, string> = {
   NotLeader: ({ leader, regionId }) =>
@@ -43,8 +45,28 @@ const ERRORS: ByType<RegionError, string> = {
     t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
 };
 
+/** The reasons for a refusal that its error's name hides. A leader is `unready` if it cannot take another entry. */
+export type HiddenReason = 'transferring' | 'unready' | 'starting';
+
+/** Null if the error means what it says, for a store in this state. */
+export function hiddenReason(
+  error: string | undefined,
+  state: ReplicaState | undefined,
+): HiddenReason | null {
+  if (error === 'RegionNotFound') return state === 'starting' ? state : null;
+  if (error === 'NotLeader' && state === 'transferring') return state;
+  return error === 'NotLeader' && isLeading(state) ? 'unready' : null;
+}
+
 /** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
-export const regionErrorWords = (error: RegionError): string => byType(ERRORS, error);
+export function regionErrorWords(error: RegionError, state?: ReplicaState): string {
+  const hidden = hiddenReason(error.type, state);
+  if (hidden === null) return byType(ERRORS, error);
+  return t(
+    '{hidden, select, transferring {it is transferring its leadership} starting {it is still starting} other {it leads, but cannot take another entry}}',
+    { hidden },
+  );
+}
 
 /** A clause that says why a store will never know whether a write was committed. */
 export const writeDoubtWords = (why: WriteDoubt): string =>

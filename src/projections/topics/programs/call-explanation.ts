@@ -237,7 +237,7 @@ function refusalCause(log: CallLog, call: Call, failed: Exchange): string | null
   const store = nodeName(failed.to);
   const regionError = regionErrorIn(failed);
   if (regionError?.type === 'NotLeader') {
-    if (regionError.leader === null) return t('{store} knew of no leader.', { store });
+    if (regionError.leader === null) return t('{store} named no leader to try.', { store });
     const begun = log.items.find((item) => item.type === 'call' && item.startTs === call.startTs);
     const moved = noteNear(
       log,

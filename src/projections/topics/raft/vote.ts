@@ -3,7 +3,8 @@
 import { raftFlightsOf } from '../../state/flights.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import type { RegionId, NodeId } from '../../../tikv/ids.ts';
+import { termSpans } from '../cluster/questions.ts';
 
 export interface Vote {
   readonly store: NodeId;
@@ -40,3 +41,13 @@ export const votersFor = (campaign: Campaign | null | undefined): NodeId[] =>
 
 export const votersWho = (votes: readonly Vote[], state: Vote['state']): NodeId[] =>
   votes.filter((vote) => vote.state === state).map(({ store }) => store);
+
+/** The newest term between this one and the last winner's that had several candidates, or null. */
+export function tieBefore(world: World, region: RegionId, term: number): number | null {
+  const won = termSpans(world, region).findLast((each) => each.leader !== null && each.term < term);
+  const terms = world.timeline.campaigns
+    .filter((each) => each.region === region && each.kind === 'vote')
+    .map((each) => each.term)
+    .filter((each) => each > (won?.term ?? 0) && each < term);
+  return terms.findLast((each, i) => terms.indexOf(each) < i) ?? null;
+}

@@ -19,7 +19,7 @@ import {
 } from './region-status.ts';
 import { canServe } from '../cluster/store-status.ts';
 import { freshEntry } from '../raft/fresh-write.ts';
-import { votersWho, votesOf } from '../raft/vote.ts';
+import { votersWho, votesOf, tieBefore } from '../raft/vote.ts';
 import { hasWrite, recentWrites } from '../raft/writes.ts';
 import { capital, counted, duration, nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { Replica } from '../../state/raft.ts';
@@ -193,10 +193,14 @@ function led(world: World, leader: Replica): PlainMoment {
     return plain(
       newLeaderTitle(leader),
       lackedWriteSentence(world, leader) ??
-        t('It took {time} to replace {store}.', {
-          time: duration(replaced.took),
-          store: nodeName(replaced.store),
-        }),
+        t(
+          'It took {time} to replace {store}{isTied, select, true {, after an election that nobody won} other {}}.',
+          {
+            isTied: tieBefore(world, region, leader.term) !== null,
+            time: duration(replaced.took),
+            store: nodeName(replaced.store),
+          },
+        ),
     );
   const title = t('{store} is the leader', { store: nodeName(leader.store) });
   if (mergingInto !== undefined)

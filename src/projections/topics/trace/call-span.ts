@@ -2,15 +2,16 @@
 
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
-import { deathsIn, during, last, type Asked } from '../journal/search.ts';
+import { deathsIn, during, last, type Asked, having } from '../journal/search.ts';
 import { nameIn } from '../../state/format.ts';
-import { fateOf, refusalIn, type Call, type Sent } from './calls.ts';
+import { fateOf, refusalIn, type Call, type Sent, callId } from './calls.ts';
 import { hopsTo, pausedSpan, travelSpan } from './hops.ts';
-import { inputOf } from './inputs.ts';
+import { inputOf, recordsIn } from './inputs.ts';
 import { callKind, callLabel, failureLabel } from './span-words.ts';
 import { spanOf, waitSpan, within, type Moment } from './spans.ts';
 import { storeSpans } from './store-spans.ts';
 import type { SpanFacts, TraceSpan } from './trace.ts';
+import { stateBehind } from '../raft/past-state.ts';
 
 export interface CallEnd {
   /** When the client heard the answer or stopped waiting for it. */
@@ -26,15 +27,22 @@ export function callSpan(asked: Asked, call: Call, { to, isOpen, error }: CallEn
   const node = reply?.event.from ?? (call.repeats.at(-1) ?? sent).event.to;
   const isHeard = reply !== null && fateOf(asked, reply, to)?.event.type === 'network/delivered';
   const failure = error ?? (isHeard ? refusalIn(reply) : null);
+  const isOurs = having({ client, request: callId(sent) });
+  const refusal =
+    failure === null || error !== undefined
+      ? undefined
+      : recordsIn(reply && inputOf(asked, reply), 'raftstore/request-refused').find(isOurs);
+  const was = refusal && stateBehind(asked, refusal);
   const facts: SpanFacts = {
     ...('context' in message && { region: message.context.regionId }),
     ...(failure !== null && { error: failure }),
+    ...(was && { was }),
     record: sent.n,
   };
   const children = within(partsOfCall(asked, call, to), { from: sent.at, to }, isOpen);
   return spanOf(sent, to, {
     kind: failure === null ? callKind(message) : 'failed',
-    label: failure === null ? callLabel(message) : failureLabel(call, failure),
+    label: failure === null ? callLabel(message) : failureLabel(call, failure, was?.state),
     where: nameIn(asked.world, node),
     isOpen,
     nodes: [client, node],

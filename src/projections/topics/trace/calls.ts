@@ -1,7 +1,7 @@
 // A client's calls as the journal has them: what was sent, and what came back.
 
 import { sameId } from '../../../sim/record-id.ts';
-import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import { during, having, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
@@ -19,10 +19,16 @@ export interface Call {
 export const callId = ({ event: { message } }: Sent): number | null =>
   'id' in message ? message.id : null;
 
+/** Any replica can answer such a call alone, so it waits for no leader. */
+export const needsNoLeader = ({ event: { message } }: Sent): boolean =>
+  'context' in message &&
+  (message.context.read === 'stale' || message.request.type === 'get-store-safe-ts');
+
 /** The calls that a client began in this time, oldest first. */
 export function callsOf(asked: Asked, client: NodeId, span: Span): Call[] {
   const calls = new Map<number | null, Call>();
-  const isOurs = ({ event }: Sent): boolean => event.from === client || event.to === client;
+  const isOurs = ({ event }: Sent): boolean =>
+    (event.from === client || event.to === client) && 'id' in event.message;
   for (const sent of during(asked, 'network/sent', span, isOurs)) {
     const { from, message } = sent.event;
     const call = calls.get(callId(sent));
@@ -55,7 +61,9 @@ export function fateOf(
 /** A client records where it routes each call to a store, and sends the calls of one input in that order. */
 export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | null {
   const input = inputOf(asked, sent);
-  const toStores = recordsIn(input, 'network/sent').filter(({ event }) => !isPdNode(event.to));
+  const toStores = recordsIn(input, 'network/sent').filter(
+    ({ event }) => 'context' in event.message,
+  );
   const routes = recordsIn(input, 'client/routed');
   // A client that is killed at a step of its commit may not send all that it has routed.
   return routes[toStores.findIndex(({ n }) => n === sent.n)] ?? null;

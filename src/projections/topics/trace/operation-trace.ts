@@ -8,7 +8,7 @@ import { commandMark } from '../commands/all.ts';
 import { givenAlone } from '../commands/given.ts';
 import { atNow, during, having, last, type Asked, type Span } from '../journal/search.ts';
 import { nodeName, series } from '../../state/format.ts';
-import { callSpan, pauseAt } from './call-span.ts';
+import { callSpan, pauseAt, type CallEnd } from './call-span.ts';
 import { fateOf, refusalIn, type Call } from './calls.ts';
 import { pausedSpan } from './hops.ts';
 import { recordsIn } from './inputs.ts';
@@ -84,8 +84,9 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const to = leg.end?.[0].at ?? course.to;
   const isOpen = leg.end === null && course.death === null;
   const pause = pauseAt(asked, client, to);
-  const error = leg.type === 'call' ? failureIn(leg.end, op)?.type : undefined;
   const due = dueOf(asked, leg, to);
+  const error =
+    leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(asked, leg, due)) : undefined;
   // A paused client takes in what is due only when it resumes.
   const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
   const heard = leg.type === 'call' && error === undefined ? due : null;
@@ -127,6 +128,17 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   return [{ span, met: lock, isAsking, coming }, ...tails];
 }
 
+/** A read that has no backoff left goes on to the next replica without a record of its failure. */
+function silenceOf(
+  { world }: Asked,
+  { start, end, call }: Leg & { type: 'call' },
+  heard: Moment | null,
+): CallEnd['error'] {
+  if (end === null || heard !== null || !('context' in call.sent.event.message)) return undefined;
+  const hasWaited = end[0].at - start[0].at >= microsOf(world.settings['client.rpc-timeout']);
+  return hasWaited ? 'timed-out' : 'unreachable';
+}
+
 const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
 /** When a call's answer arrived or a backoff was over, if that was by `to`. */
@@ -149,7 +161,7 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
   const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
     last(asked, type, span.from, having({ op })) !== null;
   if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
-    return { ...span, label: t('Check with PD before falling back') };
+    return { ...span, label: t('Check the timestamp with PD') };
   const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
   return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
 }

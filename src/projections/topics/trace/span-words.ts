@@ -7,6 +7,8 @@ import { keysOf } from '../../../tikv/txn/request.ts';
 import { keysOrCount } from '../clients/request-words.ts';
 import type { Call } from './calls.ts';
 import type { Cost, SpanKind, Wait } from './trace.ts';
+import { hiddenReason } from '../clients/region-error-words.ts';
+import type { ReplicaState } from '../../state/raft.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];
 
@@ -87,6 +89,10 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   'timed-out': () => t('no answer in time'),
   'no-region': () => t('PD knows none'),
   NotLeader: () => t('refused, not the leader'),
+  transferring: () => t('refused during a leader transfer'),
+  unready: () => t('refused, the leader takes no entry'),
+  starting: () => t('refused, still starting'),
+  RegionNotInitialized: () => t('refused, no data yet'),
   StaleCommand: () => t('refused, the leader has changed'),
   EpochNotMatch: () => t('refused, the Region has changed'),
   KeyNotInRegion: () => t('refused, the key is in another Region'),
@@ -98,10 +104,10 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   UndeterminedResult: () => t('outcome unknown'),
 };
 
-export function failureLabel({ sent, reply }: Call, error: string): string {
+export function failureLabel({ sent, reply }: Call, error: string, state?: ReplicaState): string {
   const failure = hasSplit(sent, reply)
     ? t('refused, the Region has split')
-    : (FAILURES[error]?.() ?? t('refused with {error}', { error }));
+    : (FAILURES[hiddenReason(error, state) ?? error]?.() ?? t('refused with {error}', { error }));
   return t('{call}: {failure}', { call: callLabel(sent.event.message), failure });
 }
 
@@ -131,6 +137,8 @@ export function waitLabel(wait: Wait, node: string): string {
       return t('{node} has no request', { node });
     case 'store':
       return t('{node} holds the request', { node });
+    case 'deposed':
+      return t('{node} no longer leads, but still holds the request', { node });
     case 'backoff':
       return t('{node} pauses, as the protocol requires', { node });
     case 'unknown':
@@ -146,6 +154,9 @@ const AWAITED: Readonly<Record<Wait, () => string>> = {
   idle: () => t('the next request'),
   leader: () => t('a leader'),
   route: () => t('the right store'),
+  transfer: () => t('a leader transfer'),
+  start: () => t('a store that was starting'),
+  deposed: () => t('a former leader'),
   answer: () => t('an answer'),
   store: () => t('the store'),
   pd: () => t('PD'),

@@ -7,7 +7,7 @@ import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import { isRawWrite } from '../../../tikv/raftstore/message.ts';
-import { during, isOf, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { during, isOf, type Asked, type RecordOf, type Span, having } from '../journal/search.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { callId, type Sent } from './calls.ts';
@@ -15,6 +15,8 @@ import { hopsTo, type Work } from './hops.ts';
 import { inputOf, recordsIn, type Input } from './inputs.ts';
 import { groupOf, waitSpan, type Moment } from './spans.ts';
 import type { TraceSpan, Wait } from './trace.ts';
+import { stateAt } from '../raft/past-state.ts';
+import { isLeading } from '../raft/replica-state.ts';
 
 /** A call while its store has it. */
 export interface Visit {
@@ -70,11 +72,50 @@ const hopsOf = (asked: Asked, { end, from }: Stage, work: Work): TraceSpan[] =>
   end === null ? [] : hopsTo(asked, end, from, work);
 
 /** The part of a stage that lies before these hops. */
-function before(hops: readonly Span[], visit: Visit, stage: Stage, wait: Wait): TraceSpan[] {
+const before = (hops: readonly Span[], stage: Stage): Stage => ({
+  ...stage,
+  to: hops[0]?.from ?? stage.to,
+});
+
+function waiting(asked: Asked, visit: Visit, stage: Stage, wait: Wait): TraceSpan[] {
   const { store, region } = visit;
-  const to = hops[0]?.from ?? stage.to;
-  const waiting = { wait, nodes: [store], name: nodeName(store), facts: { region } };
-  return to > stage.from ? [waitSpan(stage.begun, to, waiting)] : [];
+  const { to } = stage;
+  const about = { nodes: [store], name: nodeName(store), facts: { region } };
+  const turns =
+    wait === 'majority' || wait === 'snapshot'
+      ? turnsOf(asked, visit, stage, wait)
+      : [{ since: stage.begun, wait }];
+  return turns
+    .map((turn, i) =>
+      waitSpan(turn.since, turns[i + 1]?.since.at ?? to, { ...about, wait: turn.wait }),
+    )
+    .filter((span) => span.from < span.to);
+}
+
+const OFFICE = ['raft/became-follower', 'raft/became-leader', 'raftstore/peer-destroyed'] as const;
+const PAUSE = ['node/paused', 'node/resumed'] as const;
+
+/** A store waits for its followers only while it runs and leads. These are the moments at which that changed. */
+function turnsOf(
+  asked: Asked,
+  visit: Visit,
+  stage: Stage,
+  wait: Wait,
+): { since: Moment; wait: Wait }[] {
+  const changes = [
+    ...OFFICE.flatMap((type) => during(asked, type, stage, isOf(visit))),
+    ...PAUSE.flatMap((type) => during(asked, type, stage, having({ node: visit.store }))),
+  ]
+    .filter(({ n }) => n > stage.begun.n)
+    .toSorted((a, b) => a.n - b.n);
+  const waitAfter = ({ at, event }: JournalRecord): Wait => {
+    if (event.type === 'node/paused') return 'paused';
+    return isLeading(stateAt(asked, visit, at).state) ? wait : 'deposed';
+  };
+  return [
+    { since: stage.begun, wait },
+    ...changes.map((since) => ({ since, wait: waitAfter(since) })),
+  ].filter((turn, i, all) => turn.wait !== all[i - 1]?.wait);
 }
 
 const raftIn = (message: Message, region: RegionId) =>
@@ -103,14 +144,19 @@ function replicating(asked: Asked, visit: Visit, whole: Stage, index: number): T
     during(asked, 'raftstore/snapshot-installed', stage, isOf({ store: awaited, region })).length >
     0;
   return [
-    ...before(hops, visit, stage, isFilled && awaited !== store ? 'snapshot' : 'majority'),
+    ...waiting(
+      asked,
+      visit,
+      before(hops, stage),
+      isFilled && awaited !== store ? 'snapshot' : 'majority',
+    ),
     ...hops,
-    ...(rest === undefined ? [] : before([], visit, rest, 'apply')),
+    ...(rest === undefined ? [] : waiting(asked, visit, rest, 'apply')),
   ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
 }
 
 const CONFIRMING: Readonly<Record<string, () => string>> = {
-  MsgReadIndex: () => t('The follower asks how far to apply'),
+  MsgReadIndex: () => t('The question travels'),
   MsgHeartbeat: () => t('A heartbeat travels'),
   MsgHeartbeatResponse: () => t('Its answer travels'),
   MsgReadIndexResp: () => t('The leader’s answer travels'),
@@ -135,20 +181,20 @@ function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
   const [stage, rest] = confirmed === undefined ? [whole] : divided(asked, whole, confirmed);
   const hops = hopsOf(asked, stage, work);
   const others = [...new Set(hops.flatMap(({ nodes }) => nodes))].filter((node) => node !== store);
-  const fields =
-    served?.event.path === 'replica'
-      ? { label: t('{store} asks its leader how far to apply', { store: nodeName(store) }) }
-      : {
-          label: t('{store} confirms that it leads', { store: nodeName(store) }),
-          note: t('TiKV usually saves this round trip by a lease.'),
-        };
+  const was = stateAt(asked, visit, hops[0]?.from ?? stage.from);
+  const fields = !isLeading(was.state)
+    ? { label: t('{store} asks its leader how far to apply', { store: nodeName(store) }) }
+    : {
+        label: t('{store} confirms that it leads', { store: nodeName(store) }),
+        note: t('TiKV usually saves this round trip by a lease.'),
+      };
   const where = t('with {stores}', { stores: nodeNames(others) });
   return [
-    ...before(hops, visit, stage, heldBy(asked, visit, stage)),
+    ...waiting(asked, visit, before(hops, stage), heldBy(asked, visit, stage)),
     ...(hops.length === 0
       ? []
-      : [groupOf(hops, { kind: 'confirm', where, nodes: [store], ...fields })]),
-    ...(rest === undefined ? [] : before([], visit, rest, 'apply')),
+      : [groupOf(hops, { kind: 'confirm', where, nodes: [store], facts: { was }, ...fields })]),
+    ...(rest === undefined ? [] : waiting(asked, visit, rest, 'apply')),
   ];
 }
 
@@ -196,7 +242,7 @@ function locked(
   const label = t('Wait for the lock on {key}', { key: shown(key) });
   const where = t('held by {txn}', { txn: txnName(asked.world, lockTs) });
   return [
-    ...before([], visit, stage, 'lock').map((span) => ({ ...span, label, where, facts })),
+    ...waiting(asked, visit, stage, 'lock').map((span) => ({ ...span, label, where, facts })),
     ...(rest === undefined || rest.from === rest.to ? [] : reading(asked, visit, rest)),
   ];
 }

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { GivenCommand } from '../../state/acts.ts';
+import type { PastState } from '../raft/past-state.ts';
 
 /** What the client, or a store on its behalf, waited for instead of making progress. */
 export type Wait =
@@ -16,6 +17,12 @@ export type Wait =
   | 'leader'
   /** The Region had a leader, but the client asked other stores or had an outdated Region. */
   | 'route'
+  /** The leader took no writes, because it was handing its leadership over. */
+  | 'transfer'
+  /** A store had not opened its replicas yet. */
+  | 'start'
+  /** The store had lost its leadership, and kept the request until it learned what became of it. */
+  | 'deposed'
   /** A store did not answer. */
   | 'answer'
   /** A store held the request or turned it away for now, and its records do not say what it was doing. */
@@ -101,6 +108,8 @@ export interface SpanFacts {
   readonly error?: string;
   /** The place in the journal of the message that travels or the call that failed, or of the first sign of a lock. */
   readonly record?: number;
+  /** What the store was when it refused this call, or set about confirming this read. */
+  readonly was?: PastState;
 }
 
 /** A fault that was given while the trace ran. It need not have cost any time. */

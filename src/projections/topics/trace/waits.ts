@@ -4,20 +4,16 @@
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
-import {
-  deathsIn,
-  during,
-  instantAt,
-  isOf,
-  last,
-  type Asked,
-  type Span,
-} from '../journal/search.ts';
+import { instantAt, last, type Asked, type Span } from '../journal/search.ts';
 import { shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { costLabel } from './span-words.ts';
 import { groupOf } from './spans.ts';
 import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
+import { hiddenReason } from '../clients/region-error-words.ts';
+import { stateAt } from '../raft/past-state.ts';
+import { isLeading } from '../raft/replica-state.ts';
+import { needsNoLeader, type Sent } from './calls.ts';
 
 /** A span on the deciding path, with what its client made of it. */
 export interface Row {
@@ -79,15 +75,20 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   ServerIsBusy: 'store',
   ReadIndexNotReady: 'store',
   RegionNotInitialized: 'store',
+  transferring: 'transfer',
+  unready: 'store',
+  starting: 'start',
   'pd-refused': 'pd',
 };
 
+const DETOURS: readonly Wait[] = ['answer', 'transfer'];
 const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
 const LEADERLESS: readonly string[] = [
   ...UNANSWERED,
   'NotLeader',
   'StaleCommand',
   'UndeterminedResult',
+  'starting',
 ];
 
 /** A replica that refuses a stale read was the right one to ask, so that call is no part of a later wait. */
@@ -153,7 +154,11 @@ function reasonFor(
   previous: { wait: Wait; facts: SpanFacts } | null,
 ): { wait: Wait; facts: SpanFacts } {
   const { facts, nodes } = call;
-  const { error = '', region } = facts;
+  const { was } = facts;
+  const sent = asked.records.numbered(call.n) as Sent | null;
+  // This is the Region whose leader the call depended on.
+  const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
+  const error = hiddenReason(facts.error, was?.state) ?? facts.error ?? '';
   // A call that timed out has its own account, so only the time after it is left to explain.
   const span = error === 'timed-out' ? instantAt(call.to) : call;
   if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))
@@ -163,11 +168,13 @@ function reasonFor(
     region !== undefined &&
     !nodes.includes(lastWinner(asked, region, call.from)?.id.node ?? '');
   // After a store has failed it, the client tries the others in turn, and each is only on its way to the leader.
-  if (previous !== null && ['answer', 'leader'].includes(previous.wait) && isOnTheWay)
-    return previous;
+  if (previous !== null && DETOURS.includes(previous.wait) && isOnTheWay) return previous;
   if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
-  // After a store has not answered, the client tries the others, which send it back.
-  if (error === 'NotLeader' && previous?.wait === 'answer') return previous;
+  // The others send the client back to a leader that is silent or in a transfer.
+  if (error === 'NotLeader' && previous !== null && DETOURS.includes(previous.wait))
+    return previous;
+  // A new leader is the right store, although it cannot read until it has committed an entry.
+  if (error === 'StaleCommand' && isLeading(was?.state)) return { wait: 'store', facts };
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
@@ -178,13 +185,7 @@ const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
 function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
   const won = lastWinner(asked, region, to);
   if (won === null) return !isLedAt(asked, region, to);
-  const store = won.id.node;
-  const term = { from: won.at, to };
-  const ends = [
-    ...during(asked, 'raft/became-follower', term, isOf({ store, region })),
-    ...deathsIn(asked, store, term),
-  ];
-  return won.at >= from || ends.some(({ n }) => n > won.n);
+  return won.at >= from || !isLeading(stateAt(asked, { store: won.id.node, region }, to).state);
 }
 
 /** An election may be too old to be kept, and then the leader's commits still show it. */

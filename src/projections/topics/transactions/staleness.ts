@@ -26,12 +26,11 @@ export const ageWords = (world: World, ts: number, now = world.at): string =>
   ts === 0 ? t('none yet') : t('{age} ago', { age: duration(ageOf(world, ts, now)) });
 
 /** The stores that answered a finished stale read. There are none if any part of it had to fall back. */
-export function servedAloneBy({ outcome, served, fallback, tries = [] }: Operation): NodeId[] {
-  if (outcome?.status !== 'ok' || served?.path !== 'stale' || fallback !== undefined) return [];
-  const answered = tries.filter((each) => each.isStaleRead && each.isAnswered);
-  return [...new Set(answered.map(({ store }) => store))].toSorted();
+export function servedAloneBy({ used = [] }: Operation): NodeId[] {
+  if (used.some(({ path }) => path !== 'stale')) return [];
+  return [...new Set(used.map(({ store }) => store))].toSorted();
 }
 
 /** A store that has refused the read, because its safe-ts was too old. */
-export const notReadyStore = ({ tries = [] }: Operation): NodeId | undefined =>
-  tries.find(({ failure }) => failure?.type === 'DataIsNotReady')?.store;
+export const notReadyStore = ({ reads = [] }: Operation): NodeId | undefined =>
+  reads.find(({ error }) => error?.type === 'DataIsNotReady')?.store;

@@ -13,6 +13,8 @@ const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
 const ROUNDS = 12;
 /** From this seed on, runs have stale reads, and two in three have zones. */
 export const FIRST_STALE_SEED = 100_000;
+/** From this seed on, they also have replica reads, learners, skewed clocks, stalled transfers, restarts and ties. */
+export const FIRST_ROLE_SEED = 200_000;
 
 /** Each function draws anew. */
 interface Draw {
@@ -26,7 +28,9 @@ interface Draw {
 }
 
 /** Three different clients, two different transactional keys, and the leader and another store of one Region. */
-type Cast = Readonly<Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third', string>>;
+type Cast = Readonly<
+  Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third' | 'region', string>
+>;
 type Lines = (draw: Draw, cast: Cast) => string[];
 
 const by = (client: string, ...lines: string[]): string[] =>
@@ -210,6 +214,66 @@ const staleFault: Lines = ({ of }, { leader, other }) =>
     ['config set resolved-ts.enable false', 'config set resolved-ts.enable true'],
   );
 
+const replicaRead: Lines = ({ of, raw, store }, { a, x, y }) => [
+  `${a}: ${of(`read ${x} ${y}`, `get ${raw()}`)} --path replica --store ${of('nearest', store(), 's6')}`,
+];
+
+const LEARNER = ['join s6 zone=east', 'config placement-rules set l learner=1 zone=east'];
+
+/** In these, the name of a request or an error does not tell what its store is. The last line is the repair. */
+const ROLE_FAULTS: readonly Lines[] = [
+  ({ of, wait }, { a, x }, node = of(a, 'pd1')) => [
+    `skew ${node} ${of('2s', '20s', '-2s', '-20s', '0s drift 100000')}`,
+    ...by(a, wait(0, 2500), `read ${x} --stale 3s`),
+    `skew ${node} 0s`,
+  ],
+  ({ of, raw, wait }, { a, leader, other, region }) => {
+    const [fault, repair] = of<[string, string]>(
+      [`hold ${of('MsgTimeoutNow', 'MsgRequestVote')}`, of('release all', 'discard all')],
+      [`kill ${other}`, `restart ${other}`],
+      [`cut ${leader} ${other}`, 'heal'],
+      [`disk ${other} stuck`, `disk ${other} ok`],
+    );
+    return [
+      `transfer-leader ${region} ${other}`,
+      wait(30, 90),
+      fault,
+      ...by(a, `put ${raw()} 1`),
+      repair,
+    ];
+  },
+  ({ of, wait }, { a, x, leader, other }, node = of(leader, other)) => [
+    `kill ${node}`,
+    of(wait(0, 500), `cut ${node} pd1`),
+    `restart ${node}`,
+    ...by(a, `read ${x} ${of('--stale 3s', '--path replica')} --store ${node}`),
+    'heal',
+  ],
+  (_, { leader, other, third, region }) => [
+    `kill ${leader}`,
+    `campaign ${other} ${region}`,
+    `campaign ${third} ${region}`,
+    `restart ${leader}`,
+  ],
+  // The leader steps down while it holds a write.
+  ({ raw, wait }, { a, leader, other, third }) => [
+    `partition ${leader}|${other},${third}`,
+    ...by(a, wait(500, 1500), `put ${raw()} 2`),
+    'heal',
+  ],
+  ({ wait }, { a, x }) => [
+    'hold snapshot-chunk',
+    ...LEARNER,
+    ...by(a, wait(1000, 3000), `read ${x} --stale 3s --store s6`),
+    'release all',
+  ],
+  (_, { a, x, other }) => [
+    `cut ${other} ${a}`,
+    `${a}: read ${x} --stale 3s --store ${other}`,
+    'heal',
+  ],
+];
+
 function shuffled(rng: Rng, list: readonly string[]): string[] {
   const rest = [...list];
   return list.flatMap(() => rest.splice(below(rng, rest.length), 1));
@@ -234,6 +298,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const pds = pick(rng, [1, 1, 3]);
   const records: JournalRecord[] = [];
   const isStale = seed >= FIRST_STALE_SEED;
+  const hasRoles = seed >= FIRST_ROLE_SEED;
   const hasZones = isStale && seed % 3 > 0;
   const cluster = {
     stores: count,
@@ -257,10 +322,11 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const cast = (): Cast => {
     const [a = '', b = '', c = ''] = shuffled(rng, ['c1', 'c2', 'c3']);
     const [x = '', y = ''] = shuffled(rng, TXN_KEYS);
-    const led = valueOf(lab, `leader('${draw.region()}')`);
+    const region = draw.region();
+    const led = valueOf(lab, `leader('${region}')`);
     const leader = typeof led === 'string' ? led : draw.store();
     const [other = '', third = ''] = shuffled(rng, stores).filter((each) => each !== leader);
-    return { a, b, c, x, y, leader, other, third };
+    return { a, b, c, x, y, leader, other, third, region };
   };
   // A random line may be refused, as a merge of two Regions that are no neighbors is.
   const give = async (lines: readonly string[]): Promise<void> => {
@@ -272,17 +338,20 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   await give([`config set client.lease-reads ${draw.of(true, false, false)}`]);
   await give(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
   await give(['wait until {ops().every(o => o.ended)}', draw.of('split max --txn', 'split kim')]);
+  if (hasRoles && below(rng, 4) === 0) await give(LEARNER);
   const repairs = new Map<number, string[]>();
   for (let round = 0; round < ROUNDS; round++) {
     await give(repairs.get(round) ?? []);
     if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, cast()), draw.wait(0, 300)]);
     const isStruck = seed % 2 === 1 && round % 4 === 1;
-    const faults = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
+    const usual = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
+    const faults = hasRoles && below(rng, 2) === 0 ? ROLE_FAULTS : usual;
     const fault = isStruck ? pick(rng, faults)(draw, cast()) : [];
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
     const requests = [...pick(rng, REQUESTS)(draw, cast()), draw.wait(0, 300)];
     if (isStale) await give([...staleRead(draw, cast()), ...staleRead(draw, cast())]);
+    if (hasRoles) await give(replicaRead(draw, cast()));
     await give(draw.of([...fault, ...requests], [...requests, ...fault]));
     if (round % 4 === 2) yield { lab, records, script, isOver: false };
     await give([draw.wait(200, 1500)]);

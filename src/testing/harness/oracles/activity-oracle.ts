@@ -180,6 +180,18 @@ const PAST: Claims = [
       ),
   ],
   [
+    /^Nobody won term (\d+)(?: of Region \d+)?\. (S\d+) won term (\d+)\.$/,
+    (f, [tied, who, term], at) => {
+      const wins = winsUntil(f, at);
+      const won = wins.findLast(
+        (each) => each.node === node(who) && each.event.term === count(term),
+      );
+      const isOfTie = ({ event }: { event: { region: number; term: number } }): boolean =>
+        event.region === won?.event.region && event.term === count(tied);
+      return won?.at === at && !wins.some(isOfTie) && f.all('raft/became-candidate').some(isOfTie);
+    },
+  ],
+  [
     /^(S\d+) took over Region (\d+)\.$/,
     (f, [who, id], at) =>
       winsUntil(f, at).some(

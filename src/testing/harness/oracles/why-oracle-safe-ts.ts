@@ -1,9 +1,10 @@
 // Confirms a replica's safe-ts, and what is said to hold it back, in a run whose rounds take a second.
+// It also confirms which moment a stale read saw.
 
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
-import type { Truth } from './why-oracle-truth.ts';
+import type { Operation, Truth } from './why-oracle-truth.ts';
 import type { Checks } from './why-oracle-waits.ts';
 
 const ROUND = 1_000_000;
@@ -21,7 +22,7 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
   const leaders = hop?.sent.message.type === 'check-leader' ? hop.sent.message.leaders : [];
   const { ts = 0, index = 0 } = leaders.find(({ regionId }) => regionId === region)?.state ?? {};
   const hasArrived = hop?.isDelivered === true && hop.to <= at;
-  const stamps = [...truth.hops.values()].filter(
+  const stamps = (hold === 'pd' ? [...truth.hops.values()] : []).filter(
     ({ sent: { to, message }, isDelivered }) =>
       isDelivered &&
       to === record?.id.node &&
@@ -53,6 +54,7 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
           (!isDelivered || to - from > ROUND / 20),
       ),
     snapshot: safeTs === 0,
+    starting: truth.states.of({ store, region, at, n: null }) === 'starting',
     fresh: at - since < 2.5 * ROUND,
   };
   const isOvercome = truth
@@ -69,4 +71,53 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
     'the reason came afterward': since <= at,
     [`the reason is not ${hold}`]: isSo[hold] ?? !(isOvercome && hold !== 'off'),
   };
+}
+
+/** The least and the most by which the timestamp in this record is later than its read asked for, by when PD issued its neighbors. */
+function shiftIn(chosen: JournalRecord | undefined, truth: Truth): [least: number, most: number] {
+  const event = chosen?.event.type === 'client/stale-ts-chosen' ? chosen.event : null;
+  const op = truth.operations.get(event?.op ?? -1);
+  const read = op?.request.type === 'read' ? op.request.read : null;
+  if (!chosen || !event || !op || read?.type !== 'stale') return [0, 0];
+  const given = truth.all('pd/tso-given').filter(({ n }) => n < chosen.n);
+  const before = given.findLast((each) => each.event.timestamp <= event.readTs)?.at ?? 0;
+  const after = given.find((each) => each.event.timestamp > event.readTs)?.at ?? Infinity;
+  const wantedAt = (at: number): number => Math.max(0, at - 1000 * read.agoMs);
+  return [before - wantedAt(chosen.at), after - wantedAt(op.from)];
+}
+
+export function shiftChecks(
+  { chosen, node, by }: Extract<Claim, { type: 'shifted' }>,
+  truth: Truth,
+): Checks {
+  const [least, most] = shiftIn(truth.records[chosen], truth);
+  const changes = [
+    ...truth.all('node/clock-set').filter(({ event }) => event.node === node),
+    ...truth.all('node/killed').filter(({ event }) => event.node === node && node.startsWith('pd')),
+    ...truth
+      .all('pd/became-leader')
+      .slice(1)
+      .filter(({ id }) => id.node === node),
+  ];
+  return {
+    'it was moved by another time': least <= by && by <= most,
+    'nothing had changed that node’s time': changes.some(({ n }) => n < chosen),
+  };
+}
+
+/** Whether a clock moved a read by more than a round. A bounded read may be newer, and any may be older behind a fault. */
+export function isShifted({ op, client, request, to }: Operation, truth: Truth): boolean {
+  const isSet = truth
+    .all('node/clock-set')
+    .some(({ at, event: { node } }) => at <= to && (node === client || node.startsWith('pd')));
+  const isBound = request.type === 'read' && request.read?.type === 'stale' && request.read.isBound;
+  const isDelayed = [...truth.outages.keys()].some((on) => /^(?:hold|pause|link) /.test(on));
+  return (
+    isSet &&
+    truth
+      .all('client/stale-ts-chosen')
+      .filter(({ event }) => event.op === op)
+      .map((chosen) => shiftIn(chosen, truth))
+      .some(([least, most]) => (least > ROUND && !isBound) || (most < -ROUND && !isDelayed))
+  );
 }

@@ -7,6 +7,7 @@ import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { isOfLoad, type EventOf } from './journal-facts.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
+import { States } from './why-oracle-states.ts';
 
 /** `to` is infinite while the stretch lasts. */
 export interface Stretch {
@@ -34,6 +35,9 @@ export interface Call extends Stretch {
   /** The name of the error with which it was refused. */
   error: string | null;
   proposedAt: number | null;
+  readonly reads: RecordOf<'raftstore/read-served'>[];
+  /** What its store was when it refused it. */
+  refusedAs: string | null;
   /** The locks that it was refused for, or that it waited for in the store's queue. */
   readonly blocks: (Stretch & { readonly key: string; readonly lockTs: unknown })[];
 }
@@ -97,6 +101,7 @@ export class Truth {
   /** By key. A transaction's tenure goes on when it prewrites or renews its lock. */
   readonly locks = new Map<string, Tenure[]>();
   readonly reigns = new Map<number, Reign[]>();
+  readonly states = new States();
   /** By the place of the command that caused them: when its faults were in force. */
   readonly faults = new Map<number, (Stretch & { readonly on: string })[]>();
   /** By `pause s1`, `cut s1 s2` and so on. */
@@ -133,6 +138,13 @@ export class Truth {
     return record && this.hops.get(nameOf(record.id));
   }
 
+  /** Whether this operation is a read that has succeeded. */
+  hasRead(op: number): boolean {
+    const { request, outcome } =
+      this.all('client/op-ended').find(({ event }) => event.op === op)?.event ?? {};
+    return outcome?.status === 'ok' && /get|scan|read/.test(request?.type ?? '');
+  }
+
   /** Every applied write of a key, oldest first. */
   writesOf(space: 'raw' | 'txn', key: string): Write[] {
     return this.#writes
@@ -153,6 +165,8 @@ export class Truth {
       this.#takeEntries(record);
       this.#takeLeaders(record);
       this.#takeFaults(record);
+      this.#takeHandling(record);
+      this.states.take(record);
     }
     return this;
   }
@@ -235,12 +249,29 @@ export class Truth {
     const op = 'context' in message ? this.#sessions.get(event.from)?.routed.shift() : undefined;
     if (op !== undefined && 'context' in message) {
       const where = { region: message.context.regionId, store: event.to };
-      const rest = { answer: null, error: null, proposedAt: null, blocks: [] };
+      const rest = {
+        answer: null,
+        error: null,
+        proposedAt: null,
+        reads: [],
+        refusedAs: null,
+        blocks: [],
+      };
       const call = { ...open(at), op, ...where, request: hop, ...rest };
       op.calls.push(call);
       this.#calls.set(`${event.from} ${message.id}`, call);
     }
     this.#takeAnswer(hop);
+  }
+
+  #takeHandling(record: JournalRecord): void {
+    const { at, n, event } = record;
+    if (event.type !== 'raftstore/read-served' && event.type !== 'raftstore/request-refused')
+      return;
+    const call = this.#calls.get(`${event.client} ${event.request}`);
+    if (call === undefined) return;
+    if (event.type === 'raftstore/read-served') call.reads.push({ ...record, event });
+    else call.refusedAs ??= this.states.of({ ...call, at, n });
   }
 
   #lockingCalls(store: string, { startTs, key }: { startTs: unknown; key: string }) {

@@ -35,6 +35,14 @@ const atStore = (waited: Waited): Call[] =>
 const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
   waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
 
+/** Its calls that a store in this state refused with this error. */
+const refusedAs = ({ op }: Waited, error: string, state: string): Call[] =>
+  op.calls.filter((call) => call.error === error && call.refusedAs === state);
+
+/** The times in which a call's store led its Region. */
+const reignsOf = ({ store, region }: Call, { reigns }: Truth): Stretch[] =>
+  (reigns.get(region) ?? []).filter((reign) => reign.store === store);
+
 const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'MismatchPeerId'];
 
 const regionsOf = (waited: Waited): number[] =>
@@ -124,6 +132,12 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     };
   },
   route: (waited, { reigns }) => {
+    const right = [
+      ...refusedAs(waited, 'NotLeader', 'transferring'),
+      ...refusedAs(waited, 'RegionNotFound', 'starting'),
+    ];
+    if (callsIn(waited).some((call) => call.from === waited.from && right.includes(call)))
+      return { 'it had found the right store': false };
     const isUnknown = waited.op.backoffs.some(({ error }) => error.type === 'pd-refused');
     if (isUnknown || refusedWith(waited, ...OUTDATED)) return {};
     return {
@@ -152,7 +166,30 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
         from <= waited.to,
     ),
   }),
-  majority: (waited) => ({ 'no store had its request': callsIn(waited).length > 0 }),
+  transfer: (waited) => ({
+    'no leader refused it during a transfer': refusedAs(waited, 'NotLeader', 'transferring').some(
+      ({ from }) => from < waited.to,
+    ),
+  }),
+  start: (waited) => ({
+    'no store refused it while starting': refusedAs(waited, 'RegionNotFound', 'starting').some(
+      ({ from }) => from < waited.to,
+    ),
+  }),
+  majority: (waited, truth) => ({
+    'no store with its request led all that time': callsIn(waited).some((call) =>
+      reignsOf(call, truth).some((reign) => within(waited, reign)),
+    ),
+  }),
+  deposed: (waited, truth) => ({
+    'no store with its request had stopped leading': callsIn(waited).some((call) => {
+      const reigns = reignsOf(call, truth);
+      return (
+        reigns.some((reign) => overlap(reign, call)) &&
+        !reigns.some((reign) => overlap(reign, waited))
+      );
+    }),
+  }),
   snapshot: (waited, truth) => ({
     'no replica needed a snapshot': (['raft/snapshot-postponed', 'raft/snapshot-sent'] as const)
       .flatMap((type) => [...truth.all(type)])
@@ -237,7 +274,7 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
 }
 
 function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
-  const { from, to, cost, children, isDeciding } = span;
+  const { from, to, cost, children, isDeciding, facts } = span;
   const checks = {
     'it ends before it begins': from <= to,
     'it cites no record, or a later one': (truth.records[span.n]?.at ?? Infinity) <= to,
@@ -245,6 +282,8 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
       !isDeciding ||
       (cost !== null && !children.some((child) => child.isDeciding)) ||
       isCovered(span, children),
+    'its store was in another state':
+      facts.was === undefined || truth.states.of(facts.was) === facts.was.state,
     ...kindChecks(span, parent, truth),
   };
   return [

@@ -8,7 +8,9 @@ import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { overlap, within, type Operation, type Stretch, type Truth } from './why-oracle-truth.ts';
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
-import { safeTsChecks } from './why-oracle-safe-ts.ts';
+import { safeTsChecks, isShifted, shiftChecks } from './why-oracle-safe-ts.ts';
+import { ROLE_CLAIMS, unclaimedIn, usedCalls } from './why-oracle-roles.ts';
+import { isOfLoad } from './journal-facts.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
@@ -88,11 +90,73 @@ function vacantUntil(truth: Truth, { on, from }: Stretch & { readonly on: string
   return Math.max(from, ...ends);
 }
 
+/** For each version of a key, oldest first, whether a replica has removed it. */
+function collectedOf(key: string, truth: Truth): boolean[] {
+  const gone = new Map<unknown, boolean>();
+  for (const { event } of truth.all('mvcc/write-written'))
+    if (event.key === key && ['Put', 'Delete'].includes(event.writeType))
+      gone.set(event.commitTs, false);
+  for (const { event } of truth.all('mvcc/write-removed'))
+    if (event.key === key && gone.has(event.commitTs)) gone.set(event.commitTs, true);
+  return [...gone.values()];
+}
+
+/** Whether a snapshot for this replica has been held for a second, although the answer blames no fault. */
+function isSnapshotOverlooked(
+  { store, region, at, hold }: ClaimOf<'safe-ts'>,
+  { blamed }: Asserted,
+  truth: Truth,
+): boolean {
+  if (hold !== 'snapshot') return false;
+  const isHeld = truth.all('network/held').some(({ event: { sent, to } }) => {
+    const hop = truth.hops.get(`${sent.node}#${sent.n}`);
+    const message = hop?.sent.message;
+    return (
+      to === store &&
+      message?.type === 'snapshot-chunk' &&
+      message.regionId === region &&
+      within({ from: at - 1_000_000, to: at }, hop!)
+    );
+  });
+  return isHeld && !blamed.some((n) => truth.faults.has(n));
+}
+
 /** These claims are about the future, so they are checked again with the rest of the journal. */
 export const isForecast = ({ type }: Claim): boolean => type === 'pd-idle' || type === 'pd-due';
 
 const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
   'safe-ts': safeTsChecks,
+  shifted: shiftChecks,
+  avoided: ({ client, store, at }, { hops }) => {
+    const all = [...hops.values()];
+    const check = all.findLast(
+      ({ from, sent }) =>
+        from <= at &&
+        sent.message.type === 'health-check' &&
+        sent.from === client &&
+        sent.to === store,
+    );
+    return {
+      'it had sent no health check': check !== undefined,
+      'its health check was answered': !all.some(
+        ({ to, isDelivered, sent }) =>
+          sent.message.type === 'health-check-response' &&
+          sent.from === store &&
+          sent.to === client &&
+          isDelivered &&
+          (check?.from ?? at) < to &&
+          to < at,
+      ),
+    };
+  },
+  ...ROLE_CLAIMS,
+  collected: ({ key, count, hasNewest }, truth) => {
+    const gone = collectedOf(key, truth);
+    return {
+      'another number of versions is gone': gone.filter(Boolean).length === count,
+      'its newest version had another fate': gone.at(-1) === hasNewest,
+    };
+  },
   wrote: (claim, truth) => {
     const writes = truth.writesOf(claim.space, claim.key);
     // A range that is deleted again changes nothing, so it is not the writer.
@@ -327,6 +391,12 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
     return { 'it claims nothing': isIdle || claims.length > 0 };
   }
   if (subject.type === 'key') {
+    if (
+      subject.space !== 'raw' &&
+      collectedOf(subject.key, truth).includes(true) &&
+      !has('collected')
+    )
+      return { 'it passes over a garbage collection': false };
     const isLocked =
       subject.space !== 'raw' && truth.locks.get(subject.key)?.at(-1)?.to === Infinity;
     return isLocked
@@ -344,9 +414,16 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth):
     .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
   return {
     'it passes over a refusal for the safe-ts':
-      has('safe-ts') ||
+      has('safe-ts', 'shifted') ||
       op.calls.every(({ error }) => error !== 'DataIsNotReady') ||
       isOwnFailure(op, truth),
+    'it passes over a clock': has('shifted') || !isShifted(op, truth),
+    'it leaves out a store that served it':
+      isOfLoad(op.op) ||
+      !truth.hasRead(op.op) ||
+      usedCalls(op).every(({ store }) =>
+        claims.some((claim) => claim.type === 'served' && claim.store === store),
+      ),
     'it claims no duration': has('took'),
     'it claims no holder of the lock': waits.every(({ key }) =>
       claims.some((claim) => claim.type === 'holds' && claim.key === key),
@@ -391,6 +468,9 @@ export const flawsOfAsserted = (
   ...asserted.claims.flatMap((claim) => flawsOfClaim(claim, truth, now)),
   ...failed({
     ...subjectChecks(subject, asserted, truth),
+    'it passes over a held snapshot': !asserted.claims.some(
+      (claim) => claim.type === 'safe-ts' && isSnapshotOverlooked(claim, asserted, truth),
+    ),
     'it blames a command that came after the end': isBlameInTime(subject, asserted, truth),
   }),
 ];
@@ -422,8 +502,17 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, no
       op === undefined || root.kind !== 'command' || !isLockOverlooked(op, root.n, truth, now),
     'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
   };
+  const { effect, because } = brief.reason;
+  // A command's words say what was asked for, which need not have been so.
+  const told = [...brief.steps, ...chain].filter(({ act }) => act === undefined);
+  const sentences = [
+    ['clause' in root ? root.clause : '', effect, because].join(' '),
+    ...brief.remarks,
+    ...[...answer.reasons, ...told].map(({ sentence }) => sentence),
+  ];
   return [
     ...failed(checks),
+    ...unclaimedIn(sentences, claims),
     ...flawsOfAsserted(subject, { claims, blamed: blamedIn(answer) }, truth, now),
     ...(trace === null ? [] : flawsOfTrace(trace, subject.type === 'operation', truth, now)),
   ];

@@ -10,7 +10,7 @@ import {
 } from '../../../projections/explanations/why/answer/deed-words.ts';
 import { actorName } from '../../../projections/topics/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
-import { closeWhy, showWhyStep } from '../../actions/open-why.ts';
+import { closeWhy, showWhyStep, showElection } from '../../actions/open-why.ts';
 import { WhyDetails } from './why-answer.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -24,6 +24,7 @@ import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { BriefLead } from './brief-lead.tsx';
 import { TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
+import { Button } from '../../components/button.tsx';
 
 /** The chain unfolds below the panel's edge, so it has to be brought into view. */
 function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
@@ -88,10 +89,11 @@ function Steps({ steps }: Pick<Brief, 'steps'>) {
   return (
     <>
       <ol className="why-steps" aria-label={t('Steps')}>
-        {steps.map(({ n, at }, i) => (
+        {steps.map(({ n, at, election }, i) => (
           <li key={n}>
             <button
               type="button"
+              className="why-step"
               aria-current={i === current ? 'step' : undefined}
               onClick={() => showWhyStep(i)}
             >
@@ -99,6 +101,11 @@ function Steps({ steps }: Pick<Brief, 'steps'>) {
               <span>{sentences[i]}</span>
               <time>{seconds(at)}</time>
             </button>
+            {election && (
+              <Button look="text" className="why-figure" onClick={() => showElection(election)}>
+                {t('See the votes')}
+              </Button>
+            )}
           </li>
         ))}
       </ol>

@@ -226,7 +226,7 @@ function callsOf(
 
 function failureOf(
   world: World,
-  { failure, store }: Try,
+  { failure, store, state }: Try,
 ): Pick<Call, 'head' | 'detail' | 'regions'> | null {
   if (failure === undefined) return null;
   const name = nodeName(store);
@@ -245,6 +245,9 @@ function failureOf(
       };
     }
     default:
-      return { head: t('{name} rejects it', { name }), detail: capital(regionErrorWords(failure)) };
+      return {
+        head: t('{name} rejects it', { name }),
+        detail: capital(regionErrorWords(failure, state)),
+      };
   }
 }

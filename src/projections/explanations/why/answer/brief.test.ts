@@ -37,7 +37,9 @@ test('a write after a kill names the kill, its wait and five steps', async () =>
     /^You killed S1\.\nS\d turned c1 away, and c1 kept retrying\.\n(S\d) started an election, because it had heard from no leader for 1\.\d s\.\n\1 became the leader in term 7, with the vote of S\d\.\nc1’s \w+ attempt worked\.$/,
   );
   expect(steps[symptom ?? -1]?.exchange).toMatchObject({ words: '“I am not the leader.”' });
-  expect(await said(lab, 'why r1')).toMatch(/^You killed S1, the leader, and S\d won the next/);
+  expect(await said(lab, 'why r1')).toMatch(
+    /^You killed S1, the leader, and S\d won the election in term 7/,
+  );
   expect(await said(lab, 'why op 1')).toMatch(/^Nothing went wrong: S1 had to get it onto a/);
 });
 

@@ -2,7 +2,7 @@
 // whatever says who acted stays a fact, so that the page can say it in a lesson's voice.
 
 import { t } from '../../../../language/translate.ts';
-import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../../tikv/pd/operator-types.ts';
 import { brokenName } from '../../../topics/rules/mutation-words.ts';
 import { yesOrNo } from '../../../topics/rules/written-words.ts';
@@ -12,6 +12,7 @@ import type { Trace } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type VoiceAt } from '../../../topics/wording/voice.ts';
 import { actWords, deedWords, ruleOffWords, withStanding } from './deed-words.ts';
+import type { Claim } from './claims.ts';
 
 export interface Deed {
   readonly given: GivenCommand;
@@ -52,6 +53,12 @@ export interface Exchange {
   readonly words: string;
 }
 
+/** The figure Election shows a term without a winner at this moment. */
+export interface ElectionLink {
+  readonly region: RegionId;
+  readonly at: Micros;
+}
+
 export interface BriefStep {
   readonly sentence: string;
   /** The facts of a step that says who acted. */
@@ -61,6 +68,8 @@ export interface BriefStep {
   /** Where it happened. */
   readonly node: NodeId | null;
   readonly exchange?: Exchange;
+  readonly election?: ElectionLink;
+  readonly claims?: readonly Claim[];
 }
 
 export interface Brief {

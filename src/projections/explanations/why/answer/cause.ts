@@ -11,6 +11,7 @@ import { capital } from '../../../state/format.ts';
 import type { Claim } from './claims.ts';
 import { actWords } from './deed-words.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
+import type { ElectionLink } from './brief.ts';
 
 export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
 
@@ -29,6 +30,8 @@ export type CauseKind =
   // Elections
   | 'campaign'
   | 'ordered-tie'
+  | 'unwon'
+  | 'transfer'
   | 'elected'
   | 'stepped-down'
   | 'vacancy'
@@ -72,6 +75,9 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly claims?: readonly Claim[];
   /** The same for a brief: as a clause that says what a root led to. */
   readonly effect?: string;
+  readonly election?: ElectionLink;
+  /** The one sentence says this too, so it is not printed right below that. */
+  readonly isInBrief?: true;
   /** The length of a wait. */
   readonly took?: Micros;
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
@@ -99,6 +105,11 @@ export const outcome = (
   effect: string,
   because: Cause['because'],
 ): Cause => ({ ...cause(topic, record, asSentence(capital(effect)), because), effect });
+
+export const claiming = <Told extends { readonly claims?: readonly Claim[] }>(
+  told: Told,
+  ...claims: readonly Claim[]
+): Told => ({ ...told, claims: [...(told.claims ?? []), ...claims] });
 
 /** What a person commanded, or what PD planned. */
 export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {

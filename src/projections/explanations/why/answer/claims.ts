@@ -1,17 +1,73 @@
 // What an answer asserts, as data. An oracle checks these against the journal, so a sentence that names a writer, a holder,
-// a duration or an order of events must come with its claim.
+// a role, a server, a winner, a duration or an order of events must come with its claim.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
 import type { Wait } from '../../../topics/trace/trace.ts';
 import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
+import type { PastState } from '../../../topics/raft/past-state.ts';
+import type { ReadWay } from '../../../topics/raft/replica-state.ts';
+import type { Member } from '../../../topics/journal/search.ts';
+import type { Peer } from '../../../../tikv/raftstore/region.ts';
 
 /** What holds a safe-ts back, at the leader, on the way, or at the replica. */
 export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
-type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'removed';
+type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
 export type Claim =
+  | ({ readonly type: 'was' } & PastState)
+  /** The store led the Region at some point of this instant. */
+  | ({ readonly type: 'led'; readonly at: Micros } & Member)
+  /** The membership change in record `n` left the store with this role, or with no replica. */
+  | {
+      readonly type: 'listed';
+      readonly store: NodeId;
+      readonly n: number;
+      readonly role: Peer['role'] | null;
+    }
+  /** The store read for this operation in this way. If the operation has succeeded, its client used that answer. */
+  | {
+      readonly type: 'served';
+      readonly op: number;
+      readonly store: NodeId;
+      readonly way: ReadWay | null;
+    }
+  /** A call of this client to the store had gone unanswered, and so had every health check since. */
+  | {
+      readonly type: 'avoided';
+      readonly client: NodeId;
+      readonly store: NodeId;
+      readonly at: Micros;
+    }
+  /** The store won this term with these others' votes. `unwon` are the terms since the last winner's in which somebody stood in vain. */
+  | ({
+      readonly type: 'won';
+      readonly term: number;
+      readonly voters: readonly NodeId[];
+      readonly unwon: readonly number[];
+    } & Member)
+  /** These stores asked for votes in this term, and nobody won it. */
+  | {
+      readonly type: 'unwon';
+      readonly region: RegionId;
+      readonly term: number;
+      readonly stores: readonly NodeId[];
+    }
+  /** The timestamp in record `chosen` stands for a moment that is later `by` this much than its read asked for, because of this node. */
+  | {
+      readonly type: 'shifted';
+      readonly chosen: number;
+      readonly node: NodeId;
+      readonly by: Micros;
+    }
+  /** Garbage collection has removed this many versions of the key. With `hasNewest`, its last one is among them. */
+  | {
+      readonly type: 'collected';
+      readonly key: Bytes;
+      readonly count: number;
+      readonly hasNewest: boolean;
+    }
   /** At `at`, the replica had this safe-ts, and record `n` shows what held it. If it `isLate`, it lagged more than a healthy one. */
   | {
       readonly type: 'safe-ts';
@@ -145,3 +201,12 @@ export type Claim =
   | { readonly type: 'pd-leads'; readonly member: NodeId | null }
   /** The answer admits that the records give no reason, or are no longer kept. */
   | { readonly type: 'cannot-tell'; readonly isKept: boolean };
+
+export const was = (state: PastState): Claim => ({ type: 'was', ...state });
+
+export const led = ({ store, region }: Member, at: Micros): Claim => ({
+  type: 'led',
+  store,
+  region,
+  at,
+});

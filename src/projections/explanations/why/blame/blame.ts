@@ -7,7 +7,7 @@ import { nameIn, nodeName, shown } from '../../../state/format.ts';
 import { withoutStop } from '../../../topics/wording/line.ts';
 import { stepOf } from './brief-steps.ts';
 import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
-import { CHANCE_KINDS, type Cause, type CauseKind } from '../answer/cause.ts';
+import { CHANCE_KINDS, type Cause, type CauseKind, claiming } from '../answer/cause.ts';
 import { switchedOff } from './rule-causes.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
@@ -21,6 +21,7 @@ import {
   type Suspect,
 } from './suspects.ts';
 import { treeOf } from '../answer/chain.ts';
+import { led } from '../answer/claims.ts';
 
 export interface Blame {
   readonly reason: Reason;
@@ -70,14 +71,23 @@ export function blameOn(
     const root = own.kind === 'command' && killed.length > 1 ? { ...own, killed } : own;
     const more = others.length + 1 - Math.max(1, killed.length);
     const because = aggravation(asked, suspect);
-    return { ...base, reason: { root, effect, because, more }, others: causes };
+    const [store = ''] = nodesNamed(commandOf(cause));
+    const isLeader = own.kind === 'command' && own.given.standing?.type === 'leader';
+    const step =
+      isLeader && region !== null
+        ? claiming(base.step, led({ store, region }, cause.record.at))
+        : base.step;
+    return { ...base, step, reason: { root, effect, because, more }, others: causes };
   }
   const whole = wholeReason(asked, cause);
   if (whole !== null) return { ...base, reason: whole, isWhole: true };
   const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
   if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
   const clause = chanceWords(asked, cause);
-  return { ...base, reason: reasonOf({ kind: 'chance', clause }, effect) };
+  // The winner's own effect would tell of the split vote again.
+  const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
+  const sequel = won && t('{node} won a later election', { node: nodeName(won.id.node) });
+  return { ...base, reason: reasonOf({ kind: 'chance', clause }, sequel ?? effect) };
 }
 
 /** Kills at one instant are one deed to the reader, so they are named together. */
@@ -149,8 +159,6 @@ export function effectAlong({ world }: Asked, path: readonly Cause[]): string | 
     const act = path[i + 2]?.act;
     if (kind === 'elected' && act?.type === 'operator' && act.plan.reason.type === 'leaders')
       return t('PD later moved the leadership to {node} for balance', { node });
-    if (kind === 'elected' && has('ordered-tie'))
-      return t('{node} won the election after a split vote', { node });
     const effect = cause.effect ?? EFFECTS[kind]?.(cause, node);
     if (effect) return effect;
   }

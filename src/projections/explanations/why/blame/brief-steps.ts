@@ -4,8 +4,9 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import type { Brief, BriefStep } from '../answer/brief.ts';
-import type { Cause } from '../answer/cause.ts';
+import { ofKind, type Cause } from '../answer/cause.ts';
 import { nodesNamed } from './suspects.ts';
+import { treeOf } from '../answer/chain.ts';
 
 export const BRIEF_STEPS_MAX = 5;
 
@@ -25,12 +26,25 @@ export const stepNow = ({ world }: Asked, sentence: string, node: NodeId | null)
 });
 
 export function stepOf(cause: Cause): BriefStep {
-  const { record, sentence, act } = cause;
-  const step = { ...stepAt(record, sentence), ...(act && { act }) };
+  const { record, sentence, act, election, claims } = cause;
+  const step = {
+    ...stepAt(record, sentence),
+    ...(act && { act }),
+    ...(election && { election }),
+    ...(claims && { claims }),
+  };
   return act?.type === 'command'
     ? { ...step, node: nodesNamed(act.given.command)[0] ?? null }
     : step;
 }
+
+/** The newest term without a winner before the election that these causes are about. */
+export const tieSteps = (causes: readonly Cause[]): BriefStep[] =>
+  treeOf(causes)
+    .filter(({ cause, path }) => cause.election && ofKind(path, 'elected').length <= 1)
+    .map(({ cause }) => stepOf(cause))
+    .toSorted((a, b) => a.n - b.n)
+    .slice(-1);
 
 export interface Candidates {
   readonly root: BriefStep | null;

@@ -6,7 +6,7 @@ import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { instantAt, type Asked } from '../../../topics/journal/search.ts';
 import { withoutStop } from '../../../topics/wording/line.ts';
 import { blameAmong, effectAlong, withEffect, type Blame } from './blame.ts';
-import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
+import { chosenSteps, stepAt, stepOf, tieSteps } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from '../answer/brief.ts';
 import { ofKind, type Cause, type CauseKind, type Root } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
@@ -54,7 +54,11 @@ export function explain(asked: Asked, topic: Topic): Explanation {
   const blame = blameAmong(asked, causes, topic.region ?? null);
   const history = historyOf(topic, blame);
   const [root = null, ...later] = history;
-  const turns = [...(blame?.others.slice(0, 1).map(stepOf) ?? []), ...later.toReversed()];
+  const turns = [
+    ...tieSteps(causes),
+    ...(blame?.others.slice(0, 1).map(stepOf) ?? []),
+    ...later.toReversed(),
+  ];
   const effect = topic.effect ?? blame?.reason.effect ?? effectAlong(asked, causes);
   const found = ruleBehind(asked, topic, effect, history) ?? {
     reason: reasonFor(asked, topic, blame),

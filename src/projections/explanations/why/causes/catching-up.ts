@@ -16,7 +16,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
-import { cause, outcome, type Cause } from '../answer/cause.ts';
+import { cause, outcome, type Cause, claiming } from '../answer/cause.ts';
 import {
   cutsBetween,
   diskTroubles,
@@ -27,7 +27,8 @@ import {
   SLOW_DISK,
   type Awaited,
 } from './obstacles.ts';
-import { whyOrdered } from './scheduling.ts';
+import { whyOrdered, whySet } from './scheduling.ts';
+import { lastStart, regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 
 type Growth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
@@ -52,14 +53,6 @@ export function appliedAt(asked: Asked, member: Member, at: Micros): number {
   if (event === undefined) return asked.world.replicas[member.store]?.[member.region]?.applied ?? 0;
   return 'index' in event ? event.index : event.applied;
 }
-
-export const lastStart = (asked: Asked, { store, region }: Member, at: Micros) =>
-  last(
-    asked,
-    'raftstore/peer-started',
-    at,
-    ({ id, event }) => id.node === store && event.region.id === region,
-  );
 
 /** Says so if, as its leader saw it, a follower was catching up during this time. One that is cut off or down is not. */
 export function catchingUp(
@@ -86,11 +79,7 @@ export function catchingUp(
   const store = nodeName(member.store);
   const because = (): Cause[] => {
     const wait = { from: wanted?.at ?? span.from, to: span.to };
-    const awaited = wanted === null ? ofRegion(member) : ofSnapshot(member);
-    const held = [
-      ...silence(asked, leader.store, member.store, { ...wait, awaited }),
-      ...diskTroubles(asked, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
-    ];
+    const held = holdUps(asked, leader.store, member, { ...wait, isSnapshot: wanted !== null });
     return held.length > 0 ? held : whyBehind(asked, member, leader.store, span.from);
   };
   if (wanted === null) {
@@ -107,6 +96,43 @@ export function catchingUp(
     { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
   );
   return [outcome(['fact', member.store], wanted, effect, because)];
+}
+
+const SNAPSHOT_RATE = 'server.snap-io-max-bytes-per-sec';
+
+/** What kept a leader's snapshot, or its other messages, from a replica. */
+function holdUps(
+  asked: Asked,
+  leader: NodeId,
+  member: Member,
+  wait: Span & { readonly isSnapshot: boolean },
+): Cause[] {
+  const awaited = wait.isSnapshot ? ofSnapshot(member) : ofRegion(member);
+  const made = last(
+    asked,
+    'raftstore/snapshot-generating',
+    wait.to,
+    isOf({ ...member, store: leader }),
+  );
+  // The limit matters if building the snapshot alone takes a tenth of the wait.
+  const isThrottled = wait.isSnapshot && 10 * (made?.event.microseconds ?? 0) > wait.to - wait.from;
+  return [
+    ...silence(asked, leader, member.store, { ...wait, awaited }),
+    ...diskTroubles(asked, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
+    ...(isThrottled ? whySet(asked, wait.to, SNAPSHOT_RATE) : []),
+  ];
+}
+
+/** What has kept a new replica from getting its data since it was `added`. */
+function firstSnapshot(asked: Asked, leader: NodeId, member: Member, added: Span): Cause[] {
+  const peers = regionAt(asked, { ...member, store: leader }, added.to)?.peers ?? [];
+  const peer = peers.find(({ storeId }) => storeNode(storeId) === member.store);
+  const wanted = peer === undefined ? null : snapshotWanted(asked, member, peer.id, added);
+  const wait = { from: wanted?.at ?? added.from, to: added.to };
+  return [
+    ...outages(asked, leader, wait),
+    ...holdUps(asked, leader, member, { ...wait, isSnapshot: wanted !== null }),
+  ];
 }
 
 /** When a leader first set about the snapshot that a follower still lacked as this time began. */
@@ -129,7 +155,7 @@ const ofSnapshot =
     regionOf(message) === region &&
     (message.type !== 'raft' || message.extra?.startsWith('snapshot') === true);
 
-/** Why a replica lacked entries: it is new, or it missed them. */
+/** Why a replica lacked entries: it is new and its snapshot has not come, or it missed them. */
 export function whyBehind(
   asked: Asked,
   member: Member,
@@ -138,9 +164,20 @@ export function whyBehind(
 ): Cause[] {
   const { store } = member;
   const had = lastGrowth(asked, member, at - 1);
-  const added = had === null ? whyMembership(asked, member, at) : [];
-  if (added.length > 0) return added;
-  if (leader === null || leader === store) return [];
+  const isNew = had === null || ['empty', 'absent'].includes(stateAt(asked, member, at - 1).state);
+  const [added] = isNew ? whyMembership(asked, member, at) : [];
+  if (leader === null || leader === store) return added ? [added] : [];
+  if (added !== undefined) {
+    const { record } = added;
+    const held = firstSnapshot(asked, leader, member, { from: record.at, to: at });
+    const waited = t('{store} had waited {time} for its first snapshot.', {
+      store: nodeName(store),
+      time: duration(at - record.at),
+    });
+    return held.length === 0
+      ? [added]
+      : [cause(['behind', store], record, waited, () => held), added];
+  }
   const span = { from: had?.at ?? 0, to: at };
   const missed = [
     ...silence(asked, leader, store, { ...span, awaited: ofRegion(member) }),
@@ -176,5 +213,6 @@ export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[]
     '{store} {has, select, true {got a replica} demoted {became a learner} other {lost its replica}} of Region {region}',
     { store: nodeName(store), has: role && hadReplica ? 'demoted' : !!role, region },
   );
-  return [outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change))];
+  const changed = outcome(['fact', store], change, effect, () => whyOrdered(asked, region, change));
+  return [claiming(changed, { type: 'listed', store, n: change.n, role: role ?? null })];
 }

@@ -116,7 +116,7 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
   const stalled = [source, target].flatMap((region) => diskWaits(asked, { store, region }, span));
   const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
   const sentence = t(
-    'Region {source} stayed frozen, because its merge had to wait for {store}, the leader of Region {target}.',
+    'Region {source} stayed frozen, because its merge had to wait for Region {target} on {store}.',
     { source, store: nodeName(store), target },
   );
   return causes.length === 0 ? [] : [cause(['frozen', store], frozen, sentence, () => causes)];

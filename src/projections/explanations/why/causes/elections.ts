@@ -23,8 +23,8 @@ import {
 } from '../../../topics/journal/search.ts';
 import { duration, nodeName, nodeNames } from '../../../state/format.ts';
 import { whyMembership } from './catching-up.ts';
-import { cause, isWhole, type Cause } from '../answer/cause.ts';
-import { lastRole, messagesFor, noMajority, regionAt } from './majority.ts';
+import { cause, isWhole, type Cause, claiming } from '../answer/cause.ts';
+import { messagesFor, noMajority } from './majority.ts';
 import {
   clockTroubles,
   commandBehind,
@@ -40,6 +40,8 @@ import {
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
 import { whyMerged, whyOrdered, whySlow } from './scheduling.ts';
+import { lastRole, regionAt, stateAt, stateBehind } from '../../../topics/raft/past-state.ts';
+import { led, was, type Claim } from '../answer/claims.ts';
 
 export type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -75,12 +77,22 @@ export function election(asked: Asked, won: Won): Cause {
     '{store} became the leader{isOneOfMany, select, true { of Region {region}} other {}} in term {term}{count, plural, =0 {} one {, with the vote of {voters}} other {, with the votes of {voters}}}.',
     { store, isOneOfMany: hasManyRegions(asked.world), region, term, count, voters },
   );
-  const effect =
-    lastElection(asked, region, won) === null && isWhole(asked)
-      ? t('{node} won the Region’s first election', { node: store })
-      : t('{node} won the next election', { node: store });
-  const elected = cause('elected', won, sentence, () => lastCampaign(asked, member, won));
-  return { ...elected, effect };
+  const before = lastElection(asked, region, won);
+  const span = { from: before?.at ?? 0, to: won.at };
+  const rounds = unwonRounds(asked, region, term, span);
+  const ties = splitVotes(asked, rounds, span);
+  const isFirst = before === null && rounds.length === 0 && isWhole(asked);
+  const effect = t(
+    '{node} won {which, select, first {the Region’s first election} tied {the election after a split vote} other {the election in term {term}}}',
+    { node: store, which: isFirst ? 'first' : ties.length > 0 ? 'tied' : 'later', term },
+  );
+  const failed = ties.length > 0 ? ties : rounds.slice(-1).map((round) => noWinner(asked, round));
+  const elected = cause('elected', won, sentence, () => [
+    ...lastCampaign(asked, member, won),
+    ...failed,
+  ]);
+  const unwon = rounds.map(([{ event }]) => event.term);
+  return { ...elected, effect, claims: [{ type: 'won', ...member, term, voters: others, unwon }] };
 }
 
 /** The other stores whose votes the winner had counted when it won. */
@@ -129,13 +141,13 @@ function orderFor(asked: Asked, asking: Campaign): Cause[] {
 export function campaign(asked: Asked, round: Campaign): Cause {
   const asking = firstRound(asked, round);
   const store = nodeName(asking.id.node);
-  const [reason, because] = occasionOf(asked, asking) ?? timedOut(asked, asking);
+  const [reason, because, ...claims] = occasionOf(asked, asking) ?? timedOut(asked, asking);
   const sentence = t('{store} started an election, because {reason}.', { store, reason });
-  return cause('campaign', asking, sentence, because);
+  return claiming(cause('campaign', asking, sentence, because), ...claims);
 }
 
 /** Why something happened, as a clause, and the causes behind that. */
-type Grounds = readonly [reason: string, because: Cause['because']];
+type Grounds = readonly [reason: string, because: Cause['because'], ...claims: Claim[]];
 
 /** Null if nothing but its timer made a store start this election. */
 function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
@@ -145,7 +157,8 @@ function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
     const leader = asking.cause?.node ?? store;
     const started = last(asked, 'raft/transfer-started', asking, isOf({ store: leader, region }));
     const reason = t('{leader} was transferring its leadership', { leader: nodeName(leader) });
-    return [reason, () => (started === null ? [] : whyTransfer(asked, started))];
+    if (started === null) return [reason, () => []];
+    return [reason, () => whyTransfer(asked, started), was(stateBehind(asked, started))];
   }
   const ordered = orderFor(asked, asking);
   if (ordered.length > 0) return [t('it was told to'), () => ordered];
@@ -210,16 +223,27 @@ export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-start
   const slow = last(asked, 'raftstore/slow-leader-resigning', started, having({ region }));
   const elected = lastElection(asked, region, started);
   const newest = latest<JournalRecord>([given, order, slow, elected]);
+  const leads = led({ store: started.id.node, region }, started.at);
   if (slow !== null && newest === slow) {
     const sentence = t('{store} gave up its leadership, because PD had evicted it as slow.', {
       store,
     });
-    return [cause('stepped-down', slow, sentence, () => whySlow(asked, slow.event.store, slow))];
+    return [
+      claiming(
+        cause('stepped-down', slow, sentence, () => whySlow(asked, slow.event.store, slow)),
+        leads,
+      ),
+    ];
   }
   const full = diskTroubles(asked, started.id.node, instantAt(started.at), FULL_DISK);
   if (full.length > 0 && newest === elected) {
     const sentence = t('{store} gave up its leadership, because its disk had no room.', { store });
-    return [cause('stepped-down', started, sentence, () => full)];
+    return [
+      claiming(
+        cause('stepped-down', started, sentence, () => full),
+        leads,
+      ),
+    ];
   }
   return (order?.n ?? -1) > (given?.n ?? -1)
     ? whyOrdered(asked, region, order)
@@ -266,21 +290,54 @@ function whyNow(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   const [first = asking] = during(asked, asking.event.type, span, isOf(member));
   const lost =
     first.n < asking.n ? noMajority(asked, member, { ...span, from: first.at }, 'votes') : [];
-  return [...lost, ...splitVotes(asked, asking, span), ...whyFirst(asked, asking, since)];
+  const { type, term } = asking.event;
+  const rounds = unwonRounds(
+    asked,
+    member.region,
+    type === 'raft/became-pre-candidate' ? term + 1 : term,
+    span,
+  );
+  return [...lost, ...splitVotes(asked, rounds, span), ...whyFirst(asked, asking, since)];
 }
 
-/**
- * Earlier terms of this vacancy in which several stores asked for votes, each with a majority in reach. None of them won,
- * or the vacancy would have ended.
- */
-function splitVotes(asked: Asked, { event: own }: Campaign, span: Span): Cause[] {
-  const next = own.type === 'raft/became-pre-candidate' ? own.term + 1 : own.term;
-  const rivals = during(asked, 'raft/became-candidate', span, having({ region: own.region }));
+type Candidacy = RecordOf<'raft/became-candidate'>;
+/** The candidacies of one term. */
+type Round = readonly [Candidacy, ...Candidacy[]];
+
+/** The terms before `next` in which stores asked for votes during this time, and which nobody won. */
+function unwonRounds(asked: Asked, region: RegionId, next: number, span: Span): Round[] {
+  const rivals = during(asked, 'raft/became-candidate', span, having({ region }));
   const terms = new Set(rivals.map(({ event }) => event.term).filter((term) => term < next));
-  return [...terms].flatMap((term) => {
-    const tied = rivals.filter(having({ term }));
+  return [...terms].flatMap((term): Round[] => {
+    const [first, ...others] = rivals.filter(having({ term }));
+    const won = last(asked, 'raft/became-leader', asked.world.at, having({ region, term }));
+    return first === undefined || won !== null ? [] : [[first, ...others]];
+  });
+}
+
+function noWinner(asked: Asked, round: Round): Cause {
+  const [first] = round;
+  const { region, term } = first.event;
+  const stores = round.map(({ id }) => id.node);
+  const sentence = t('{stores} asked for votes in term {term}, but nobody won it.', {
+    stores: nodeNames(stores),
+    term,
+  });
+  const since = { from: first.at, to: asked.world.at };
+  const [next] = during(asked, 'raft/became-leader', since, having({ region }));
+  return {
+    ...cause('unwon', first, sentence),
+    election: { region, at: next?.at ?? since.to },
+    claims: [{ type: 'unwon', region, term, stores }],
+  };
+}
+
+/** The rounds that had several candidates, each with a majority in reach. */
+function splitVotes(asked: Asked, rounds: readonly Round[], span: Span): Cause[] {
+  return rounds.flatMap((tied) => {
     const [first, second] = tied;
-    if (first === undefined || second === undefined) return [];
+    const { term } = first.event;
+    if (second === undefined) return [];
     const instant = { ...instantAt(second.at), whole: span };
     if (tied.some((rival) => noMajority(asked, memberOf(rival), instant, 'votes').length > 0))
       return [];
@@ -293,9 +350,11 @@ function splitVotes(asked: Asked, { event: own }: Campaign, span: Span): Cause[]
       '{isChance, select, true {By chance, } other {}}{stores} asked for votes in the same term, {term}, and split the vote.',
       { isChance, stores: nodeNames(tied.map(({ id }) => id.node)), term },
     );
-    return cause(isChance ? 'split-vote' : 'ordered-tie', first, sentence, () =>
-      isChance ? [] : ordered,
-    );
+    const kind = isChance ? 'split-vote' : 'ordered-tie';
+    return {
+      ...noWinner(asked, tied),
+      ...cause(kind, first, sentence, () => (isChance ? [] : ordered)),
+    };
   });
 }
 
@@ -355,7 +414,7 @@ export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
   const isMerged = ended.event.reason === 'merged';
   const because = (): Cause[] =>
     isMerged ? whyMerged(asked, region, ended) : whyMembership(asked, member, until);
-  return [cause('stepped-down', ended, sentence, because)];
+  return [claiming(cause('stepped-down', ended, sentence, because), led(member, ended.at))];
 }
 
 /** Why a leader or a candidate became a follower. */
@@ -364,13 +423,21 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
   const released = forceEndedAt(asked, memberOf(record), record.at);
   if (released !== null) return released;
   const [reason, because] = whyFollower(asked, record) ?? [];
+  const after = stateAt(asked, memberOf(record), record.at);
+  const { state } = after;
   const sentence =
     reason === undefined
-      ? t('{store} became a follower in term {term}.', { store, term: record.event.term })
-      : t('{store} became a follower, because {reason}.', { store, reason });
+      ? t(
+          '{store} {state, select, learner {went on as a learner} other {became a follower}} in term {term}.',
+          { store, state, term: record.event.term },
+        )
+      : t(
+          '{store} {state, select, learner {went on as a learner} other {became a follower}}, because {reason}.',
+          { store, state, reason },
+        );
   const given = (): Cause[] =>
     commandBehind(asked, record).filter((each) => each.record.at === record.at);
-  return cause('stepped-down', record, sentence, because ?? given);
+  return claiming(cause('stepped-down', record, sentence, because ?? given), was(after));
 }
 
 function whyFollower(asked: Asked, record: RecordOf<'raft/became-follower'>): Grounds | null {
@@ -423,6 +490,6 @@ export function vacancy(asked: Asked, region: RegionId, at: Micros): Cause[] {
   const [next] = during(asked, 'raft/became-leader', later, having({ region }));
   const isLed = won !== null && leaderLost(asked, won, instantAt(at)).length === 0;
   if (isLed || next === undefined) return leadership(asked, region, at);
-  const sentence = t('The Region had no leader until its next election.');
+  const sentence = t('The Region had no leader at that time.');
   return [cause('vacancy', next, sentence, () => [election(asked, next)])];
 }

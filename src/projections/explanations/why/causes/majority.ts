@@ -2,19 +2,18 @@
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
-import type { Peer, Region } from '../../../../tikv/raftstore/region.ts';
+import type { Peer } from '../../../../tikv/raftstore/region.ts';
 import {
   during,
   isOf,
   last,
   latest,
   type Asked,
-  type Limit,
   type Member,
   type Span,
 } from '../../../topics/journal/search.ts';
 import { nodeName, nodeNames } from '../../../state/format.ts';
-import { catchingUp, lastIndexAt, lastStart } from './catching-up.ts';
+import { catchingUp, lastIndexAt } from './catching-up.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import {
   diskTroubles,
@@ -25,18 +24,7 @@ import {
   type Waiting,
 } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
-
-/** The Region as this store knew it then; as it is now, if those records are gone. */
-export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
-  const known = latest(
-    (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
-      last(asked, type, at, isOf({ store, region })),
-    ),
-  );
-  const started = lastStart(asked, { store, region }, at);
-  if (started !== null && started.n > (known?.n ?? -1)) return started.event.region;
-  return known?.event.to ?? asked.world.regions[region]?.region;
-}
+import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 
 /** What a store needs from a majority: that it has the log up to an index, that it answers Raft or CheckLeader, or its votes. */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
@@ -58,7 +46,7 @@ export const messagesFor =
 function needOf(asked: Asked, member: Member, span: Span): Need {
   const isOurs = isOf(member);
   const before = Math.max(span.from, span.to - 1);
-  if (lastRole(asked, member, before)?.event.type.endsWith('candidate')) return 'votes';
+  if (stateAt(asked, member, before).state === 'candidate') return 'votes';
   const instant = { from: span.to, to: span.to };
   if (during(asked, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
   const committed = last(asked, 'raft/committed', span.to, isOurs);
@@ -66,17 +54,6 @@ function needOf(asked: Asked, member: Member, span: Span): Need {
   const index = lastIndexAt(asked, member, span.to);
   return index > (committed?.event.index ?? Infinity) ? { index } : 'answers';
 }
-
-const ROLES = [
-  'raft/became-leader',
-  'raft/became-follower',
-  'raft/became-candidate',
-  'raft/became-pre-candidate',
-] as const;
-
-/** The record with which a replica took its newest role. */
-export const lastRole = (asked: Asked, member: Member, limit: Limit) =>
-  latest(ROLES.map((type) => last(asked, type, limit, isOf(member))));
 
 type Needing = Waiting & { readonly need: Need };
 

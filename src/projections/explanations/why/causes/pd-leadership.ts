@@ -81,7 +81,7 @@ export function pdElection(asked: Asked, record: Elected): Cause {
   const member = nameIn(asked.world, node);
   const before = last(asked, 'pd/became-leader', record);
   if (before === null) {
-    const first = t('By chance, {member} won the first election of PD’s members.', { member });
+    const first = t('By chance, {member} became PD’s first leader.', { member });
     return cause('pd-chance', record, first);
   }
   const span = { from: before.at, to: record.at };

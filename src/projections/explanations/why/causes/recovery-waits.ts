@@ -7,10 +7,11 @@ import { canElect } from '../../../../tikv/raftstore/recovery.ts';
 import { storesOf } from '../../../topics/cluster/questions.ts';
 import { nodeName } from '../../../state/format.ts';
 import { cause, outcome, type Cause } from '../answer/cause.ts';
-import { noMajority, regionAt } from './majority.ts';
+import { noMajority } from './majority.ts';
 import { firstStage, forceOrder, stageCause, type Stage } from './recovery.ts';
 import { unheardByPd } from './scheduling.ts';
 import { during, last, type Asked, type Span } from '../../../topics/journal/search.ts';
+import { regionAt } from '../../../topics/raft/past-state.ts';
 
 const isEnd = ({ event }: Stage): boolean => event.stage === 'Finished' || event.stage === 'Failed';
 

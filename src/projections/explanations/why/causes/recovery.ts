@@ -8,7 +8,7 @@ import type { LostEntry } from '../../../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { stageWords } from '../../../topics/recovery/recovery-words.ts';
-import { cause, outcome, type Cause } from '../answer/cause.ts';
+import { cause, outcome, type Cause, claiming } from '../answer/cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
 import {
   during,
@@ -21,6 +21,7 @@ import {
   type Member,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
+import { led } from '../answer/claims.ts';
 
 export type Stage = RecordOf<'pd/recovery-stage'>;
 
@@ -54,7 +55,10 @@ export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leade
     '{store} forced its leadership of Region {region} without {failed}, for an unsafe recovery.',
     { store: nodeName(forced.id.node), region, failed: nodeNames(failed.map(storeNode)) },
   );
-  return cause('elected', forced, sentence, () => whyRecovering(asked, forced));
+  return claiming(
+    cause('elected', forced, sentence, () => whyRecovering(asked, forced)),
+    led({ store: forced.id.node, region }, forced.at),
+  );
 }
 
 /** The end of a forced leadership on this store at exactly this instant. */

@@ -1,36 +1,61 @@
-// Why a store turned a call away, by the error that it gave.
+// Why a store turned a call away, by what it was at that moment and the error that it gave.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros } from '../../../../tikv/ids.ts';
 import { callErrorWords } from '../../../topics/clients/failure-words.ts';
-import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
-import {
-  isOf,
-  last,
-  type Asked,
-  type Member,
-  type RecordOf,
-} from '../../../topics/journal/search.ts';
+import { regionErrorWords, hiddenReason } from '../../../topics/clients/region-error-words.ts';
+import type { Asked, Member, RecordOf } from '../../../topics/journal/search.ts';
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
-import { cause, type Cause } from '../answer/cause.ts';
+import { cause, type Cause, claiming } from '../answer/cause.ts';
 import { regionWaits } from './disk-waits.ts';
-import { lastElection, vacancy, whyTransfer } from './elections.ts';
+import { lastElection, vacancy } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { whyChanged } from './scheduling.ts';
 import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
-import { handled } from './requests.ts';
+import { handled, callSent } from './requests.ts';
 import { staleRoute } from './routes.ts';
+import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
+import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { was } from '../answer/claims.ts';
+import { transferAt } from './transfers.ts';
+import { whyStarting } from './starting.ts';
+import { whyBehind } from './catching-up.ts';
+import type { ReplicaState } from '../../../state/raft.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 
-/** One cause for each store and error. */
+/** One cause for each store and reason. */
 export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const all = handled(asked, calls, 'raftstore/request-refused');
-  const keyOf = ({ id, event }: Refused): string => `${id.node} ${event.error.type}`;
-  const withKey = (key: string): Refused[] => all.filter((each) => keyOf(each) === key);
-  return [...new Set(all.map(keyOf))].map((key) => refusal(asked, withKey(key)));
+  const keys = all.map((each) => {
+    const { type } = each.event.error;
+    return `${each.id.node} ${hiddenReason(type, stateBehind(asked, each).state) ?? type}`;
+  });
+  return [...new Set(keys)].map((key) =>
+    refusal(
+      asked,
+      all.filter((_, i) => keys[i] === key),
+    ),
+  );
+}
+
+function reasonWords(asked: Asked, refused: Refused, state: ReplicaState): string {
+  const { error, client, request } = refused.event;
+  const hidden = hiddenReason(error.type, state);
+  if (hidden !== null)
+    return t(
+      '{hidden, select, transferring {it was transferring its leadership} starting {it was still starting} other {it led, but could not take another entry}}',
+      { hidden },
+    );
+  if (error.type === 'DataIsNotReady' || error.type === 'ServerIsBusy')
+    return regionErrorWords(error);
+  if (error.type === 'RegionNotFound') return t('it had no replica of the Region');
+  if (error.type !== 'NotLeader') return callErrorWords({ type: 'refused', error: error.type });
+  const message = callSent(asked, client, request, refused)?.event.message;
+  const isForAnyReplica = message && 'context' in message && message.context.read === 'replica';
+  return isForAnyReplica ? t('it knew no leader to ask') : t('it was not the leader');
 }
 
 /** Rejections of one kind by one store. */
@@ -39,18 +64,30 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   const final = alike.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
-  const reason =
-    error.type === 'NotLeader'
-      ? t('it was not the leader')
-      : error.type === 'DataIsNotReady'
-        ? regionErrorWords(error)
-        : callErrorWords({ type: 'refused', error: error.type });
+  const member = { store, region };
+  const past = stateBehind(asked, first);
+  const { state } = past;
+  const reason = reasonWords(asked, first, state);
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
     { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },
   );
-  return cause(['refused', alike.length], first, sentence, () => {
+  const because = (): Cause[] => {
     const instant = { from: final.at, to: final.at };
+    const hidden = hiddenReason(error.type, state);
+    if (hidden === 'starting') return whyStarting(asked, store, final.at);
+    if (hidden === 'transferring') return transferAt(asked, member, final);
+    if (hidden === 'unready') return noMajority(asked, member, instant);
+    const leader = lastElection(asked, region, final)?.id.node ?? null;
+    const behind = (): Cause[] => whyBehind(asked, member, leader, final.at);
+    // A store that the leader has added has no replica until the leader's first message reaches it.
+    const peers = regionAt(asked, { store: leader ?? store, region }, final)?.peers ?? [];
+    const isAwaited =
+      state === 'absent' &&
+      region in asked.world.regions &&
+      peers.some(({ storeId }) => storeNode(storeId) === store);
+    const lacks = isAwaited ? behind() : [];
+    if (lacks.length > 0) return lacks;
     switch (error.type) {
       case 'DiskFull':
         return error.storeIds.flatMap((id) =>
@@ -67,29 +104,27 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
           ...regionWaits(asked, region, { from: first.at, to: final.at }),
         ];
       case 'RecoveryInProgress':
-        return [...noMajority(asked, { store, region }, instant), ...whyRecovering(asked, final)];
+        return [...noMajority(asked, member, instant), ...whyRecovering(asked, final)];
       case 'NotLeader':
       case 'StaleCommand':
-        return [first, final].flatMap(({ at }) => whyNotLeader(asked, { store, region }, at));
+        return [
+          ...(isLeading(state) ? noMajority(asked, member, instant) : []),
+          ...[first, final].flatMap(({ at }) => whyNotLeader(asked, member, at)),
+        ];
       case 'ServerIsBusy':
       case 'ReadIndexNotReady':
       case 'RegionNotInitialized':
-        return [
-          ...noMajority(asked, { store, region }, instant),
-          ...regionWaits(asked, region, instant),
-        ];
+        if (!isLeading(state)) return behind();
+        return [...noMajority(asked, member, instant), ...regionWaits(asked, region, instant)];
       default:
         return [];
     }
-  });
+  };
+  return claiming(cause(['refused', alike.length], first, sentence, because), was(past));
 }
 
 function whyNotLeader(asked: Asked, { store, region }: Member, at: Micros): Cause[] {
   const won = lastElection(asked, region, at);
-  const transfer = last(asked, 'raft/transfer-started', at, isOf({ store, region }));
-  const aborted = last(asked, 'raft/transfer-aborted', at, isOf({ store, region }));
-  if (transfer !== null && transfer.n > Math.max(won?.n ?? -1, aborted?.n ?? -1))
-    return whyTransfer(asked, transfer);
   const leader = won?.id.node ?? store;
   return [
     ...vacancy(asked, region, at),

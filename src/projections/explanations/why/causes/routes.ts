@@ -9,13 +9,14 @@ import { pdNode } from '../../../topics/cluster/pd-group.ts';
 import { last, type Asked } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
-import { cause, type Cause } from '../answer/cause.ts';
+import { cause, type Cause, claiming } from '../answer/cause.ts';
 import { diskWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, vacancy } from './elections.ts';
 import { mergesOf, whyChanged } from './scheduling.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { requestsOf } from './requests.ts';
+import { led } from '../answer/claims.ts';
 
 /** Empty unless PD answered one of these calls that it knew no Region for a key. */
 export function routeGaps(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
@@ -78,7 +79,12 @@ export function unreported(asked: Asked, region: RegionId, before: JournalRecord
     store: nodeName(store),
     region,
   });
-  return [cause(['unreported', region], before, sentence, () => causes)];
+  return [
+    claiming(
+      cause(['unreported', region], before, sentence, () => causes),
+      led({ store, region }, at),
+    ),
+  ];
 }
 
 /** Empty unless PD still sent clients to a Region that had been merged away before that record. */

@@ -198,5 +198,5 @@ test('a deleted key has a tombstone until it is collected', async () => {
   const lab = await after('begin;; put ann 1;; commit;; begin;; delete ann;; commit');
   expect(ask(lab, 'ann').text).toContain('Its newest version is a tombstone');
   await runAll(lab, ['wait 25s', 'gc', 'wait until {ops().every(o => o.ended)} within 60s']);
-  expect(ask(lab, 'ann').text).not.toContain('tombstone');
+  expect(ask(lab, 'ann').text).toMatch(/no committed value[^]*has removed its tombstone/);
 });

@@ -28,7 +28,7 @@ import { storedKey, undoes, type StoredKey } from '../../../pictures/cluster/sto
 import type { AnyVerdict } from '../../../topics/rules/rule-words.ts';
 import type { LostEntry } from '../../../state/clients.ts';
 import { nodeName, shown } from '../../../state/format.ts';
-import type { LockRow } from '../../../state/mvcc.ts';
+import { isVersion, type LockRow } from '../../../state/mvcc.ts';
 import { writesIn } from '../../../state/recovery.ts';
 import type { World } from '../../../state/world.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
@@ -71,6 +71,7 @@ export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
   const hasTwin = main !== raw && typeof raw.stored?.value === 'string';
   const roots = [
     topic.answer,
+    ...collection(asked, main),
     ...(lock === null ? [] : blockedRead(asked, key, lock)),
     ...(hasTwin ? [valueTopic(asked, raw).answer] : []),
   ];
@@ -155,6 +156,34 @@ function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null
         { key },
       )
     : t('{key} has no committed value.', { key });
+}
+
+/** Empty unless garbage collection has removed versions of the key. Nothing else removes a single one. */
+function collection(asked: Asked, { space, key }: Findings): Root[] {
+  if (space === 'raw') return [];
+  const versions = soFar(asked, 'mvcc/write-written', having({ key })).filter(({ event }) =>
+    isVersion(event),
+  );
+  const stamps = new Set(versions.map(({ event }) => Number(event.commitTs)));
+  const removals = soFar(asked, 'mvcc/write-removed', having({ key })).filter(({ event }) =>
+    stamps.has(Number(event.commitTs)),
+  );
+  const removed = new Set(removals.map(({ event }) => Number(event.commitTs)));
+  const applied = changesOf(
+    asked,
+    boundOf(space, key),
+    withEntries(asked, removals, () => ({})),
+  ).at(-1)?.applied;
+  if (applied === undefined) return [];
+  const hasNewest = removed.has(Math.max(...stamps));
+  const sentence = t(
+    'Garbage collection has removed {hasNewest, select, true {its tombstone{older, plural, =0 {} one { and # older version} other { and # older versions}}} other {{older, plural, one {# older version} other {# older versions}}}}.',
+    { hasNewest, older: removed.size - Number(hasNewest) },
+  );
+  const root = answer(applied, sentence, () =>
+    askerOf(asked, callBehind(asked, applied)?.op ?? null),
+  );
+  return [{ ...root, claims: [{ type: 'collected', key, count: removed.size, hasNewest }] }];
 }
 
 /** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */

@@ -6,18 +6,21 @@ import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { holdUpOf } from '../../../topics/clients/setback.ts';
 import { operation } from '../../../topics/cluster/questions.ts';
-import { having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+import { during, having, type Asked } from '../../../topics/journal/search.ts';
 import type { Operation } from '../../../state/clients.ts';
-import { clock, duration, nodeName, series } from '../../../state/format.ts';
+import { duration, nodeName, series } from '../../../state/format.ts';
 import { leavesOf } from '../../../topics/trace/parts.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { answer, decided, type Root } from '../answer/cause.ts';
+import { answer, type Root } from '../answer/cause.ts';
 import type { Journey } from '../waits/delays.ts';
 import { handled } from '../causes/requests.ts';
 import { entryProgress } from '../replicas/entry.ts';
 import { journeyCauses } from './failures.ts';
+import { howRead, servingsOf } from './servers.ts';
+import { was, type Claim } from '../answer/claims.ts';
+import { stateBehind } from '../../../topics/raft/past-state.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const { op, client, ended, trace } = journey;
@@ -29,7 +32,14 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const time = ended === null ? 0 : lengthOf(trace);
   const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
   const root = answer(ended, sentence, () => journeyCauses(asked, journey));
-  return [root, ...howServed(asked, journey), ...(time === 0 ? [] : [took])];
+  const { fallback } = found ?? {};
+  const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
+  const claims = servers.map((store): Claim => ({ type: 'served', op, store, way: null }));
+  // The refusal that the sentence tells of may be off the deciding path.
+  const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
+  for (const refused of during(asked, 'raftstore/request-refused', trace, isAsked))
+    claims.push(was(stateBehind(asked, refused)));
+  return [{ ...root, claims }, ...howServed(asked, journey), ...(time === 0 ? [] : [took])];
 }
 
 const named = ({ label, where }: TraceSpan): string =>
@@ -79,7 +89,10 @@ export function endedSentence(found: Ended): string {
 
 /** What the store did with the operation's last call: which entry it became, or how it was read. */
 function howServed(asked: Asked, journey: Journey): Root[] {
-  const { ended, calls } = journey;
+  const { op, ended, calls } = journey;
+  const servings = servingsOf(asked, journey);
+  const reads = servings.map((serving) => howRead(asked, serving, servings.length > 1));
+  if (operation(asked.world, op)?.used !== undefined) return reads;
   const call = calls.at(-1);
   // Unless it succeeded or still waits, its index may hold another leader's entry by now.
   if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
@@ -88,26 +101,5 @@ function howServed(asked: Asked, journey: Journey): Root[] {
   const proposed = handled(asked, [call], 'raftstore/proposed').at(-1);
   if (proposed !== undefined) return [entryProgress(asked, proposed.event)];
   // A store reads before every step of a transaction, and how it read does not explain such a step.
-  const read = ['read', 'write'].includes(call.kind)
-    ? handled(asked, [call], 'raftstore/read-served').at(-1)
-    : undefined;
-  return read === undefined ? [] : howRead(asked, read);
-}
-
-function howRead(asked: Asked, read: RecordOf<'raftstore/read-served'>): Root[] {
-  const { path, readIndex: index, region } = read.event;
-  const store = nodeName(read.id.node);
-  const statement = t(
-    '{store} answered it at {time} with everything up to entry {index}, {path, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} replica {as a follower, after its leader had told it how far to apply} other {after a majority had confirmed that it is still the leader}}',
-    { store, time: clock(read.at), index, path },
-  );
-  if (path === 'local')
-    return [decided(read, statement, { rule: 'raftstore/lease-valid', holds: true, facts: {} })];
-  const served = answer(read, asSentence(statement));
-  // A leader may answer a follower from its lease, without any round of heartbeats.
-  if (path !== 'read-index') return [served];
-  const confirmed = last(asked, 'raft/read-index-confirmed', read, having({ region, index }));
-  if (confirmed === null) return [served];
-  const finding = t('{store} was still the leader', { store: nodeName(confirmed.id.node) });
-  return [served, decided(confirmed, finding, confirmed.event.verdict)];
+  return ['read', 'write'].includes(call.kind) ? reads : [];
 }

@@ -12,9 +12,14 @@ import type { CauseKind } from '../answer/cause.ts';
 import type { Delay, Journey } from '../waits/delays.ts';
 import { handled } from '../causes/requests.ts';
 import { treeOf } from '../answer/chain.ts';
+import { servingsOf } from './servers.ts';
+import { hiddenReason } from '../../../topics/clients/region-error-words.ts';
+import { was } from '../answer/claims.ts';
 
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),
+  transferring: () => t('“I am handing over.”'),
+  starting: () => t('“I am still starting.”'),
   RegionNotFound: () => t('“I do not have that Region.”'),
   EpochNotMatch: () => t('“That Region has changed.”'),
   KeyNotInRegion: () => t('“That key is not in this Region.”'),
@@ -44,10 +49,10 @@ export function symptomOf(
   const [, to = id] = call.nodes;
   const node = nameIn(asked.world, to);
   const client = nodeName(id);
-  const { error = 'timed-out' } = call.facts;
+  const { error = 'timed-out', was: past } = call.facts;
   const isAnswered = isRefusal(error);
   const words = isAnswered
-    ? (REPLIES[error]?.() ?? t('“Not now.”'))
+    ? (REPLIES[hiddenReason(error, past?.state) ?? error]?.() ?? t('“Not now.”'))
     : t('No answer (context: from a store)');
   const exchange = { from: id, to, isAnswered, isRefused: true, words };
   const isRepeated = own.length > 1;
@@ -60,17 +65,22 @@ export function symptomOf(
         '{client} got no answer from {node}{isRepeated, select, true {, and kept retrying} other {}}.',
         { client, node, isRepeated },
       );
-  return { ...stepAt(isAnswered ? (refusal ?? sent) : sent, sentence), exchange };
+  return {
+    ...stepAt(isAnswered ? (refusal ?? sent) : sent, sentence),
+    exchange,
+    ...(past && { claims: [was(past)] }),
+  };
 }
 
-export function servedStep(asked: Asked, { calls }: Journey): BriefStep | null {
-  const read = handled(asked, calls, 'raftstore/read-served').at(-1);
-  if (read === undefined) return null;
+export function servedStep(asked: Asked, journey: Journey): BriefStep | null {
+  const serving = servingsOf(asked, journey).at(-1);
+  if (serving === undefined) return null;
+  const { read, way, claim } = serving;
   const sentence = t(
-    '{path, select, stale {{store} answered alone.} local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
-    { path: read.event.path, store: nodeName(read.id.node) },
+    '{store} answered {way, select, stale {alone} local {from its lease} follower {as a follower} learner {as a learner} other {as the leader}}.',
+    { way, store: nodeName(read.id.node) },
   );
-  return stepAt(read, sentence);
+  return { ...stepAt(read, sentence), claims: [claim] };
 }
 
 /** These causes are moments of their own. The others only sum up a time. */
@@ -79,7 +89,7 @@ const TURNS: readonly CauseKind[] = [
   'campaign',
   'stepped-down',
   'stopped',
-  'split-vote',
+  'transfer',
   'region-changed',
   'frozen',
   'conflict',

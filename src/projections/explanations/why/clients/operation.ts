@@ -8,16 +8,16 @@ import { whyWords } from '../../../topics/clients/failure-words.ts';
 import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { operation as operationIn } from '../../../topics/cluster/questions.ts';
 import { last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
-import { nodeName, seconds } from '../../../state/format.ts';
+import { nodeName, seconds, capital } from '../../../state/format.ts';
 import { hasFailedCall } from '../../../topics/trace/calls.ts';
 import { partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
-import { asSentence } from '../../../topics/wording/line.ts';
+import { asSentence, withoutStop } from '../../../topics/wording/line.ts';
 import { blameAmong, withEffect, withLongTimeout, type Blame } from '../blame/blame.ts';
-import { chosenSteps, stepAt, stepOf, type Candidates } from '../blame/brief-steps.ts';
+import { chosenSteps, stepAt, stepOf, type Candidates, tieSteps } from '../blame/brief-steps.ts';
 import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
-import { answer, isWhole, ofKind, type Root } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
+import { answer, isWhole, ofKind, type Root, claiming, type Cause } from '../answer/cause.ts';
+import { led, type Claim } from '../answer/claims.ts';
 import { errorClaims } from '../causes/conflicts.ts';
 import { dearestDelay } from '../waits/costs.ts';
 import { delayEffect, gapEffect } from '../waits/delay-words.ts';
@@ -42,6 +42,8 @@ import {
   roundTripWords,
   shareWords,
 } from '../waits/time-words.ts';
+import { shiftOf } from '../safe-ts/read-moment.ts';
+import { detourOf, servingsOf } from './servers.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -80,8 +82,47 @@ export function whyJourney(asked: Asked, journey: Journey): Explanation {
     refused(asked, journey) ??
     missed(asked, journey) ??
     delayed(asked, journey) ??
-    calm(asked, journey);
-  return explanationOf(asked, journey, finding);
+    diverted(asked, journey);
+  return explanationOf(asked, journey, withShift(asked, journey, finding) ?? calm(asked, journey));
+}
+
+/** A clock moved the moment that a stale read saw. That is the answer if nothing else happened, and otherwise a remark. */
+function withShift(asked: Asked, journey: Journey, finding: Finding | null): Finding | null {
+  const shift = shiftOf(asked, journey, journey.to)?.cause;
+  if (shift === undefined || finding?.turns?.some((turn) => turn?.n === shift.record.n))
+    return finding;
+  const roots = [...(finding?.roots ?? []), answer(null, '', () => [shift])];
+  if (finding !== null)
+    return { ...finding, roots, remarks: [...(finding.remarks ?? []), shift.sentence] };
+  return {
+    ...decidedBy(asked, journey, shift),
+    question: t('Which moment did this read see?'),
+    roots,
+  };
+}
+
+/** It waited for nothing, but had to go to another replica. */
+function diverted(asked: Asked, journey: Journey): Finding | null {
+  const detour = detourOf(asked, journey);
+  return (
+    detour && {
+      ...decidedBy(asked, journey, detour),
+      turns: [servedStep(asked, journey)],
+      roots: [answer(null, '', () => [detour])],
+    }
+  );
+}
+
+function decidedBy(asked: Asked, { to }: Journey, cause: Cause): Finding {
+  const found = blameAmong(asked, [cause], null);
+  const blame = found?.reason.root.kind === 'command' ? found : null;
+  const clause = cause.effect ?? withoutStop(cause.sentence);
+  return {
+    reason: blame ? withEffect(blame, clause) : plain(capital(clause)),
+    claims: blame ? [causedBy(blame.suspect, { from: blame.suspect.cause.record.at, to })] : [],
+    root: blame?.step ?? null,
+    symptom: stepOf(cause),
+  };
 }
 
 /** Where the time of a whole transaction went. */
@@ -177,7 +218,10 @@ function harmed(asked: Asked, journey: Journey): Finding | null {
   const elected = last(asked, 'raft/became-leader', harm.record, ({ n }) => n > (root?.n ?? -1));
   const election =
     elected &&
-    stepAt(elected, t('{store} became the leader.', { store: nodeName(elected.id.node) }));
+    claiming(
+      stepAt(elected, t('{store} became the leader.', { store: nodeName(elected.id.node) })),
+      led({ store: elected.id.node, region: elected.event.region }, elected.at),
+    );
   return {
     question: harm.question ?? t('What went wrong with this operation?'),
     reason: { ...reasonOf(culprit.root, harm.effect), more: culprit.more },
@@ -272,6 +316,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
     ...(stray === null ? [] : [...stray.steps, own]),
+    ...(gap === null ? [] : tieSteps([delay.cause])),
     ...[...suspects.slice(1, 2).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
     ...turnsOf(asked, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
@@ -341,7 +386,10 @@ function calm(asked: Asked, journey: Journey): Finding {
     !hasFailedCall(asked, client, op, trace);
   const clause = isClean ? calmWords(asked, journey) : null;
   if (clause === null) return shares;
-  const claims: Claim[] = [{ type: 'calm', op }];
+  const claims: Claim[] = [
+    { type: 'calm', op },
+    ...servingsOf(asked, journey).map(({ claim }) => claim),
+  ];
   if (ended !== null) claims.push({ type: 'replicated', op, isSo: hasReplicated(journey) });
   return { ...shares, reason: plain(clause), remarks: [], claims };
 }

@@ -50,13 +50,15 @@ import {
   raftTrigger,
 } from '../causes/elections.ts';
 import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
-import { acknowledgment, noMajority, regionAt, shortfallWords } from '../causes/majority.ts';
+import { acknowledgment, noMajority, shortfallWords } from '../causes/majority.ts';
 import { whyEntryLost, whyRecovering } from '../causes/recovery.ts';
 import { operationOfCall, requestOf } from '../causes/requests.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import { whyOrdered } from '../causes/scheduling.ts';
 import { silenceWords } from './why-down.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
+import { regionAt } from '../../../topics/raft/past-state.ts';
+import { led } from '../answer/claims.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
   const { region, index } = entry;
@@ -225,7 +227,9 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
     { entry, term, count: holders.length, stores: nodeNames(holders), needed },
   );
   const sentence = paragraph([copies, missingWords(world, best, index)]);
-  return { ...answer(null, sentence), rule: 'raft/commit-quorum' };
+  const leader = leaderOf(world, region);
+  const claims = leader === null ? [] : [led(leader, world.at)];
+  return { ...answer(null, sentence), rule: 'raft/commit-quorum', claims };
 }
 
 /** What the replica that has an entry still lacks to commit it. */

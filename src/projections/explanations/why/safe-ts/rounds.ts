@@ -13,8 +13,8 @@ import { listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { callId, type Sent } from '../../../topics/trace/calls.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { appliedAt, whyBehind } from '../causes/catching-up.ts';
-import { outcome, type Cause } from '../answer/cause.ts';
-import type { HoldKind } from '../answer/claims.ts';
+import { outcome, type Cause, claiming } from '../answer/cause.ts';
+import { led, type HoldKind } from '../answer/claims.ts';
 import { whyLocked } from '../waits/delays.ts';
 import { diskWaits, EPOCH_CHANGES, regionWaits } from '../causes/disk-waits.ts';
 import { lastElection, leaderLost, leadership } from '../causes/elections.ts';
@@ -91,7 +91,9 @@ export function leaderHold(asked: Asked, region: RegionId, at: Micros): Hold | n
   if (!isRecent(since)) return pdHold(asked, store, since, at);
   if (since === check) return majorityHold(asked, member, check, at);
   const effect = t('{leader} had only just become the leader', { leader });
-  return since === won ? held('new-leader', won, effect, leadership(asked, region, at)) : null;
+  return since === won
+    ? claiming(held('new-leader', won, effect, leadership(asked, region, at)), led(member, won.at))
+    : null;
 }
 
 /** Behind slow links, rounds keep their pace, but the timestamp of each is old by the time it is resolved. */
@@ -110,7 +112,7 @@ function majorityHold(asked: Asked, member: Member, since: Cause['record'], to: 
   const leader = nodeName(member.store);
   const effect = t('{leader} had to wait for a majority to confirm that it leads', { leader });
   const causes = noMajority(asked, member, { from: since.at, to }, 'confirmations');
-  return held('majority', since, effect, causes);
+  return claiming(held('majority', since, effect, causes), led(member, since.at));
 }
 
 function pdHold(asked: Asked, store: NodeId, since: Cause['record'], to: Micros): Hold {
@@ -162,7 +164,8 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
       changed: () => [],
       'new-leader': () => [...noMajority(asked, member, now), ...leadership(asked, region, at)],
     };
-    return held(why.type, round, effect, causes[why.type]());
+    const hold = held(why.type, round, effect, causes[why.type]());
+    return why.type === 'changed' ? hold : claiming(hold, led(member, at));
   }
   const from = lastCheck(asked, member, round)?.at ?? at;
   const wait = { from, to: at, awaited: messagesFor(region, 'confirmations') };
@@ -177,10 +180,11 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
     ...dissents.map(({ clause }) => clause),
   ]);
   const effect = t('no majority confirmed {leader} as the leader: {voters}', { leader, voters });
-  return held(why.type, round, effect, [
+  const hold = held(why.type, round, effect, [
     ...(isHasty ? whySet(asked, at, INTERVAL) : causes),
     ...dissents.flatMap((each) => each.causes),
   ]);
+  return claiming(hold, led(member, from));
 }
 
 /** An answer lists only the Regions that it confirms, so the two stores' own records tell what differed. */

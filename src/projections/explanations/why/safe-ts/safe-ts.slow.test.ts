@@ -133,7 +133,7 @@ test('a trace names the stages of a stale read that falls back', async () => {
   expect(brief.trace?.spans.map(({ label }) => label)).toEqual([
     'Ask for the safe-ts (GetStoreSafeTS)',
     'Stale read of ann: refused, newer than the safe-ts',
-    'Check with PD before falling back',
+    'Check the timestamp with PD',
     'Read ann',
   ]);
   expect(text).toContain('S3 rejected the request: the read is newer than its safe-ts.');

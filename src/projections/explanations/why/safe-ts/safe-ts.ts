@@ -20,9 +20,9 @@ import type { Sent } from '../../../topics/trace/calls.ts';
 import { blameAmong } from '../blame/blame.ts';
 import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
 import { reasonOf, reasonSentence } from '../answer/brief.ts';
-import { appliedAt, lastStart, whyBehind, whyMembership } from '../causes/catching-up.ts';
-import { answer } from '../answer/cause.ts';
-import type { Claim } from '../answer/claims.ts';
+import { appliedAt, whyBehind, whyMembership } from '../causes/catching-up.ts';
+import { answer, type Root } from '../answer/cause.ts';
+import { was, type Claim } from '../answer/claims.ts';
 import { upTo, type Journey } from '../waits/delays.ts';
 import { diskWaits } from '../causes/disk-waits.ts';
 import { lastElection, splitOff } from '../causes/elections.ts';
@@ -51,6 +51,11 @@ import { settingAt } from '../blame/settings.ts';
 import { causedBy } from '../blame/suspects.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { wordOf } from '../../../topics/wording/line-word.ts';
+import { lastStart, stateAt, type PastState } from '../../../topics/raft/past-state.ts';
+import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { whyStarting } from '../causes/starting.ts';
+import { shiftOf, type Shift } from './read-moment.ts';
+import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 
 /** A remedy reads at most this many keys of a transaction. */
 const KEYS_NAMED = 8;
@@ -62,6 +67,7 @@ interface Lag extends Member, Span {
   readonly usual: Micros;
   readonly isLate: boolean;
   readonly isLeader: boolean;
+  readonly past: PastState;
   /** The record with which the replica last began without a safe-ts. */
   readonly started: JournalRecord | null;
 }
@@ -70,8 +76,8 @@ function lagOf(asked: Asked, { store, region }: Member, to: Micros, safeTs: numb
   // PD's clock may be skewed, or jump at a restart, so its record dates a timestamp best.
   const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
-  const led = lastElection(asked, region, to) ?? lastRound(asked, region, to);
-  const isLeader = led?.id.node === store;
+  const past = stateAt(asked, { store, region }, to);
+  const isLeader = isLeading(past.state);
   const usual = Math.max(
     ...[from, to]
       .map((at) => paceAt(asked, at))
@@ -79,7 +85,7 @@ function lagOf(asked: Asked, { store, region }: Member, to: Micros, safeTs: numb
   );
   const started = lastStart(asked, { store, region }, to);
   const isLate = safeTs === 0 || to - from > usual;
-  return { store, region, from, to, safeTs, usual, isLate, isLeader, started };
+  return { store, region, from, to, safeTs, usual, isLate, isLeader, past, started };
 }
 
 /** Null if nothing on record held the safe-ts back. */
@@ -88,6 +94,11 @@ function holdOf(asked: Asked, lag: Lag): Hold | null {
   const name = nodeName(store);
   const set = changeOf(asked, ENABLE, to);
   if (!settingAt(asked, ENABLE, to)) return set && held('off', set, offWords(), commandCause(set));
+  const [start] = lag.past.state === 'starting' ? whyStarting(asked, store, to) : [];
+  if (start !== undefined)
+    return held('starting', start.record, t('{store} was still starting', { store: name }), [
+      start,
+    ]);
   const installing = last(asked, 'raftstore/snapshot-installing', to, isOf(lag));
   const installed = last(asked, 'raftstore/snapshot-installed', to, isOf(lag));
   const created = last(asked, 'raftstore/peer-created', to, isOf(lag));
@@ -144,7 +155,7 @@ function whyLagging(asked: Asked, lag: Lag, from = lag.to) {
     ...diskWaits(asked, lag, instantAt(to)),
     ...diskTroubles(asked, store, { from, to }, FULL_DISK),
   ];
-  const leader = lastRound(asked, region, to)?.id.node ?? null;
+  const leader = (lastElection(asked, region, to) ?? lastRound(asked, region, to))?.id.node ?? null;
   return disk.length > 0 ? disk : whyBehind(asked, lag, leader, to);
 }
 
@@ -256,8 +267,8 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
   const blame = blameAmong(asked, causes, region);
   const deed = blame?.reason.root.kind === 'command' ? blame : null;
   const ordinary = t(
-    'even a healthy {isLeader, select, true {leader lags by up to a round} other {follower lags by one to two rounds}} of {time}, plus travel time',
-    { isLeader, time: duration(interval) },
+    'even a healthy {role, select, leader {leader lags by up to a round} learner {learner lags by one to two rounds} other {follower lags by one to two rounds}} of {time}, plus travel time',
+    { role: isLeader ? 'leader' : lag.past.state, time: duration(interval) },
   );
   const because = hold?.effect ?? (isOn ? (isLate ? null : ordinary) : offWords());
   const clause =
@@ -273,6 +284,7 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
       hold: kind,
       n: hold?.record.n ?? null,
     },
+    was(lag.past),
   ];
   if (deed !== null) claims.push(causedBy(deed.suspect, lag));
   if (because === null) claims.push({ type: 'cannot-tell', isKept: true });
@@ -283,8 +295,29 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
     remarks.unshift(t('A read this recent can miss anyway: {ordinary}.', { ordinary }));
   const plain = { ...reasonOf({ kind: 'none', clause }), because };
   const reason = deed ? { ...deed.reason, effect: statement, because } : plain;
-  const roots = [answer(null, wanted === null ? reasonSentence(plain) : '', () => causes)];
+  const own = answer(null, wanted === null ? reasonSentence(plain) : '', () => causes);
+  const roots: Root[] = [{ ...own, isInBrief: true }];
   return { reason, remarks, claims, roots, root: deed?.step ?? null, turns: causes.map(stepOf) };
+}
+
+function shiftFinding(
+  asked: Asked,
+  { cause }: Shift,
+  statement: string,
+): ReturnType<typeof findingOf> {
+  const blame = blameAmong(asked, [cause], null);
+  const reason = blame
+    ? { ...blame.reason, effect: statement }
+    : reasonOf({ kind: 'none', clause: statement });
+  const span = { from: blame?.suspect.cause.record.at ?? 0, to: cause.record.at };
+  return {
+    reason: { ...reason, because: cause.effect ?? null },
+    remarks: [],
+    claims: blame ? [causedBy(blame.suspect, span)] : [],
+    roots: [answer(null, '', () => [cause])],
+    root: blame?.step ?? null,
+    turns: [stepOf(cause)],
+  };
 }
 
 /** Null if the store does not run, or has no such replica. */
@@ -307,9 +340,9 @@ export function whySafeTs(asked: Asked, member: Member): Explanation | null {
 }
 
 /** Null unless a replica refused this operation's stale read for its safe-ts, or a leader used its lease instead. */
-export function missedSafeTs(asked: Asked, { op, client, trace }: Journey) {
-  const [chosen] = during(asked, 'client/stale-ts-chosen', trace, having({ op }));
-  if (chosen === undefined) return null;
+export function missedSafeTs(asked: Asked, journey: Journey) {
+  const { op, client, trace, started } = journey;
+  if (!isStaleRead(started.event.request)) return null;
   const miss = [
     ...during(
       asked,
@@ -325,7 +358,8 @@ export function missedSafeTs(asked: Asked, { op, client, trace }: Journey) {
     const isStale = sent && 'context' in sent && sent.context.read === 'stale';
     return isStale && operationOfCall(asked, client, request, record) === op;
   });
-  if (miss === undefined) return null;
+  const chosen = miss && last(asked, 'client/stale-ts-chosen', miss, having({ op }));
+  if (!miss || !chosen) return null;
   const { id, at, event } = miss;
   const member = { store: id.node, region: event.region };
   const changed = last(asked, 'raftstore/safe-ts-changed', miss, isOf(member));
@@ -338,11 +372,16 @@ export function missedSafeTs(asked: Asked, { op, client, trace }: Journey) {
     '{store} {isRefused, select, true {refused the stale read} other {needed its lease for the stale read}}',
     { store, isRefused: refusal !== null },
   );
-  const finding = findingOf(asked, lag, statement, lag.from + short);
+  const shift = shiftOf(asked, journey, miss);
+  // A clock is the reason only if the safe-ts covered the moment that was meant.
+  const finding =
+    shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
+      ? shiftFinding(asked, shift, statement)
+      : findingOf(asked, lag, statement, lag.from + short);
   const gap =
     lag.safeTs === 0
       ? t('{store} had no safe-ts.', { store })
-      : t('{store}’s safe-ts was {time} behind, and the read asked for a later moment.', {
+      : t('{store}’s safe-ts was {time} behind, and the read’s timestamp was newer.', {
           store,
           time: duration(at - lag.from),
         });

@@ -33,6 +33,8 @@ const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
   answer: (node) => t('an answer from {node}', { node }),
   store: (node) => t('an answer from {node}', { node }),
   majority: (store) => t('{store} to reach a majority', { store }),
+  deposed: (store) => t('{store} after it had stepped down', { store }),
+  transfer: () => t('a leader transfer that blocked writes'),
   apply: (store) => t('{store} to apply its log', { store }),
   lock: (key) => t('the lock on {key}', { key }),
 };
@@ -55,6 +57,12 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
       '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
       { client, isOpen, time },
     );
+  if (cost === 'store' && facts.error !== undefined)
+    return t('{client} lost {time} while {node} was not ready for the request', {
+      client,
+      time,
+      node: nameIn(world, node),
+    });
   const name = facts.lock === undefined ? nameIn(world, node) : shown(facts.lock.key);
   return t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
     client,

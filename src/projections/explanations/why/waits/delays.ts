@@ -19,7 +19,14 @@ import {
   type Span,
 } from '../../../topics/journal/search.ts';
 import { nodeName, shown } from '../../../state/format.ts';
-import { callId, isRefusal, keyErrorsIn, routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import {
+  callId,
+  isRefusal,
+  keyErrorsIn,
+  routeOf,
+  type Sent,
+  needsNoLeader,
+} from '../../../topics/trace/calls.ts';
 import { traceOf } from '../../../topics/trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../../../topics/trace/parts.ts';
 import { courseOf, isRoutine, type Course } from '../../../topics/trace/path.ts';
@@ -64,6 +71,8 @@ import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
 import { commandOf, isFault } from '../blame/suspects.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
 import { newLink } from '../../../state/world.ts';
+import { stateAt } from '../../../topics/raft/past-state.ts';
+import { isLeading } from '../../../topics/raft/replica-state.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -158,9 +167,10 @@ function delayOf(
   const { cost, from, to, facts } = stretch;
   const [sender = '', receiver = ''] = stretch.nodes;
   const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
+  if (cost === 'network' && to - from <= latency + jitter) return null;
   const isUsual = isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from);
   // A time that is usual between far zones may still be a fault on a short link.
-  if (cost === 'network' ? to - from <= latency + jitter : isUsual) return null;
+  if (cost === 'disk' && isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
   let found: readonly Cause[] | undefined;
@@ -250,12 +260,24 @@ function reasonsFor(
       return [...pdOutages(asked, called), ...troubles];
     }
     case 'majority':
-    case 'snapshot': {
-      const kept = noMajority(asked, { store: first, region }, span, need);
-      const won = lastElection(asked, region, from);
-      // A leader that is deposed keeps the request until it learns what became of the entry.
-      return kept.length > 0 || won?.id.node !== first ? kept : leaderLost(asked, won, span);
+    case 'snapshot':
+      return noMajority(asked, { store: first, region }, span, need);
+    case 'deposed': {
+      const won = last(asked, 'raft/became-leader', from, having({ region }, first));
+      const heir = lastElection(asked, region, to)?.id.node ?? first;
+      // Only the next leader's entries tell it what became of its own.
+      const news = { ...span, awaited: messagesFor(region, { index: 0 }) };
+      return [
+        ...(won === null ? [] : leaderLost(asked, won, instantAt(from))),
+        ...(heir === first ? [] : silence(asked, first, heir, news)),
+      ];
     }
+    case 'transfer':
+      // The other stores only sent the client back.
+      return refusals(
+        asked,
+        calls.filter((call) => isLeading(call.facts.was?.state)),
+      );
     case 'apply':
     case 'latch':
     case 'store':
@@ -273,7 +295,8 @@ function reasonsFor(
 
 /** A client that has failed at the leader tries the other stores in turn. Their `own` faults cost nothing while the leader is cut off from it. */
 function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
-  const [route] = requestsOf(asked, calls).map((sent) => routeOf(asked, sent));
+  const [sent] = requestsOf(asked, calls);
+  const route = sent && !needsNoLeader(sent) && routeOf(asked, sent);
   if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return own;
   const won = lastElection(asked, route.event.regionId, route);
   if (won === null || won.id.node === route.event.to) return own;
@@ -303,7 +326,12 @@ export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
 /** A leader waits for its majority, and a follower that serves a read for its leader. */
 function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
   const won = lastElection(asked, member.region, span.from);
-  if (won === null || won.id.node === member.store) return noMajority(asked, member, span);
+  if (
+    won === null ||
+    won.id.node === member.store ||
+    isLeading(stateAt(asked, member, span.from).state)
+  )
+    return noMajority(asked, member, span);
   const awaited = (sent: Sent): boolean => {
     const { message } = sent.event;
     const isRead = message.type === 'raft' && message.message.msgType.startsWith('MsgReadIndex');

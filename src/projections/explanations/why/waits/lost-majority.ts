@@ -4,9 +4,9 @@ import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
 import type { Blame } from '../blame/blame.ts';
 import { regionWords } from './delay-words.ts';
-import { regionAt } from '../causes/majority.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { commandOf, nodesNamed, repairOf } from '../blame/suspects.ts';
+import { regionAt } from '../../../topics/raft/past-state.ts';
 
 export function lostMajority(
   asked: Asked,

@@ -26,8 +26,9 @@ export function awaitedKey(stretch: Stretch): string {
     paused: nodes[0],
     conflict: facts.error,
     leader: facts.region,
+    store: [node, facts.error === undefined],
   };
-  const isGeneral = isHop(stretch) || ['queue', 'pd', 'route'].includes(cost);
+  const isGeneral = isHop(stretch) || ['queue', 'pd', 'route', 'transfer'].includes(cost);
   return JSON.stringify([cost, isGeneral ? null : (particulars[cost] ?? node)]);
 }
 

@@ -9,8 +9,9 @@ import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
 import type { Journey } from './delays.ts';
-import { handled } from '../causes/requests.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
+import { servingsOf } from '../clients/servers.ts';
+import { hiddenReason } from '../../../topics/clients/region-error-words.ts';
 
 /** `It took 0.73 s, nearly all on the network` */
 export function shareWords(trace: Trace): string {
@@ -31,10 +32,12 @@ export function shareWords(trace: Trace): string {
 
 /** The time of the messages that went from one zone to another, and took no longer than that distance does. */
 export function distanceWords(asked: Asked, trace: Trace): string[] {
-  const crossings = leavesOf(trace).flatMap(({ cost, from, to, nodes, n }) => {
+  const crossings = leavesOf(trace).flatMap(({ kind, from, to, nodes, n }) => {
+    // A message within a wait counts as that wait, but it has as far to go.
+    if (kind === 'wait' || nodes.length < 2) return [];
     const { geography } = withZonesAt(asked, from, n);
     const [a, b] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
-    if (cost !== 'network' || a === undefined || b === undefined || a === b) return [];
+    if (a === undefined || b === undefined || a === b) return [];
     const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
     return to - from <= latency + jitter ? { from, to, pair: zonePair(a, b) } : [];
   });
@@ -55,7 +58,9 @@ export function roundTripWords(trace: Trace): string[] {
     client: nodeName(trace.client),
     count,
   });
-  const errors = calls.flatMap(({ facts }) => facts.error ?? []);
+  const errors = calls.flatMap(
+    ({ facts: { error, was } }) => hiddenReason(error, was?.state) ?? error ?? [],
+  );
   if (wasted === 0 || !errors.every((error) => OUTDATED.has(error))) return [trips];
   const words = t(
     '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',
@@ -87,10 +92,10 @@ export function calmWords(asked: Asked, journey: Journey): string | null {
   const store = nodeName(only.nodes[1] ?? '');
   if (hasReplicated(journey))
     return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
-  const path = handled(asked, [only], 'raftstore/read-served').at(-1)?.event.path;
-  if (path === undefined) return null;
+  const way = servingsOf(asked, journey).at(-1)?.way;
+  if (way === undefined) return null;
   return t(
-    'Nothing went wrong: {store} {path, select, stale {answered alone, from its own data} local {answered at once, under its lease} replica {had to ask its leader how far to apply} other {had to confirm that it is still the leader}}',
-    { store, path },
+    'Nothing went wrong: {store} {way, select, stale {answered alone, from its own data} local {answered at once, under its lease} confirmed {had to confirm that it is still the leader} other {had to ask its leader how far to apply}}',
+    { store, way },
   );
 }

@@ -12,9 +12,10 @@ import { isVersion, valueOf, type KeyVersions } from '../../../state/mvcc.ts';
 import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import { regionOfKey, versionsNow, versionsOfKey } from '../../../topics/transactions/key-home.ts';
-import { isStaleRead } from '../../../topics/transactions/staleness.ts';
+import { isStaleRead, servedAloneBy } from '../../../topics/transactions/staleness.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { isLeading } from '../../../topics/raft/replica-state.ts';
 
 export type FreshnessFacts = ReturnType<typeof freshnessFacts>;
 export type StaleRead = ReturnType<typeof staleReadOf>;
@@ -28,14 +29,14 @@ const FORGOTTEN_AFTER: Micros = 10_000_000;
 const momentOf = (world: World, ts: PlainTs): Micros =>
   instantOn(world, pdNode(world), physicalOf(tsOf(ts)) * 1000);
 
-function kindOf({ request, served }: Operation): ReadKind {
+function kindOf({ request, served, used }: Operation): ReadKind {
   if (isStaleRead(request)) return 'stale';
-  return served?.path === 'replica' ? 'follower' : 'leader';
+  return served?.path === 'replica' && !isLeading(used?.at(-1)?.state) ? 'follower' : 'leader';
 }
 
 function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
-  const { client, request, startedAt, endedAt, readTs, tries, served, fallback } = operation;
-  const first = tries?.findLast((each) => each.isStaleRead);
+  const { client, request, startedAt, endedAt, readTs, reads, used = [], fallback } = operation;
+  const first = reads?.find(({ isStale }) => isStale);
   const end = endedAt ?? now;
   const [lock = null] = world.transactions.list.flatMap(({ startTs, met }) =>
     met
@@ -52,9 +53,9 @@ function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
     status: operationStatus(operation),
     asked: fallback?.asked ?? first?.store ?? null,
     /** The safe-ts with which that store refused it. */
-    refusedAt: first?.failure?.type === 'DataIsNotReady' ? first.failure.safeTs : null,
-    servedBy: fallback?.store ?? served?.store ?? null,
-    isAlone: served?.path === 'stale' && fallback === undefined,
+    refusedAt: first?.error?.type === 'DataIsNotReady' ? first.error.safeTs : null,
+    servedBy: [...new Set(used.map(({ store }) => store))],
+    isAlone: servedAloneBy(operation).length > 0 && fallback === undefined,
     lock,
     hasAskedPd: during.some(
       ({ at, event }) =>

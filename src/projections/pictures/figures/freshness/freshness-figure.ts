@@ -2,7 +2,7 @@
 
 import { paragraph, rich, t } from '../../../../language/translate.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';
-import { duration, nodeName, shown } from '../../../state/format.ts';
+import { duration, nodeName, shown, nodeNames } from '../../../state/format.ts';
 import { asSentence, textOfParts } from '../../../topics/wording/line.ts';
 import { verdict, type Figure, type Verdict } from '../kit/figure.ts';
 import {
@@ -47,7 +47,7 @@ function readVerdict(read: StaleRead, { times }: FreshnessFacts): Verdict {
           }),
     );
   }
-  const store = nodeName(read.servedBy ?? '');
+  const store = nodeNames(read.servedBy);
   const atLock = lock && (lock.isRolledBack ? 'rollback' : 'lock');
   const extra = atLock ?? (hasAskedPd ? 'pd' : 'none');
   if (!read.isAlone)

@@ -106,7 +106,10 @@ function stepsOf(
   const what =
     error.type === 'unreachable' || error.type === 'timed-out'
       ? t('{who} did not answer', { who })
-      : t('{who} rejected the read: {regionError}', { who, regionError: regionErrorWords(error) });
+      : t('{who} rejected the read: {regionError}', {
+          who,
+          regionError: regionErrorWords(error, failed.state),
+        });
   const refusal = {
     text: t('{what}. {client} tries again', { what: capital(what), client }),
     state: 'failed',

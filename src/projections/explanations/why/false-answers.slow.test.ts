@@ -15,6 +15,7 @@ import {
 import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOfTrace } from '../../../testing/harness/oracles/why-oracle-waits.ts';
 import { askedOf } from '../../../lab/why-asked.ts';
+import { unclaimedIn } from '../../../testing/harness/oracles/why-oracle-roles.ts';
 
 const STILL = {
   'schedule.leader-schedule-limit': 0,
@@ -193,4 +194,104 @@ test('an open operation is not calm once a store has refused it, although the re
     "wait until {seen('txn/prewrite-rejected')}",
   ]);
   expect(answer.claims).not.toContainEqual({ type: 'calm', op: 5 });
+});
+
+const STALE = ['config set resolved-ts.enable true', 'begin', 'put amy 1', 'commit', 'wait 5s'];
+const WAIT = { type: 'waited', region: 1, key: null, behind: null } as const;
+
+test('“S1 answered as a follower”, although it led', async () => {
+  const { flaws, answer } = await asking({ type: 'operation', op: 1 }, [
+    'get kim --path replica --store s1',
+    'wait 1s',
+  ]);
+  expect(flaws([{ type: 'served', op: 1, store: 's1', way: 'follower' }])).toMatch(
+    /it read in another way/,
+  );
+  const sentences = ['S1 answered it as a follower.', 'S1 had to ask its leader how far to apply.'];
+  expect(unclaimedIn(sentences, answer.claims)).toHaveLength(2);
+});
+
+test('“It was not the leader” and “finding the right store”, in a stalled transfer', async () => {
+  const { flaws, answer, op } = await asking({ type: 'operation', op: 1 }, [
+    'hold MsgTimeoutNow',
+    'transfer-leader r1 s3',
+    'wait 200ms',
+    'put kim 1',
+    'wait 2s',
+  ]);
+  const { from, to } = op(1).calls[0]!;
+  expect(flaws([{ ...WAIT, op: 1, wait: 'route', from, to }])).toMatch(
+    /it had found the right store/,
+  );
+  expect(
+    unclaimedIn(['S1 rejected the request: it was not the leader.'], answer.claims),
+  ).toHaveLength(1);
+});
+
+test('“S1 waits for a majority”, after it had stepped down', async () => {
+  const { flaws, op } = await asking({ type: 'operation', op: 1 }, [
+    'partition s1|s2,s3',
+    'wait 700ms',
+    'put kim 1',
+    'wait 3s',
+  ]);
+  const from = op(1).calls[0]!.proposedAt!;
+  expect(flaws([{ ...WAIT, op: 1, wait: 'majority', from, to: op(1).to }])).toMatch(
+    /no store with its request led all that time/,
+  );
+});
+
+test('“The store has no replica”, while it was starting', async () => {
+  const { flaws, truth } = await asking({ type: 'operation', op: 1 }, [
+    'kill s2',
+    'cut s2 pd1',
+    'restart s2',
+    'get kim --path replica --store s2',
+    'wait 1s',
+  ]);
+  const { at, n } = truth.all('raftstore/request-refused')[0]!;
+  expect(flaws([{ type: 'was', store: 's2', region: 1, at, n, state: 'absent' }])).toMatch(
+    /it was starting/,
+  );
+});
+
+test('“S2 served this read”, although its answer never arrived', async () => {
+  const { flaws } = await asking({ type: 'operation', op: 1 }, [
+    'hold kv-response from s2',
+    'get kim --path replica --store s2',
+    'wait 3s',
+  ]);
+  expect(flaws([{ type: 'served', op: 1, store: 's2', way: null }])).toMatch(
+    /used no answer from that store[^]*leaves out a store/,
+  );
+});
+
+test('“S3 won the next election”, after a tie', async () => {
+  const { flaws, answer } = await asking({ type: 'region', region: 1 }, [
+    'kill s1',
+    'campaign s2 r1',
+    'campaign s3 r1',
+    'wait 5s',
+  ]);
+  const won = answer.claims.find((claim) => claim.type === 'won')!;
+  expect(flaws([{ ...won, unwon: [] }])).toMatch(/other terms before it had no winner/);
+});
+
+test.each<[string, WhySubject, string[]]>([
+  ['a clock', { type: 'operation', op: 4 }, ['skew c1 9s', 'read amy --stale 4s']],
+  ['a clock', { type: 'operation', op: 4 }, ['skew pd1 -9s', 'wait 4s', 'read amy --stale 3s']],
+  [
+    'a garbage collection',
+    { type: 'key', key: 'amy' },
+    ['begin', 'delete amy', 'commit', 'wait 25s', 'gc', 'wait until {op(7).ended}'],
+  ],
+  [
+    'a held snapshot',
+    { type: 'safe-ts', store: 's4', region: 1 },
+    ['hold snapshot-chunk', 'join s4', 'wait 1s', 'operator add add-learner r1 s4', 'wait 3s'],
+  ],
+])('an answer that passes over %s', async (what, subject, lines) => {
+  const { flaws, answer } = await asking(subject, [...STALE, ...lines, 'wait 1s']);
+  const rest = answer.claims.filter(({ type }) => type !== 'shifted' && type !== 'collected');
+  expect(flaws(rest)).toContain(`it passes over ${what}`);
 });

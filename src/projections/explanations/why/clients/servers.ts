@@ -1,0 +1,107 @@
+// Which stores served an operation's read, how each knew that it could, and why a nearer one did not.
+
+import { t } from '../../../../language/translate.ts';
+import { clock, nodeName } from '../../../state/format.ts';
+import { operation } from '../../../topics/cluster/questions.ts';
+import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
+import { readWay, type ReadWay } from '../../../topics/raft/replica-state.ts';
+import { claiming, decided, type Root, type Cause, cause } from '../answer/cause.ts';
+import type { Claim } from '../answer/claims.ts';
+import { handled } from '../causes/requests.ts';
+import type { Journey } from '../waits/delays.ts';
+import { zoneOf } from '../../../topics/cluster/zone.ts';
+import { withZonesAt } from '../causes/past-zones.ts';
+import { silence } from '../causes/obstacles.ts';
+import { storeNode, type Micros } from '../../../../tikv/ids.ts';
+
+export interface Serving {
+  readonly read: RecordOf<'raftstore/read-served'>;
+  readonly way: ReadWay;
+  readonly claim: Claim;
+}
+
+/** One for each store whose answer the client used, oldest first. Where the world does not know them, the last call stands in. */
+export function servingsOf(asked: Asked, { op, client, calls, trace }: Journey): Serving[] {
+  const used = operation(asked.world, op)?.used?.map(({ call }) => call);
+  const reads =
+    used === undefined
+      ? handled(
+          asked,
+          calls.filter(({ kind }) => kind !== 'lookup').slice(-1),
+          'raftstore/read-served',
+        )
+      : during(asked, 'raftstore/read-served', trace, having({ client })).filter(({ event }) =>
+          used.includes(event.request),
+        );
+  return [...new Map(reads.map((read) => [read.id.node, read])).values()].map((read) => {
+    const way = readWay(read.event.path, stateBehind(asked, read).state);
+    return { read, way, claim: { type: 'served', op, store: read.id.node, way } };
+  });
+}
+
+export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boolean): Root {
+  const { readIndex: index, region } = read.event;
+  const statement = t(
+    '{store} answered {isPart, select, true {for Region {region}} other {it}} at {time} with everything up to entry {index}, {way, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} follower {as a follower, after its leader had told it how far to apply} learner {as a learner, after its leader had told it how far to apply} other {after checking that it was still the leader}}',
+    { store: nodeName(read.id.node), isPart, region, time: clock(read.at), index, way },
+  );
+  const isOurs = having({ region, index }, read.id.node);
+  const verdict =
+    way === 'local'
+      ? ({ rule: 'raftstore/lease-valid', holds: true, facts: {} } as const)
+      : way === 'confirmed' &&
+        last(asked, 'raft/read-index-confirmed', read, isOurs)?.event.verdict;
+  return claiming(decided(read, statement, verdict || null), claim);
+}
+
+/** Why a read that may go to any replica passed over one: it could not serve yet, or its client had stopped asking it. */
+export function detourOf(asked: Asked, journey: Journey): Cause | null {
+  const { client, started, calls, causes } = journey;
+  const { request } = started.event;
+  if (!('read' in request) || !request.read || !('store' in request.read)) return null;
+  const early = calls
+    .map(({ facts }) => facts.was)
+    .find((was) => was && ['starting', 'empty', 'absent'].includes(was.state));
+  if (early !== undefined) return causes.find(({ record }) => record.n === early.n) ?? null;
+  const call = calls.find(({ facts }) => facts.region !== undefined);
+  if (call?.facts.region === undefined || request.read.store !== null) return null;
+  const world = withZonesAt(asked, call.from);
+  const isNear = (node: string): boolean => zoneOf(world, node) === zoneOf(world, client);
+  const [, chosen = ''] = call.nodes;
+  if (zoneOf(world, client) === null || isNear(chosen)) return null;
+  const booted = last(asked, 'node/booted', started, having({ node: client }));
+  const avoided = (
+    regionAt(asked, { store: chosen, region: call.facts.region }, call.from)?.peers ?? []
+  )
+    .filter(({ storeId }) => isNear(storeNode(storeId)))
+    .map(({ storeId }) =>
+      last(asked, 'client/store-avoided', call.from, having({ store: storeId }, client)),
+    )
+    .find((each) => each?.event.isAvoided && each.n > (booted?.n ?? -1));
+  return avoided ? avoidance(asked, avoided, call.from) : null;
+}
+
+/** Why a client still avoided a store at `at`. */
+export function avoidance(
+  asked: Asked,
+  avoided: RecordOf<'client/store-avoided'>,
+  at: Micros,
+): Cause {
+  const client = avoided.id.node;
+  const store = storeNode(avoided.event.store);
+  const effect = t('{client} was avoiding {store}, which had stopped answering it', {
+    client: nodeName(client),
+    store: nodeName(store),
+  });
+  const sentence = t('{client} began to avoid {store}, which had stopped answering it.', {
+    client: nodeName(client),
+    store: nodeName(store),
+  });
+  const because = (): Cause[] => silence(asked, client, store, { from: avoided.at, to: at });
+  return {
+    ...cause('fact', avoided, sentence, because),
+    effect,
+    claims: [{ type: 'avoided', client, store, at }],
+  };
+}

@@ -1,0 +1,128 @@
+// Why a stale read got another moment than it asked for. Its client adds the time on its own clock to PD's last timestamp,
+// and subtracts the age. So the client's clock can move the result, and so can timestamps that did not keep pace with time.
+
+import { t } from '../../../../language/translate.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
+import { duration, nameIn } from '../../../state/format.ts';
+import { during, having, last, latest } from '../../../topics/journal/search.ts';
+import type { Asked, Limit, RecordOf } from '../../../topics/journal/search.ts';
+import { fateOf, type Sent } from '../../../topics/trace/calls.ts';
+import type { Course } from '../../../topics/trace/path.ts';
+import { isStaleRead } from '../../../topics/transactions/staleness.ts';
+import { claiming, outcome, type Cause } from '../answer/cause.ts';
+import { settingAt } from '../blame/settings.ts';
+import { commandBehind } from '../causes/obstacles.ts';
+import { pdOutages } from '../causes/pd-leadership.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+
+type Chosen = RecordOf<'client/stale-ts-chosen'>;
+
+export interface Shift {
+  /** The moment that the read asked for. */
+  readonly wanted: Micros;
+  readonly cause: Cause;
+}
+
+const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
+
+/** When PD's timestamps passed the chosen one, or would have at their usual pace. */
+function momentOf(asked: Asked, chosen: Chosen): Micros | null {
+  const { readTs } = chosen.event;
+  const before = last(asked, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
+  if (before === null && asked.records.wholeFrom > 0) return null;
+  const since = { from: before?.at ?? 0, to: chosen.at };
+  const [after] = during(asked, 'pd/tso-given', since, ({ event }) => event.timestamp > readTs);
+  const due = since.from + timeIn(readTs) - timeIn(before?.event.timestamp ?? 0);
+  return Math.min(due, after?.at ?? Infinity);
+}
+
+const timestampIn = ({ event: { message } }: Sent): number | null =>
+  message.type === 'pd-response' && message.answer.type === 'tso' ? message.answer.timestamp : null;
+
+/** Null unless a clock moved the last timestamp that this operation had chosen by then. */
+export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Limit): Shift | null {
+  const { request } = started.event;
+  if (!isStaleRead(request) || request.at !== null) return null;
+  const chosen = last(asked, 'client/stale-ts-chosen', limit, having({ op }));
+  const moment = chosen && momentOf(asked, chosen);
+  if (chosen === null || moment === null) return null;
+  const { readTs } = chosen.event;
+  const ago = microsOf(request.read.agoMs);
+  // A bounded read works out its bound as it begins, and may then take a safe-ts or PD's last timestamp instead.
+  const { isBound } = request.read;
+  const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
+  const wanted = Math.max(0, at - ago);
+  const isTaken =
+    last(asked, 'raftstore/safe-ts-changed', chosen, having({ safeTs: readTs })) ??
+    last(asked, 'pd/tso-given', chosen, having({ timestamp: readTs }));
+  if (isBound && moment >= wanted && (isTaken || at < chosen.at)) return null;
+  const heard = last(
+    asked,
+    'network/sent',
+    chosen,
+    (sent) =>
+      sent.event.to === client &&
+      timestampIn(sent) !== null &&
+      fateOf(asked, sent, at)?.event.type === 'network/delivered',
+  );
+  if (heard === null) return null;
+  const arrivedAt = fateOf(asked, heard, at)?.at ?? at;
+  const by = moment - wanted;
+  const byClient =
+    timeIn(readTs) - Math.max(0, timeIn(timestampIn(heard) ?? 0) + at - arrivedAt - ago);
+  // A timestamp ages on its way to the client, which is no clock's fault.
+  const byPd = by - byClient + Math.min(wanted, arrivedAt - heard.at);
+  // PD's timestamps advance in steps, so both the one that the client heard and the one that dates the read are a little old.
+  const slack = 2 * microsOf(settingAt(asked, 'pd.tso-update-physical-interval', at));
+  const [share, node] = (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, heard.id.node];
+  if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
+  const found = shiftCause(asked, chosen, { node, by, since: Math.min(wanted, moment, heard.at) });
+  return found && { wanted, cause: found };
+}
+
+/** Whether PD's timestamps were still out of step at `since`. Those that are ahead of its clock stand still until it catches up. */
+function lastsUntil(asked: Asked, change: JournalRecord, offset: Micros, since: Micros): boolean {
+  const from = last(asked, 'pd/tso-given', since)?.at ?? 0;
+  const [next] = during(asked, 'pd/tso-given', { from: change.at, to: from });
+  return next === undefined || timeIn(next.event.timestamp) - offset >= from;
+}
+
+/** `since` is the earliest moment whose timestamps the read depended on. */
+function shiftCause(
+  asked: Asked,
+  chosen: Chosen,
+  { node, by, since }: { readonly node: NodeId; readonly by: Micros; readonly since: Micros },
+): Cause | null {
+  const set = last(asked, 'node/clock-set', chosen, having({ node }));
+  // A PD that starts or takes over goes on from the limit that was saved last, which is ahead of its clock.
+  const start = latest([
+    last(asked, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
+    last(asked, 'pd/became-leader', chosen, having({}, node)),
+  ]);
+  const { offset = 0, ppm = 0 } = set?.event ?? {};
+  const hasJumped = start !== null && last(asked, 'pd/tso-given', start) !== null;
+  const changes = [set, hasJumped ? start : null].filter(
+    (each) => each !== null && lastsUntil(asked, each, offset, since),
+  );
+  const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? null : set));
+  if (record === null) return null;
+  const effect = t(
+    '{isClock, select, true {{node}’s clock} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
+    {
+      isClock: record === set,
+      node: nameIn(asked.world, node),
+      time: duration(Math.abs(by)),
+      isLater: by > 0,
+    },
+  );
+  const because = (): Cause[] => [
+    ...(set !== null && (record === set || set.event.offset !== 0)
+      ? commandBehind(asked, set)
+      : []),
+    ...(record === set ? [] : pdOutages(asked, { from: record.at - 1, to: record.at })),
+  ];
+  const claim = { type: 'shifted', chosen: chosen.n, node, by } as const;
+  return claiming(outcome(['fact', 'shift'], chosen, effect, because), claim);
+}

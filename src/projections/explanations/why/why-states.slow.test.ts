@@ -1,0 +1,158 @@
+// Answers go by what a store was at the time, and not by the name of a request or an error. The oracle checks each one too.
+
+import { expect, test } from 'vitest';
+import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { flawsOf } from '../../../testing/harness/oracles/why-oracle.ts';
+import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { askedOf } from '../../../lab/why-asked.ts';
+import { traceLines } from '../../topics/trace/trace-text.ts';
+import type { WhySubject } from './answer/subject.ts';
+import { why, whyText } from './why.ts';
+
+const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
+const LEARNER = ['join s4 zone=east', 'config placement-rules set g learner=1 zone=east'];
+const S4 = { store: 's4', region: 1 } as const;
+
+/** S1 leads, and each client shares a zone with the store of its number. By default the question is about the last operation. */
+async function after(lines: readonly string[], about?: WhySubject) {
+  const records: JournalRecord[] = [];
+  const settings = {
+    'network.zones': 3,
+    'resolved-ts.enable': true,
+    'schedule.leader-schedule-limit': 0,
+  };
+  const lab = await labOf(5, { clients: 3, settings }, (more) => void records.push(...more));
+  await runAll(lab, ['wait 400ms', 'set-timer r1 s1 1000ms s2 1900ms s3 1900ms', 'wait 2s']);
+  await runAll(lab, ['begin', 'put amy 1', 'put tom 2', 'commit', 'wait 7s', 'c3: read amy', DONE]);
+  await runAll(lab, [...lines, DONE]);
+  const truth = new Truth().follow(records);
+  const subject = about ?? { type: 'operation', op: Math.max(...truth.operations.keys()) };
+  const { now } = lab.conductor;
+  const answer = why(askedOf(lab.world, lab.journal, now), subject);
+  expect(flawsOf(subject, answer, truth, now)).toEqual([]);
+  const { trace } = answer.brief;
+  const text = plainSpaces([whyText(answer), ...(trace ? traceLines(trace) : [])].join('\n'));
+
+  return { lab, answer, text, lead: text.split('\n')[0] };
+}
+
+test('a leader that serves a replica read is not called a follower', async () => {
+  const { text, lead } = await after(['get kim --path replica --store s1']);
+  expect(lead).toMatch(/S1 had to confirm that it is still the leader/);
+  expect(text).not.toMatch(/follower,|its leader/);
+});
+
+test.each(['--path replica', '--stale 0s'])('nor is a learner, with %s', async (path) => {
+  const { text } = await after([...LEARNER, 'wait 8s', `c2: read amy ${path} --store s4`]);
+  expect(text).toMatch(/learner/);
+  expect(text).not.toMatch(/follower/);
+});
+
+test.each([
+  ['kill s3', /^You killed S3/],
+  ['pause s3', /^You paused S3/],
+  ['cut s1 s3', /^You cut the link from S1 to S3/],
+  ['disk s3 stuck', /^You .*disk/],
+])('a transfer that stalls after `%s` is what a write waits for', async (fault, root) => {
+  const transfer = ['transfer-leader r1 s3', "wait until {seen('raft/transfer-started')}"];
+  const { text, lead } = await after([...transfer, fault, 'put kim 1']);
+  expect(lead).toMatch(root);
+  expect(text).toMatch(/for a leader transfer[^]*waited for S3 to take over/);
+  expect(text).not.toMatch(/S1 rejected.*not the leader|not the leader · S1|the right store/);
+});
+
+test('a wait for a majority ends when the leader steps down', async () => {
+  const { text } = await after(['cut s2 s1', 'cut s3 s1', 'wait 900ms', 'put kim 1']);
+  expect(text).toMatch(/S1 waits for a majority\n.*S1 no longer leads/);
+});
+
+test('a store that cannot finish starting says what keeps it', async () => {
+  const lines = ['kill s3', 'cut s3 pd1', 'restart s3', 'wait 2s', 'c3: read amy --stale 4s'];
+  const { text, lab } = await after(lines);
+  expect(text).toMatch(/S3 rejected the request: it was still starting[^]*You cut/);
+  expect(text).not.toMatch(/no replica|no such Region|out of date/);
+  for (const line of ['why s3', 'why safe-ts s3'])
+    expect((await whyOf(lab, line)).text).toMatch(/^You cut.*starting/);
+});
+
+test.each([
+  ['hold snapshot-chunk', /hold back snapshot-chunk/],
+  ['cut s4 s1', /cut the link/],
+  ['config set server.snap-io-max-bytes-per-sec 4', /snap-io-max-bytes-per-sec/],
+])('`%s` is why a new replica has no data', async (fault, root) => {
+  const lines = [...LEARNER, fault, 'wait 6s'];
+  const { lead, lab } = await after(lines, { type: 'safe-ts', ...S4 });
+  expect(lead).toMatch(root);
+  expect((await whyOf(lab, 'why s4')).text).not.toMatch(/S4 is a follower/);
+  expect((await after([...lines, 'c2: read amy --stale 3s --store s4'])).text).toMatch(root);
+});
+
+test.each([
+  [['skew c3 4s'], /c3’s clock.*later/],
+  [['skew c3 -30s', 'wait 4s'], /c3’s clock.*earlier/],
+  [['skew pd1 30s', 'wait 1100ms'], /PD’s clock.*later/],
+  [['skew pd1 -30s', 'wait 4s'], /PD’s clock.*earlier/],
+])('%j moves the moment of a stale read', async (lines, reason) => {
+  const { lead } = await after([...lines, 'c3: read amy --stale 4s']);
+  expect(lead).toMatch(reason);
+});
+
+test('a clock that was moved long ago moves no read', async () => {
+  const { text } = await after(['skew c3 9s', 'skew pd1 5s', 'wait 9s', 'c3: read amy --stale 4s']);
+  expect(text).not.toMatch(/clock/);
+});
+
+test('an answer that is lost earns no credit', async () => {
+  const { text } = await after(['kill s3', 'cut s1 c3', 'c3: read amy --stale 4s']);
+  expect(text).toMatch(/S2 served this read, because[^]*S2 answered it/);
+});
+
+test('a read says why it passed over the replica in its zone', async () => {
+  const read = 'c3: read amy --stale 4s';
+  const { lead } = await after(['kill s3', read, DONE, read]);
+  expect(lead).toMatch(/^You killed S3, and c3 was avoiding S3/);
+});
+
+test('a stale read that meets a dead leader does not wait for the next one', async () => {
+  const { text } = await after(['kill s1', 'read amy --stale 4s']);
+  expect(text).not.toMatch(/no leader|for a leader/);
+});
+
+test('each store that served a part of a read is named', async () => {
+  const split = ['split n --txn', 'wait 3s', 'transfer-leader r1 s2', 'wait 3s'];
+  const { text } = await after([...split, 'read amy tom']);
+  expect(text).toMatch(/S1 answered/);
+  expect(text).toMatch(/S2 answered/);
+});
+
+test('distance counts within a wait too', async () => {
+  const { text } = await after(['kill s1', 'c3: put kim 1']);
+  const crossings = [
+    ...text.matchAll(/(\d+) ms .* · \w(\d) to (?:\w(?!\2)\d|PD)|(\d+) ms .* · PD to/g),
+  ];
+  const time = crossings.reduce((sum, [, there, , back]) => sum + Number(there ?? back), 0);
+  const [, amount, unit] = /Distance alone cost ([\d.]+) (m?s)/.exec(text) ?? [];
+  expect(Number(amount) * (unit === 's' ? 1000 : 1)).toBeCloseTo(time, -2);
+});
+
+test.each([
+  ['delete amy', /removed its tombstone and 1 older version/],
+  ['put amy 5', /removed 1 older version/],
+])('a key tells what garbage collection removed after `%s`', async (write, removed) => {
+  const lines = ['begin', write, 'commit', 'wait 25s', 'gc'];
+  expect((await after(lines, { type: 'key', key: 'amy' })).text).toMatch(removed);
+});
+
+test('a tie is a step of its own, which leads to the figure', async () => {
+  const tie = ['kill s1', 'campaign s2 r1', 'campaign s3 r1'];
+  const lines = [...tie, "wait until {leader('r1') != null}"];
+  const { answer, lead, lab } = await after(lines, { type: 'region', region: 1 });
+  expect(lead).toMatch(/won the election after a split vote/);
+  const steps = answer.brief.steps.filter(({ election }) => election !== undefined);
+  expect(steps).toMatchObject([{ sentence: expect.stringMatching(/S2 and S3.*split the vote/) }]);
+  expect(lab.world.history.at(-1)).toMatchObject({ type: 'elections', tiedTerm: 8 });
+  const write = await after([...tie, 'c2: put kim 1']);
+  expect(write.answer.brief.steps.some(({ election }) => election !== undefined)).toBe(true);
+});

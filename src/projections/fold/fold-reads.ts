@@ -1,0 +1,81 @@
+// The calls of a client's read, and which of their answers it used. A store's answer may be lost or come too late, so nobody
+// is credited until the read has ended.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import { storeNode } from '../../tikv/ids.ts';
+import type { Fallback, Operation, ReadCall } from '../state/clients.ts';
+import type { World } from '../state/world.ts';
+
+const READS: readonly ClientRequest['type'][] = [
+  'get',
+  'batch-get',
+  'scan',
+  'read',
+  'txn-get',
+  'txn-scan',
+];
+
+/** No sentence tells who served a load, so its many reads are not followed. */
+export const isFollowed = ({ op, request }: Operation): boolean =>
+  READS.includes(request.type) && !isLoadOp(op);
+
+const asksFor = (keys: readonly Bytes[], call: ReadCall): boolean =>
+  call.keys.some((key) => keys.includes(key));
+
+/** Of its calls to one store for the same keys, a read keeps the first and the newest, so retries do not make the list grow. */
+export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[] {
+  const [, repeated] = reads.filter(
+    ({ store, keys }) => store === next.store && keys.every((key) => next.keys.includes(key)),
+  );
+  return [...reads.filter((each) => each !== repeated), next];
+}
+
+type Credit = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
+
+/** A read that succeeds asks again until it has each key, so the last call for a key is the one that it used. */
+export function creditFor(world: World, operation: Operation): Credit {
+  const { reads = [] } = operation;
+  const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
+  const used = [...new Set(lastCalls.values())].filter(({ path, error }) => path && !error);
+  const newest = reads.findLast((call) => used.includes(call));
+  if (newest?.path === undefined) return {};
+  const served = { store: newest.store, path: newest.path };
+  const [detour] = used.flatMap((call) => fallbackOf(world, operation, call) ?? []);
+  if (detour === undefined) return { served, used };
+  const others = new Set(used.map(({ store }) => store).filter((store) => store !== detour.store));
+  return { served, used, fallback: { ...detour, others: [...others] } };
+}
+
+/** Null if this call went where its operation wanted, and took the path that it asked for. */
+function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallback | null {
+  const { request, reads = [] } = operation;
+  const read = 'read' in request ? request.read : undefined;
+  const { store, region, path } = used;
+  if (read?.type === 'lease' && path !== 'local')
+    return { store, region, asked: store, why: 'no-lease' };
+  if (!read || !('store' in read)) return null;
+  // A call with an outdated Region says nothing about its replica.
+  const calls = reads.filter(
+    (each) =>
+      each.region === region && asksFor(used.keys, each) && each.error?.type !== 'EpochNotMatch',
+  );
+  const asked = read.store === null ? (calls[0] ?? used).store : storeNode(read.store);
+  if (asked === store && (path === read.type || read.type === 'replica')) return null;
+  const there = calls.find((each) => each.store === asked);
+  const because = (why: Fallback['why']): Fallback => ({
+    store,
+    region,
+    asked,
+    why,
+    ...(path === read.type && { isSamePath: true }),
+  });
+  // A leader whose safe-ts is too old answers a stale read from its lease.
+  if (there === used) return used.isStale ? because('not-ready') : null;
+  if (there?.error?.type === 'DataIsNotReady') return because('not-ready');
+  if (there?.hasMetLock) return because('locked');
+  const state = there?.state ?? (world.replicas[asked]?.[region] ? null : 'absent');
+  if (state === 'starting' || state === 'empty') return because(state);
+  return because(state === 'absent' ? 'no-replica' : 'unavailable');
+}

@@ -1,0 +1,105 @@
+// A replica's role, members and state at an earlier moment, from the journal.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { storeNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
+import type { ReplicaState, Role } from '../../state/raft.ts';
+import { termSpans } from '../cluster/questions.ts';
+import { having, isOf, last, latest } from '../journal/search.ts';
+import type { Asked, Limit, Member, RecordOf } from '../journal/search.ts';
+import { stateFrom } from './replica-state.ts';
+
+const ROLES = {
+  'raft/became-leader': 'leader',
+  'raft/became-follower': 'follower',
+  'raft/became-candidate': 'candidate',
+  'raft/became-pre-candidate': 'pre-candidate',
+} as const;
+type RoleChange = keyof typeof ROLES;
+const ROLE_CHANGES = Object.keys(ROLES) as RoleChange[];
+
+/** The record with which a replica took its newest role. */
+export const lastRole = (asked: Asked, member: Member, limit: Limit): RecordOf<RoleChange> | null =>
+  latest(ROLE_CHANGES.map((type) => last(asked, type, limit, isOf(member))));
+
+export const lastStart = (
+  asked: Asked,
+  { store, region }: Member,
+  limit: Limit,
+): RecordOf<'raftstore/peer-started'> | null =>
+  last(
+    asked,
+    'raftstore/peer-started',
+    limit,
+    ({ id, event }) => id.node === store && event.region.id === region,
+  );
+
+const isAfter = (record: JournalRecord | null, ...others: (JournalRecord | null)[]): boolean =>
+  record !== null && latest([record, ...others]) === record;
+
+/** The Region as this store knew it then; as it is now, if those records are gone. */
+export function regionAt(asked: Asked, member: Member, limit: Limit): Region | undefined {
+  const known = latest(
+    (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
+      last(asked, type, limit, isOf(member)),
+    ),
+  );
+  const started = lastStart(asked, member, limit);
+  if (isAfter(started, known)) return started?.event.region;
+  return known?.event.to ?? asked.world.regions[member.region]?.region;
+}
+
+/** What a store was to a Region at `at`. With `n`, that is just before this record, and otherwise after the whole instant. */
+export interface PastState extends Member {
+  readonly state: ReplicaState;
+  readonly at: Micros;
+  readonly n: number | null;
+}
+
+const LIFE = ['node/booted', 'node/killed', 'node/destroyed', 'node/panicked'] as const;
+const BIRTH_AND_END = ['raftstore/peer-created', 'raftstore/peer-destroyed'] as const;
+
+export function stateAt(asked: Asked, member: Member, limit: Limit): PastState {
+  const { store, region } = member;
+  const { at, n } = typeof limit === 'number' ? { at: limit, n: null } : limit;
+  const isOurs = isOf(member);
+  const life = latest(LIFE.map((type) => last(asked, type, limit, having({ node: store }))));
+  const opened = last(asked, 'raftstore/store-started', limit, having({}, store));
+  const started = lastStart(asked, member, limit);
+  const [created = null, destroyed = null] = BIRTH_AND_END.map((type) =>
+    last(asked, type, limit, isOurs),
+  );
+  const made = latest([started, created]);
+  // A replica may be older than every record that is kept.
+  const isOld = made === null && destroyed === null && (life?.n ?? -1) < asked.records.wholeFrom;
+  const present = asked.world.replicas[store]?.[region];
+  const exists = isOld ? present !== undefined : isAfter(made, destroyed, life);
+  const change = lastRole(asked, member, limit);
+  const role = change === null ? roleOnTimeline(asked, member, at) : ROLES[change.event.type];
+  const transfer = last(asked, 'raft/transfer-started', limit, isOurs);
+  const peers = regionAt(asked, member, limit)?.peers ?? [];
+  const state = stateFrom({
+    isDown: life !== null && life.event.type !== 'node/booted',
+    isStarting: isAfter(life, opened),
+    role: exists ? (change === null || isAfter(change, life, destroyed) ? role : 'follower') : null,
+    hasData: isOld ? present?.initialized === true : made === started && peers.length > 0,
+    isLearner: peers.some((peer) => storeNode(peer.storeId) === store && peer.role === 'Learner'),
+    isTransferring: isAfter(transfer, change, last(asked, 'raft/transfer-aborted', limit, isOurs)),
+  });
+  return { store, region, state, at, n };
+}
+
+/** The timeline remembers a leader whose election is no longer on record. */
+function roleOnTimeline({ world }: Asked, { store, region }: Member, at: Micros): Role {
+  const hasLed = termSpans(world, region).some(
+    ({ leader, leaderFrom, leaderTo }) =>
+      leader === store && (leaderFrom ?? at) < at && at < (leaderTo ?? Infinity),
+  );
+  return hasLed ? 'leader' : 'follower';
+}
+
+/** What the store that made this record was, as it made it. */
+export const stateBehind = (
+  asked: Asked,
+  record: JournalRecord & { readonly event: { readonly region: RegionId } },
+): PastState => stateAt(asked, { store: record.id.node, region: record.event.region }, record);

@@ -1,0 +1,152 @@
+// Confirms what a store is said to have been, who is said to have won or served, and that no sentence says so without a claim.
+
+import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
+import type { ByType } from '../../../base/by-type.ts';
+import type { Call, Operation, Truth } from './why-oracle-truth.ts';
+import type { Checks } from './why-oracle-waits.ts';
+
+/** The keys that a call reads, or the key at which it begins to scan. */
+function keysRead({
+  request: {
+    sent: { message },
+  },
+}: Call): readonly string[] {
+  if (!('context' in message)) return [];
+  const { request } = message;
+  if (request.type === 'get' || request.type === 'raw-get') return [request.key];
+  if (request.type === 'batch-get' || request.type === 'raw-batch-get') return request.keys;
+  return request.type === 'scan' || request.type === 'raw-scan' ? [request.startKey] : [];
+}
+
+/** The calls whose answers reached the client, without its asking for all their keys again. */
+export const usedCalls = ({ calls, to }: Operation): Call[] =>
+  calls.filter(
+    (call, i) =>
+      call.error === null &&
+      call.answer?.isDelivered === true &&
+      call.answer.to <= to &&
+      keysRead(call).some(
+        (key) => !calls.slice(i + 1).some((later) => keysRead(later).includes(key)),
+      ),
+  );
+
+function waysOf({ reads, store, region }: Call, truth: Truth): string[] {
+  return reads.map(({ n, at, event: { path } }) => {
+    if (path === 'stale' || path === 'local') return path;
+    const state = truth.states.of({ store, region, at, n });
+    return path === 'read-index' || state === 'leader' || state === 'transferring'
+      ? 'confirmed'
+      : state;
+  });
+}
+
+type RoleClaim = Extract<Claim, { type: 'was' | 'led' | 'listed' | 'served' | 'won' | 'unwon' }>;
+
+export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: Truth]> = {
+  was: (claim, { states }) => ({
+    [`it was ${states.of(claim)}`]: states.of(claim) === claim.state,
+  }),
+  led: ({ store, region, at }, { reigns }) => ({
+    'it did not lead then': (reigns.get(region) ?? []).some(
+      (reign) => reign.store === store && reign.from <= at && at <= reign.to,
+    ),
+  }),
+  listed: ({ store, n, role }, { records }) => {
+    const event = records[n]?.event;
+    const peers = event?.type === 'raftstore/region-changed' ? event.to.peers : null;
+    const own = peers?.find(({ storeId }) => `s${storeId}` === store);
+    return { 'the change gave it another role': peers !== null && (own?.role ?? null) === role };
+  },
+  served: ({ op, store, way }, truth) => {
+    const found = truth.operations.get(op);
+    if (found === undefined) return { 'there is no such operation': false };
+    const calls = (truth.hasRead(op) ? usedCalls(found) : found.calls).filter(
+      (call) => call.store === store,
+    );
+    const ways = calls.flatMap((call) => waysOf(call, truth));
+    return {
+      'the client used no answer from that store': ways.length > 0,
+      'it read in another way': way === null || ways.length === 0 || ways.includes(way),
+    };
+  },
+  won: ({ store, region, term, voters, unwon }, truth) => {
+    const reigns = truth.reigns.get(region) ?? [];
+    const place = reigns.findIndex((reign) => reign.term === term && reign.store === store);
+    const from = reigns[place - 1]?.from ?? 0;
+    const to = reigns[place]?.from ?? 0;
+    const failed = truth
+      .all('raft/became-candidate')
+      .filter(({ at, event }) => event.region === region && from <= at && at <= to)
+      .map(({ event }) => event.term)
+      .filter((each) => each < term && reigns.every((reign) => reign.term !== each));
+    const votes = truth
+      .all('raft/voted')
+      .filter(
+        ({ cause, event }) =>
+          event.region === region &&
+          event.term === term &&
+          event.granted &&
+          !event.pre &&
+          cause?.node === store,
+      );
+    return {
+      'it did not win that term': place >= 0,
+      'a store did not vote for it': voters.every((voter) =>
+        votes.some(({ id }) => id.node === voter),
+      ),
+      'other terms before it had no winner': [...new Set(failed)].join() === unwon.join(),
+    };
+  },
+  unwon: ({ region, term, stores }, truth) => ({
+    'somebody won it': !truth.reigns.get(region)?.some((reign) => reign.term === term),
+    'a store did not stand in it': stores.every((store) =>
+      truth
+        .all('raft/became-candidate')
+        .some(
+          ({ id, event }) => id.node === store && event.region === region && event.term === term,
+        ),
+    ),
+  }),
+};
+
+const isLeader = (claim: Claim): boolean =>
+  ['led', 'leads', 'won', 'pd-routes'].includes(claim.type) ||
+  ['leader', 'transferring', 'confirmed'].includes(roleIn(claim));
+
+function roleIn(claim: Claim): string {
+  if (claim.type === 'served') return claim.way ?? '';
+  if (claim.type === 'listed') return claim.role?.toLowerCase() ?? '';
+  return claim.type === 'was' ? claim.state : '';
+}
+
+const is =
+  (...roles: string[]) =>
+  (claim: Claim): boolean =>
+    roles.includes(roleIn(claim));
+
+/** A phrase about the store that was named last, and the claims about that store that bear it out. */
+const PHRASES: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
+  [
+    /(?:,|is|was|as|been|became|become|still|already) the (?:new )?leader(?! must| knew)|its leadership|stopped leading|^ led |it leads/,
+    isLeader,
+  ],
+  [/it was not the leader/, (claim) => claim.type === 'was' && !isLeader(claim)],
+  [/(?:is|as) a follower|healthy follower/, is('follower', 'candidate')],
+  [/became a follower/, is('follower', 'candidate', 'empty', 'absent', 'down')],
+  [/(?:is|as|became) a learner|healthy learner/, is('learner')],
+  [/ask its leader/, is('follower', 'learner')],
+  [/(?:^|it) (?:is|was) still starting/, is('starting')],
+  [/it had no replica/, (claim) => claim.type === 'was' && claim.state !== 'starting'],
+  [/^ won /, ({ type }) => type === 'won'],
+  [/^ (?:served|answered) /, ({ type }) => type === 'served'],
+];
+
+/** The phrases that give a store a role, a read or a victory, although no claim does. */
+export const unclaimedIn = (sentences: readonly string[], claims: readonly Claim[]): string[] =>
+  sentences
+    .flatMap((sentence) => [...sentence.matchAll(/\bS(\d+)((?:(?!\bS\d|\. ).)*)/g)])
+    .filter(([, number, rest = '']) => {
+      const own = claims.filter((claim) => 'store' in claim && claim.store === `s${number}`);
+      return PHRASES.some(([phrase, bearsOut]) => phrase.test(rest) && !own.some(bearsOut));
+    })
+    .map(([phrase]) => `a sentence has no claim (${phrase})`);

@@ -1,0 +1,96 @@
+// What each store was to each Region, after every record. It follows the journal forward, while Why searches it backward.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
+
+/** A replica is in the state of its `office` if it has one, and otherwise in that of its `seat`. */
+interface Place {
+  readonly seat: 'absent' | 'empty' | 'learner' | 'follower';
+  readonly office: 'candidate' | 'leader' | 'transferring' | null;
+}
+
+interface StoreState {
+  readonly at: number;
+  readonly n: number;
+  readonly outage: 'down' | 'starting' | null;
+  readonly places: Readonly<Record<number, Place>>;
+}
+
+const NO_PLACE: Place = { seat: 'absent', office: null };
+
+function seatIn({ peers }: Region, store: string): Place['seat'] {
+  if (peers.length === 0) return 'empty';
+  return peers.find(({ storeId }) => `s${storeId}` === store)?.role === 'Learner'
+    ? 'learner'
+    : 'follower';
+}
+
+function changeIn({ id, event }: JournalRecord): [region: number, Partial<Place>] | null {
+  switch (event.type) {
+    case 'raftstore/peer-created':
+      return [event.region, { seat: 'empty', office: null }];
+    case 'raftstore/peer-destroyed':
+      return [event.region, NO_PLACE];
+    case 'raftstore/peer-started':
+      return [event.region.id, { seat: seatIn(event.region, id.node) }];
+    case 'raftstore/region-changed':
+    case 'raftstore/snapshot-installed':
+      return [event.region, { seat: seatIn(event.to, id.node) }];
+    case 'raft/became-follower':
+      return [event.region, { office: null }];
+    case 'raft/became-pre-candidate':
+    case 'raft/became-candidate':
+      return [event.region, { office: 'candidate' }];
+    case 'raft/became-leader':
+      return [event.region, { office: 'leader' }];
+    case 'raft/transfer-started':
+      return [event.region, { office: 'transferring' }];
+    case 'raft/transfer-aborted':
+      return event.reason === 'role-changed' ? null : [event.region, { office: 'leader' }];
+    default:
+      return null;
+  }
+}
+
+export class States {
+  readonly #byStore = new Map<string, StoreState[]>();
+
+  take(record: JournalRecord): void {
+    const { at, n, id, event } = record;
+    const put = (
+      store: string,
+      outage: StoreState['outage'],
+      places: StoreState['places'] = {},
+    ): void =>
+      void this.#byStore.set(store, [
+        ...(this.#byStore.get(store) ?? []),
+        { at, n, outage, places },
+      ]);
+    if (event.type === 'node/booted') put(event.node, 'starting');
+    if (event.type === 'node/killed' || event.type === 'node/destroyed') put(event.node, 'down');
+    if (event.type === 'raftstore/store-started') put(id.node, null);
+    const [region, change] = changeIn(record) ?? [];
+    if (region === undefined) return;
+    const { places = {} } = this.#byStore.get(id.node)?.at(-1) ?? {};
+    put(id.node, null, { ...places, [region]: { ...(places[region] ?? NO_PLACE), ...change } });
+  }
+
+  /** The state just before record `n`, or else after the instant `at`. */
+  of({
+    store,
+    region,
+    at,
+    n,
+  }: {
+    store: string;
+    region: number;
+    at: number;
+    n: number | null;
+  }): string {
+    const then = this.#byStore
+      .get(store)
+      ?.findLast((each) => (n === null ? each.at <= at : each.n < n));
+    const { seat, office } = then?.places[region] ?? NO_PLACE;
+    return then?.outage ?? office ?? seat;
+  }
+}
