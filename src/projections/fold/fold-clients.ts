@@ -28,7 +28,7 @@ import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { creditFor, isFollowed, withRead } from './fold-reads.ts';
-import { stateIn } from '../topics/raft/replica-state.ts';
+import { stateIn } from '../topics/cluster/replica-state.ts';
 import type { Message } from '../../tikv/node/message.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
@@ -281,7 +281,14 @@ function foldRead(
       ? request.keys
       : [firstKeyOf(request)];
   const isStale = context.read === 'stale';
-  operation.reads = withRead(operation.reads ?? [], { call, store, region, keys, isStale });
+  operation.reads = withRead(operation.reads ?? [], {
+    call,
+    store,
+    region,
+    keys,
+    isStale,
+    version: context.regionEpoch.version,
+  });
 }
 
 function noteRead(world: World, node: NodeId, call: number, news: () => Partial<ReadCall>): void {

@@ -7,6 +7,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { Fallback, Operation, ReadCall } from '../state/clients.ts';
 import type { World } from '../state/world.ts';
+import { hasOlderEpoch } from '../topics/clients/region-error-words.ts';
 
 const READS: readonly ClientRequest['type'][] = [
   'get',
@@ -48,6 +49,10 @@ export function creditFor(world: World, operation: Operation): Credit {
   return { served, used, fallback: { ...detour, others: [...others] } };
 }
 
+/** A call with an outdated Region says nothing about its replica. */
+const isOutdated = ({ error, version }: ReadCall): boolean =>
+  error?.type === 'EpochNotMatch' && !hasOlderEpoch(error, version);
+
 /** Null if this call went where its operation wanted, and took the path that it asked for. */
 function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallback | null {
   const { request, reads = [] } = operation;
@@ -56,10 +61,9 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallbac
   if (read?.type === 'lease' && path !== 'local')
     return { store, region, asked: store, why: 'no-lease' };
   if (!read || !('store' in read)) return null;
-  // A call with an outdated Region says nothing about its replica.
+
   const calls = reads.filter(
-    (each) =>
-      each.region === region && asksFor(used.keys, each) && each.error?.type !== 'EpochNotMatch',
+    (each) => each.region === region && asksFor(used.keys, each) && !isOutdated(each),
   );
   const asked = read.store === null ? (calls[0] ?? used).store : storeNode(read.store);
   if (asked === store && (path === read.type || read.type === 'replica')) return null;

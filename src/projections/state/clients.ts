@@ -69,6 +69,8 @@ export interface ReadCall {
   /** For a scan, the key at which this call begins. */
   readonly keys: readonly Bytes[];
   readonly isStale: boolean;
+  /** The version of the Region's epoch that the request names. */
+  readonly version: number;
   /** How the store read, if it did. */
   readonly path?: ServedPath;
   /** What the store was when it answered, and what its answer said. The client may never have got it. */

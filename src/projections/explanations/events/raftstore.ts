@@ -16,7 +16,7 @@ import {
   type LinesTable,
   type Site,
 } from './table.ts';
-import { readWay, stateIn, type ReadWay } from '../../topics/raft/replica-state.ts';
+import { readWay, stateIn, type ReadWay } from '../../topics/cluster/replica-state.ts';
 
 const ofRegion = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
   namingRegion(replicates(site, glyph, parts));

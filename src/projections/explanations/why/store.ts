@@ -55,7 +55,7 @@ import { forceOrder } from './causes/recovery.ts';
 import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
 import { regionAt } from '../../topics/raft/past-state.ts';
-import { stateIn } from '../../topics/raft/replica-state.ts';
+import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
 import { whyStarting } from './causes/starting.ts';
 

@@ -90,10 +90,10 @@ test.each([
 });
 
 test.each([
-  [['skew c3 4s'], /c3’s clock.*later/],
-  [['skew c3 -30s', 'wait 4s'], /c3’s clock.*earlier/],
-  [['skew pd1 30s', 'wait 1100ms'], /PD’s clock.*later/],
-  [['skew pd1 -30s', 'wait 4s'], /PD’s clock.*earlier/],
+  [['skew c3 4s'], /the clock of c3 put.*later/],
+  [['skew c3 -30s', 'wait 4s'], /the clock of c3 put.*earlier/],
+  [['skew pd1 30s', 'wait 1100ms'], /the clock of PD put.*later/],
+  [['skew pd1 -30s', 'wait 4s'], /the clock of PD put.*earlier/],
 ])('%j moves the moment of a stale read', async (lines, reason) => {
   const { lead } = await after([...lines, 'c3: read amy --stale 4s']);
   expect(lead).toMatch(reason);
@@ -107,6 +107,19 @@ test('a clock that was moved long ago moves no read', async () => {
 test('an answer that is lost earns no credit', async () => {
   const { text } = await after(['kill s3', 'cut s1 c3', 'c3: read amy --stale 4s']);
   expect(text).toMatch(/S2 served this read, because[^]*S2 answered it/);
+});
+
+test('a replica that has missed a split is behind, and its client is not', async () => {
+  const { text, lead } = await after([
+    'hold MsgAppend to s3',
+    'split n --txn',
+    'wait 3s',
+    'c3: read tom',
+    DONE,
+    'c3: read tom --stale 4s',
+  ]);
+  expect(lead).toMatch(/hold back MsgAppend.*S3 rejected the request: it had not caught up/);
+  expect(text).not.toMatch(/out of date/);
 });
 
 test('a read says why it passed over the replica in its zone', async () => {

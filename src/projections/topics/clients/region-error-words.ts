@@ -6,7 +6,7 @@ import { storeNode } from '../../../tikv/ids.ts';
 import type { RegionError, WriteDoubt } from '../../../tikv/raftstore/message.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { nodeName, nodeNames } from '../../state/format.ts';
-import { isLeading } from '../raft/replica-state.ts';
+import { isLeading } from '../cluster/replica-state.ts';
 import type { ReplicaState } from '../../state/raft.ts';
 
 const ERRORS: ByType<RegionError, string> = {
@@ -57,6 +57,10 @@ export function hiddenReason(
   if (error === 'NotLeader' && state === 'transferring') return state;
   return error === 'NotLeader' && isLeading(state) ? 'unready' : null;
 }
+
+/** Whether it was the store that had missed a split or a merge, and not the client that asked with this version. */
+export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
+  error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;
 
 /** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
 export function regionErrorWords(error: RegionError, state?: ReplicaState): string {

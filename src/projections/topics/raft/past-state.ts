@@ -7,7 +7,7 @@ import type { ReplicaState, Role } from '../../state/raft.ts';
 import { termSpans } from '../cluster/questions.ts';
 import { having, isOf, last, latest } from '../journal/search.ts';
 import type { Asked, Limit, Member, RecordOf } from '../journal/search.ts';
-import { stateFrom } from './replica-state.ts';
+import { stateFrom } from '../cluster/replica-state.ts';
 
 const ROLES = {
   'raft/became-leader': 'leader',

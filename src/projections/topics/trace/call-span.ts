@@ -11,7 +11,7 @@ import { callKind, callLabel, failureLabel } from './span-words.ts';
 import { spanOf, waitSpan, within, type Moment } from './spans.ts';
 import { storeSpans } from './store-spans.ts';
 import type { SpanFacts, TraceSpan } from './trace.ts';
-import { stateBehind } from '../raft/past-state.ts';
+import { refusalFacts } from './refusal-facts.ts';
 
 export interface CallEnd {
   /** When the client heard the answer or stopped waiting for it. */
@@ -32,17 +32,17 @@ export function callSpan(asked: Asked, call: Call, { to, isOpen, error }: CallEn
     failure === null || error !== undefined
       ? undefined
       : recordsIn(reply && inputOf(asked, reply), 'raftstore/request-refused').find(isOurs);
-  const was = refusal && stateBehind(asked, refusal);
+
   const facts: SpanFacts = {
     ...('context' in message && { region: message.context.regionId }),
     ...(failure !== null && { error: failure }),
-    ...(was && { was }),
+    ...(refusal && refusalFacts(asked, refusal, sent)),
     record: sent.n,
   };
   const children = within(partsOfCall(asked, call, to), { from: sent.at, to }, isOpen);
   return spanOf(sent, to, {
     kind: failure === null ? callKind(message) : 'failed',
-    label: failure === null ? callLabel(message) : failureLabel(call, failure, was?.state),
+    label: failure === null ? callLabel(message) : failureLabel(call, facts.hidden ?? failure),
     where: nameIn(asked.world, node),
     isOpen,
     nodes: [client, node],

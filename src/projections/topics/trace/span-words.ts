@@ -7,8 +7,6 @@ import { keysOf } from '../../../tikv/txn/request.ts';
 import { keysOrCount } from '../clients/request-words.ts';
 import type { Call } from './calls.ts';
 import type { Cost, SpanKind, Wait } from './trace.ts';
-import { hiddenReason } from '../clients/region-error-words.ts';
-import type { ReplicaState } from '../../state/raft.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];
 
@@ -91,6 +89,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('refused, not the leader'),
   transferring: () => t('refused during a leader transfer'),
   unready: () => t('refused, the leader takes no entry'),
+  lagging: () => t('refused, the store is behind'),
   starting: () => t('refused, still starting'),
   RegionNotInitialized: () => t('refused, no data yet'),
   StaleCommand: () => t('refused, the leader has changed'),
@@ -104,10 +103,10 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   UndeterminedResult: () => t('outcome unknown'),
 };
 
-export function failureLabel({ sent, reply }: Call, error: string, state?: ReplicaState): string {
+export function failureLabel({ sent, reply }: Call, error: string): string {
   const failure = hasSplit(sent, reply)
     ? t('refused, the Region has split')
-    : (FAILURES[hiddenReason(error, state) ?? error]?.() ?? t('refused with {error}', { error }));
+    : (FAILURES[error]?.() ?? t('refused with {error}', { error }));
   return t('{call}: {failure}', { call: callLabel(sent.event.message), failure });
 }
 

@@ -16,7 +16,7 @@ import { inputOf, recordsIn, type Input } from './inputs.ts';
 import { groupOf, waitSpan, type Moment } from './spans.ts';
 import type { TraceSpan, Wait } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
-import { isLeading } from '../raft/replica-state.ts';
+import { isLeading } from '../cluster/replica-state.ts';
 
 /** A call while its store has it. */
 export interface Visit {

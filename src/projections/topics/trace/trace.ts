@@ -4,6 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { GivenCommand } from '../../state/acts.ts';
 import type { PastState } from '../raft/past-state.ts';
+import type { RefusalFacts } from './refusal-facts.ts';
 
 /** What the client, or a store on its behalf, waited for instead of making progress. */
 export type Wait =
@@ -110,6 +111,7 @@ export interface SpanFacts {
   readonly record?: number;
   /** What the store was when it refused this call, or set about confirming this read. */
   readonly was?: PastState;
+  readonly hidden?: RefusalFacts['hidden'];
 }
 
 /** A fault that was given while the trace ran. It need not have cost any time. */

@@ -10,9 +10,8 @@ import { txnName } from '../transactions/txn-words.ts';
 import { costLabel } from './span-words.ts';
 import { groupOf } from './spans.ts';
 import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
-import { hiddenReason } from '../clients/region-error-words.ts';
 import { stateAt } from '../raft/past-state.ts';
-import { isLeading } from '../raft/replica-state.ts';
+import { isLeading } from '../cluster/replica-state.ts';
 import { needsNoLeader, type Sent } from './calls.ts';
 
 /** A span on the deciding path, with what its client made of it. */
@@ -77,6 +76,7 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   RegionNotInitialized: 'store',
   transferring: 'transfer',
   unready: 'store',
+  lagging: 'store',
   starting: 'start',
   'pd-refused': 'pd',
 };
@@ -158,7 +158,7 @@ function reasonFor(
   const sent = asked.records.numbered(call.n) as Sent | null;
   // This is the Region whose leader the call depended on.
   const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
-  const error = hiddenReason(facts.error, was?.state) ?? facts.error ?? '';
+  const error = facts.hidden ?? facts.error ?? '';
   // A call that timed out has its own account, so only the time after it is left to explain.
   const span = error === 'timed-out' ? instantAt(call.to) : call;
   if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))

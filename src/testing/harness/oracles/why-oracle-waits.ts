@@ -273,6 +273,18 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
   };
 }
 
+/** Whether the refusal in record `refusal` names an older version than the request in record `request`. */
+function isStoreOlder(request: number, refusal: number | null, truth: Truth): boolean {
+  const message = truth.hopAt(request)?.sent.message;
+  const event = truth.records[refusal ?? -1]?.event;
+  const error = event?.type === 'raftstore/request-refused' ? event.error : null;
+  if (error?.type !== 'EpochNotMatch' || !message || !('context' in message)) return false;
+  const { regionId, regionEpoch } = message.context;
+  return error.currentRegions.some(
+    ({ id, epoch }) => id === regionId && epoch.version < regionEpoch.version,
+  );
+}
+
 function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
   const { from, to, cost, children, isDeciding, facts } = span;
   const checks = {
@@ -284,6 +296,10 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
       isCovered(span, children),
     'its store was in another state':
       facts.was === undefined || truth.states.of(facts.was) === facts.was.state,
+    'it mistakes who had the older epoch':
+      facts.error !== 'EpochNotMatch' ||
+      facts.was === undefined ||
+      isStoreOlder(span.n, facts.was.n, truth) === (facts.hidden === 'lagging'),
     ...kindChecks(span, parent, truth),
   };
   return [

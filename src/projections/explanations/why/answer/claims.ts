@@ -6,7 +6,7 @@ import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
 import type { Wait } from '../../../topics/trace/trace.ts';
 import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
 import type { PastState } from '../../../topics/raft/past-state.ts';
-import type { ReadWay } from '../../../topics/raft/replica-state.ts';
+import type { ReadWay } from '../../../topics/cluster/replica-state.ts';
 import type { Member } from '../../../topics/journal/search.ts';
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 

@@ -178,7 +178,9 @@ export function whyBehind(
       ? [added]
       : [cause(['behind', store], record, waited, () => held), added];
   }
-  const span = { from: had?.at ?? 0, to: at };
+  // A store that never had the Region can have missed only what came since its leader got it.
+  const since = had ?? lastStart(asked, { ...member, store: leader }, at);
+  const span = { from: since?.at ?? 0, to: at };
   const missed = [
     ...silence(asked, leader, store, { ...span, awaited: ofRegion(member) }),
     ...diskTroubles(asked, store, span, SLOW_DISK),

@@ -3,7 +3,7 @@
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros } from '../../../../tikv/ids.ts';
 import { callErrorWords } from '../../../topics/clients/failure-words.ts';
-import { regionErrorWords, hiddenReason } from '../../../topics/clients/region-error-words.ts';
+import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
 import type { Asked, Member, RecordOf } from '../../../topics/journal/search.ts';
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
@@ -16,23 +16,28 @@ import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
 import { handled, callSent } from './requests.ts';
 import { staleRoute } from './routes.ts';
-import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
-import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { was } from '../answer/claims.ts';
 import { transferAt } from './transfers.ts';
 import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
-import type { ReplicaState } from '../../../state/raft.ts';
+import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
+import type { Sent } from '../../../topics/trace/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
+
+const requestFor = (asked: Asked, refused: Refused): Sent | null =>
+  callSent(asked, refused.event.client, refused.event.request, refused);
+
+const factsOf = (asked: Asked, refused: Refused): RefusalFacts =>
+  refusalFacts(asked, refused, requestFor(asked, refused));
 
 /** One cause for each store and reason. */
 export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const all = handled(asked, calls, 'raftstore/request-refused');
-  const keys = all.map((each) => {
-    const { type } = each.event.error;
-    return `${each.id.node} ${hiddenReason(type, stateBehind(asked, each).state) ?? type}`;
-  });
+  const keys = all.map(
+    (each) => `${each.id.node} ${factsOf(asked, each).hidden ?? each.event.error.type}`,
+  );
   return [...new Set(keys)].map((key) =>
     refusal(
       asked,
@@ -41,9 +46,9 @@ export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   );
 }
 
-function reasonWords(asked: Asked, refused: Refused, state: ReplicaState): string {
-  const { error, client, request } = refused.event;
-  const hidden = hiddenReason(error.type, state);
+function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidden']): string {
+  const { error } = refused.event;
+  if (hidden === 'lagging') return t('it had not caught up with a change of the Region');
   if (hidden !== null)
     return t(
       '{hidden, select, transferring {it was transferring its leadership} starting {it was still starting} other {it led, but could not take another entry}}',
@@ -53,7 +58,7 @@ function reasonWords(asked: Asked, refused: Refused, state: ReplicaState): strin
     return regionErrorWords(error);
   if (error.type === 'RegionNotFound') return t('it had no replica of the Region');
   if (error.type !== 'NotLeader') return callErrorWords({ type: 'refused', error: error.type });
-  const message = callSent(asked, client, request, refused)?.event.message;
+  const message = requestFor(asked, refused)?.event.message;
   const isForAnyReplica = message && 'context' in message && message.context.read === 'replica';
   return isForAnyReplica ? t('it knew no leader to ask') : t('it was not the leader');
 }
@@ -65,29 +70,22 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   const { error, region } = first.event;
   const store = first.id.node;
   const member = { store, region };
-  const past = stateBehind(asked, first);
+  const { was: past, hidden } = factsOf(asked, first);
   const { state } = past;
-  const reason = reasonWords(asked, first, state);
+  const reason = reasonWords(asked, first, hidden);
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
     { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },
   );
   const because = (): Cause[] => {
     const instant = { from: final.at, to: final.at };
-    const hidden = hiddenReason(error.type, state);
+
     if (hidden === 'starting') return whyStarting(asked, store, final.at);
     if (hidden === 'transferring') return transferAt(asked, member, final);
     if (hidden === 'unready') return noMajority(asked, member, instant);
     const leader = lastElection(asked, region, final)?.id.node ?? null;
     const behind = (): Cause[] => whyBehind(asked, member, leader, final.at);
-    // A store that the leader has added has no replica until the leader's first message reaches it.
-    const peers = regionAt(asked, { store: leader ?? store, region }, final)?.peers ?? [];
-    const isAwaited =
-      state === 'absent' &&
-      region in asked.world.regions &&
-      peers.some(({ storeId }) => storeNode(storeId) === store);
-    const lacks = isAwaited ? behind() : [];
-    if (lacks.length > 0) return lacks;
+    if (hidden === 'lagging') return behind();
     switch (error.type) {
       case 'DiskFull':
         return error.storeIds.flatMap((id) =>

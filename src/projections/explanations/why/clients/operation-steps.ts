@@ -13,7 +13,6 @@ import type { Delay, Journey } from '../waits/delays.ts';
 import { handled } from '../causes/requests.ts';
 import { treeOf } from '../answer/chain.ts';
 import { servingsOf } from './servers.ts';
-import { hiddenReason } from '../../../topics/clients/region-error-words.ts';
 import { was } from '../answer/claims.ts';
 
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
@@ -49,10 +48,10 @@ export function symptomOf(
   const [, to = id] = call.nodes;
   const node = nameIn(asked.world, to);
   const client = nodeName(id);
-  const { error = 'timed-out', was: past } = call.facts;
+  const { error = 'timed-out', was: past, hidden } = call.facts;
   const isAnswered = isRefusal(error);
   const words = isAnswered
-    ? (REPLIES[hiddenReason(error, past?.state) ?? error]?.() ?? t('“Not now.”'))
+    ? (REPLIES[hidden ?? error]?.() ?? t('“Not now.”'))
     : t('No answer (context: from a store)');
   const exchange = { from: id, to, isAnswered, isRefused: true, words };
   const isRepeated = own.length > 1;

@@ -8,7 +8,7 @@ import { whyWords } from '../../../topics/clients/failure-words.ts';
 import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { operation as operationIn } from '../../../topics/cluster/questions.ts';
 import { last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
-import { nodeName, seconds, capital } from '../../../state/format.ts';
+import { nodeName, seconds } from '../../../state/format.ts';
 import { hasFailedCall } from '../../../topics/trace/calls.ts';
 import { partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
@@ -118,7 +118,7 @@ function decidedBy(asked: Asked, { to }: Journey, cause: Cause): Finding {
   const blame = found?.reason.root.kind === 'command' ? found : null;
   const clause = cause.effect ?? withoutStop(cause.sentence);
   return {
-    reason: blame ? withEffect(blame, clause) : plain(capital(clause)),
+    reason: blame ? withEffect(blame, clause) : plain(withoutStop(cause.sentence)),
     claims: blame ? [causedBy(blame.suspect, { from: blame.suspect.cause.record.at, to })] : [],
     root: blame?.step ?? null,
     symptom: stepOf(cause),

@@ -5,7 +5,7 @@ import { clock, nodeName } from '../../../state/format.ts';
 import { operation } from '../../../topics/cluster/questions.ts';
 import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
 import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
-import { readWay, type ReadWay } from '../../../topics/raft/replica-state.ts';
+import { readWay, type ReadWay } from '../../../topics/cluster/replica-state.ts';
 import { claiming, decided, type Root, type Cause, cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { handled } from '../causes/requests.ts';
@@ -60,9 +60,7 @@ export function detourOf(asked: Asked, journey: Journey): Cause | null {
   const { client, started, calls, causes } = journey;
   const { request } = started.event;
   if (!('read' in request) || !request.read || !('store' in request.read)) return null;
-  const early = calls
-    .map(({ facts }) => facts.was)
-    .find((was) => was && ['starting', 'empty', 'absent'].includes(was.state));
+  const early = calls.find(({ facts }) => facts.hidden || facts.was?.state === 'empty')?.facts.was;
   if (early !== undefined) return causes.find(({ record }) => record.n === early.n) ?? null;
   const call = calls.find(({ facts }) => facts.region !== undefined);
   if (call?.facts.region === undefined || request.read.store !== null) return null;

@@ -109,7 +109,7 @@ function shiftCause(
   const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? null : set));
   if (record === null) return null;
   const effect = t(
-    '{isClock, select, true {{node}’s clock} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
+    '{isClock, select, true {the clock of {node}} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
     {
       isClock: record === set,
       node: nameIn(asked.world, node),

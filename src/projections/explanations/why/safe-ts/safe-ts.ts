@@ -52,7 +52,7 @@ import { causedBy } from '../blame/suspects.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { wordOf } from '../../../topics/wording/line-word.ts';
 import { lastStart, stateAt, type PastState } from '../../../topics/raft/past-state.ts';
-import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { whyStarting } from '../causes/starting.ts';
 import { shiftOf, type Shift } from './read-moment.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';

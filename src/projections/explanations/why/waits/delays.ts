@@ -72,7 +72,7 @@ import { commandOf, isFault } from '../blame/suspects.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
 import { newLink } from '../../../state/world.ts';
 import { stateAt } from '../../../topics/raft/past-state.ts';
-import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { isLeading } from '../../../topics/cluster/replica-state.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */

@@ -11,7 +11,6 @@ import type { Trace } from '../../../topics/trace/trace.ts';
 import type { Journey } from './delays.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { servingsOf } from '../clients/servers.ts';
-import { hiddenReason } from '../../../topics/clients/region-error-words.ts';
 
 /** `It took 0.73 s, nearly all on the network` */
 export function shareWords(trace: Trace): string {
@@ -58,9 +57,7 @@ export function roundTripWords(trace: Trace): string[] {
     client: nodeName(trace.client),
     count,
   });
-  const errors = calls.flatMap(
-    ({ facts: { error, was } }) => hiddenReason(error, was?.state) ?? error ?? [],
-  );
+  const errors = calls.flatMap(({ facts }) => facts.hidden ?? facts.error ?? []);
   if (wasted === 0 || !errors.every((error) => OUTDATED.has(error))) return [trips];
   const words = t(
     '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',

@@ -15,7 +15,7 @@ import { regionOfKey, versionsNow, versionsOfKey } from '../../../topics/transac
 import { isStaleRead, servedAloneBy } from '../../../topics/transactions/staleness.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { isLeading } from '../../../topics/raft/replica-state.ts';
+import { isLeading } from '../../../topics/cluster/replica-state.ts';
 
 export type FreshnessFacts = ReturnType<typeof freshnessFacts>;
 export type StaleRead = ReturnType<typeof staleReadOf>;

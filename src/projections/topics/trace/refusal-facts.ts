@@ -1,0 +1,50 @@
+// What a store was when it refused a call, and the reason that its error's name hides.
+
+import { storeNode } from '../../../tikv/ids.ts';
+import { hasOlderEpoch, hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
+import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
+import { isLeading } from '../cluster/replica-state.ts';
+import type { Sent } from './calls.ts';
+
+type Refused = RecordOf<'raftstore/request-refused'>;
+
+export interface RefusalFacts {
+  readonly was: PastState;
+  /** With `lagging`, the client knew the Region better than the store did. */
+  readonly hidden: HiddenReason | 'lagging' | null;
+}
+
+export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
+  const { error } = refused.event;
+  const was = stateBehind(asked, refused);
+  const message = request?.event.message;
+  const isLagging =
+    was.state === 'absent'
+      ? isExpected(asked, refused)
+      : message &&
+        'context' in message &&
+        hasOlderEpoch(error, message.context.regionEpoch.version);
+  return { was, hidden: isLagging ? 'lagging' : hiddenReason(error.type, was.state) };
+}
+
+/** Whether the leader counted this store as a member. It gets its replica only with the split or the leader's first message. */
+function isExpected(asked: Asked, refused: Refused): boolean {
+  const { region } = refused.event;
+  const won = last(asked, 'raft/became-leader', refused, having({ region }));
+  const gone = last(
+    asked,
+    'raftstore/peer-destroyed',
+    refused,
+    having({ region }, refused.id.node),
+  );
+  if (won === null) return false;
+  const leader = { store: won.id.node, region };
+  const { peers = [] } = regionAt(asked, leader, refused) ?? {};
+  return (
+    isLeading(stateAt(asked, leader, refused).state) &&
+    peers.some(
+      ({ id, storeId }) => storeNode(storeId) === refused.id.node && id !== gone?.event.peer,
+    )
+  );
+}
