@@ -1,9 +1,8 @@
 // What a store is to a Region. Sentences go by this, because the name of a request or an error can mislead: a leader serves
 // replica reads, answers NotLeader during a transfer, and a store answers RegionNotFound until it has started.
 
-import type { ReplicaState, Role } from '../../state/raft.ts';
+import type { Replica, ReplicaState, Role } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import type { Member } from '../journal/search.ts';
 import type { ServedPath } from '../../state/clients.ts';
 
 /** The world has these for the present, and the journal for the past. */
@@ -27,7 +26,10 @@ export function stateFrom(facts: StateFacts): ReplicaState {
   return facts.isLearner ? 'learner' : 'follower';
 }
 
-export function stateIn({ nodes, replicas }: World, { store, region }: Member): ReplicaState {
+export function stateIn(
+  { nodes, replicas }: World,
+  { store, region }: Pick<Replica, 'store' | 'region'>,
+): ReplicaState {
   const node = nodes[store];
   const replica = replicas[store]?.[region];
   const own = replica?.described?.peers.find(({ id }) => id === replica.peer);

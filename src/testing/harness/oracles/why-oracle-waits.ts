@@ -297,6 +297,7 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
     'its store was in another state':
       facts.was === undefined || truth.states.of(facts.was) === facts.was.state,
     'it mistakes who had the older epoch':
+      span.kind !== 'failed' ||
       facts.error !== 'EpochNotMatch' ||
       facts.was === undefined ||
       isStoreOlder(span.n, facts.was.n, truth) === (facts.hidden === 'lagging'),
