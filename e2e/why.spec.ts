@@ -242,5 +242,5 @@ test('a tie is a step, and its link shows the votes', async ({ page }) => {
   await tie.getByRole('button', { name: 'See the votes' }).click();
   await expect(page).toHaveURL(/bench=election/);
   await expect(why(page)).toBeHidden();
-  await expect(page.getByRole('main')).toContainText('The tie cost');
+  await expect(page.getByRole('main')).toContainText('Term 7: nobody wins');
 });

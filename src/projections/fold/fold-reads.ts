@@ -7,7 +7,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { Fallback, Operation, ReadCall } from '../state/clients.ts';
 import type { World } from '../state/world.ts';
-import { hasOlderEpoch } from '../topics/clients/region-error-words.ts';
+import { hasOlderEpoch } from '../topics/cluster/replica-state.ts';
 
 const READS: readonly ClientRequest['type'][] = [
   'get',

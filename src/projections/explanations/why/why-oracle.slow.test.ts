@@ -55,6 +55,9 @@ const RARE = process.env['LOOM_WHY_RUNS']
       100_087,
       100_111,
       100_115,
+      100_201,
+      200_113,
+      200_155,
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
       ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
     ];

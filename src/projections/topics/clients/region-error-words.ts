@@ -58,10 +58,6 @@ export function hiddenReason(
   return error === 'NotLeader' && isLeading(state) ? 'unready' : null;
 }
 
-/** Whether it was the store that had missed a split or a merge, and not the client that asked with this version. */
-export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
-  error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;
-
 /** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
 export function regionErrorWords(error: RegionError, state?: ReplicaState): string {
   const hidden = hiddenReason(error.type, state);

@@ -4,6 +4,7 @@
 import type { Replica, ReplicaState, Role } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { ServedPath } from '../../state/clients.ts';
+import type { RegionError } from '../../../tikv/raftstore/message.ts';
 
 /** The world has these for the present, and the journal for the past. */
 interface StateFacts {
@@ -54,3 +55,7 @@ export function readWay(path: ServedPath, state: ReplicaState): ReadWay {
   if (path === 'read-index' || isLeading(state)) return 'confirmed';
   return state === 'learner' ? state : 'follower';
 }
+
+/** Whether it was the store that had missed a split or a merge, and not the client that asked with this version. */
+export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
+  error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;

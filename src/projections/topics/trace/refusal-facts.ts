@@ -1,10 +1,10 @@
 // What a store was when it refused a call, and the reason that its error's name hides.
 
 import { storeNode } from '../../../tikv/ids.ts';
-import { hasOlderEpoch, hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
+import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
 import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
-import { isLeading } from '../cluster/replica-state.ts';
+import { isLeading, hasOlderEpoch } from '../cluster/replica-state.ts';
 import type { Sent } from './calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;

@@ -41,7 +41,7 @@ import {
   hasReplicated,
   roundTripWords,
   shareWords,
-} from '../waits/time-words.ts';
+} from './time-words.ts';
 import { shiftOf } from '../safe-ts/read-moment.ts';
 import { detourOf, servingsOf } from './servers.ts';
 

@@ -8,9 +8,9 @@ import { counted, duration, nodeName, seconds, series } from '../../../state/for
 import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
-import type { Journey } from './delays.ts';
+import type { Journey } from '../waits/delays.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
-import { servingsOf } from '../clients/servers.ts';
+import { servingsOf } from './servers.ts';
 
 /** `It took 0.73 s, nearly all on the network` */
 export function shareWords(trace: Trace): string {
