@@ -58,6 +58,11 @@ const RARE = process.env['LOOM_WHY_RUNS']
       100_201,
       200_113,
       200_155,
+      310_103,
+      310_104,
+      310_145,
+      310_147,
+      310_149,
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
       ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
     ];

@@ -120,12 +120,7 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       // A pause of the client has parted these from the call that failed.
       if (reason === null) return span;
       // A lookup that had to wait for PD is no longer part of the wait for a store.
-      if (
-        span.kind === 'lookup' &&
-        reason.wait === 'answer' &&
-        span.children.some(({ cost }) => cost === 'pd')
-      )
-        return span;
+      if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
       const { wait, facts } = reason;
       waits.push(wait);
       // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.

@@ -48,6 +48,16 @@ const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks)
   return found === undefined ? { 'there is no such operation': false } : check(found);
 };
 
+/** A follower that reports a lock at `at` may have it from its leader, which looked at some time after the read arrived. */
+const checkedSince = ({ operations }: Truth, key: string, at: number): number =>
+  [...operations.values()]
+    .flatMap(({ calls }) => calls)
+    .find(
+      ({ blocks, reads }) =>
+        reads.some(({ event }) => event.path === 'replica') &&
+        blocks.some((block) => block.key === key && block.from === at),
+    )?.request.to ?? at;
+
 /** While a store works on the prewrite of an async or one-phase commit, it locks the keys in its memory. */
 const isLockedInMemory = (truth: Truth, { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>) =>
   [...truth.operations.values()]
@@ -57,7 +67,7 @@ const isLockedInMemory = (truth: Truth, { key, startTs, op, at }: Omit<ClaimOf<'
       const asked = sent.message.type === 'txn-request' ? sent.message.request : null;
       if (asked?.type !== 'prewrite' || !(asked.useAsyncCommit || asked.tryOnePc)) return false;
       const isOfKey = asked.startTs === startTs && asked.mutations.some((one) => one.key === key);
-      return isOfKey && to <= at && at <= (answer?.from ?? Infinity);
+      return isOfKey && to <= at && checkedSince(truth, key, at) <= (answer?.from ?? Infinity);
     });
 
 /** How long after a question the journal must reach to refute what it says about PD's next step. */

@@ -19,7 +19,7 @@ import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
 import { answer, isWhole, ofKind, type Root, claiming, type Cause } from '../answer/cause.ts';
 import { led, type Claim } from '../answer/claims.ts';
 import { errorClaims } from '../causes/conflicts.ts';
-import { dearestDelay } from '../waits/costs.ts';
+import { dearestDelay, ordinaryBlame } from '../waits/costs.ts';
 import { delayEffect, gapEffect } from '../waits/delay-words.ts';
 import { journeyOf, type Delay, type Journey } from '../waits/delays.ts';
 import { explain, type Explanation } from '../blame/explanation.ts';
@@ -34,7 +34,7 @@ import { requestOf } from '../causes/requests.ts';
 import { culpritFor, harmStep, strayIn } from '../blame/rule-causes.ts';
 import { missedSafeTs } from '../safe-ts/safe-ts.ts';
 import { isRaised, settingClause, settingRoot } from '../blame/settings.ts';
-import { causedBy, repairOf } from '../blame/suspects.ts';
+import { causedBy, repairOf, commandOf, isFault } from '../blame/suspects.ts';
 import {
   calmWords,
   distanceWords,
@@ -245,7 +245,10 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   const outcome = ended?.event.outcome;
   const failure = outcome?.status === 'failed' ? outcome.why.type : null;
   if (causes.length === 0 && (failure === null || failure === 'gave-up')) return null;
-  const blame = blameAmong(asked, causes, regionOf(journey));
+  const found = blameAmong(asked, causes, regionOf(journey));
+  // Unless a fault held up its owner, a lock is there because somebody asked for it.
+  const [lock] = found && !isFault(commandOf(found.suspect.cause)) ? ofKind(causes, 'locked') : [];
+  const blame = lock ? ordinaryBlame(asked, lock, regionOf(journey)) : found;
   const request = requestStep(asked, journey);
   if (blame === null) return ended && { reason: ownFailure(asked, ended), root: request };
   const { suspect, others, step } = blame;

@@ -270,7 +270,12 @@ function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): A
       return false;
     const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
     // If the election is no longer on record, it is enough that only a follower appends because of a MsgAppend.
-    return won ? won.id.node === record.id.node : raftTrigger(asked, record) !== 'MsgAppend';
+    if (won === null) return raftTrigger(asked, record) !== 'MsgAppend';
+    // A leader that died before it had saved its own entry appends it again as a follower.
+    return (
+      won.id.node === record.id.node &&
+      (officeEnd(asked, won, record.at) ?? record.at) === record.at
+    );
   });
 }
 

@@ -14,7 +14,7 @@ import {
   last,
   latest,
 } from '../../../topics/journal/search.ts';
-import type { Asked, Member, Span } from '../../../topics/journal/search.ts';
+import type { Asked, Limit, Member, Span } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
 import type { Sent } from '../../../topics/trace/calls.ts';
 import { blameAmong } from '../blame/blame.ts';
@@ -72,11 +72,13 @@ interface Lag extends Member, Span {
   readonly started: JournalRecord | null;
 }
 
-function lagOf(asked: Asked, { store, region }: Member, to: Micros, safeTs: number): Lag {
+function lagOf(asked: Asked, { store, region }: Member, limit: Limit, safeTs: number): Lag {
+  const past = stateAt(asked, { store, region }, limit);
+  const to = past.at;
   // PD's clock may be skewed, or jump at a restart, so its record dates a timestamp best.
   const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
-  const past = stateAt(asked, { store, region }, to);
+
   const isLeader = isLeading(past.state);
   const usual = Math.max(
     ...[from, to]
@@ -365,7 +367,7 @@ export function missedSafeTs(asked: Asked, journey: Journey) {
   const changed = last(asked, 'raftstore/safe-ts-changed', miss, isOf(member));
   const isKept = changed !== null && changed.n > (lastStart(asked, member, at)?.n ?? -1);
   const refusal = 'error' in event && 'safeTs' in event.error ? event.error : null;
-  const lag = lagOf(asked, member, at, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
+  const lag = lagOf(asked, member, miss, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
   const short = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
   const store = nodeName(id.node);
   const statement = t(

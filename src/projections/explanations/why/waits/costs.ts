@@ -73,7 +73,7 @@ export function dearestDelay(asked: Asked, delays: readonly Delay[], called: Reg
 }
 
 /** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */
-function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
+export function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
   const direct = wait.because().filter((each) => isWork(commandOf(each)));
   return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
