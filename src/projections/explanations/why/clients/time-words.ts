@@ -2,9 +2,8 @@
 
 import { t } from '../../../../language/translate.ts';
 import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
-import { zonePair } from '../../../topics/cluster/zone-words.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
-import { counted, duration, nodeName, seconds, series } from '../../../state/format.ts';
+import { counted, duration, listed, nodeName, seconds } from '../../../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
@@ -38,11 +37,13 @@ export function distanceWords(asked: Asked, trace: Trace): string[] {
     const [a, b] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
     if (a === undefined || b === undefined || a === b) return [];
     const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
-    return to - from <= latency + jitter ? { from, to, pair: zonePair(a, b) } : [];
+    return to - from <= latency + jitter ? { from, to, zones: [a, b] } : [];
   });
-  const zones = series([...new Set(crossings.map(({ pair }) => pair))]);
+  const zones = listed([...new Set(crossings.flatMap((each) => each.zones))].toSorted());
   const time = duration(timeOf(crossings));
-  return zones === '' ? [] : [t('Distance alone cost {time}, {zones}.', { time, zones })];
+  return zones === ''
+    ? []
+    : [t('Distance alone cost {time}, between zones {zones}.', { time, zones })];
 }
 
 /** A refusal that only sends the client elsewhere is followed by at most one lookup. */
