@@ -58,12 +58,12 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): Row[] {
 const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/** The maximum that another column states for this one, or else for the whole worksheet. It is empty unless all rows agree. */
+/** The maximum that another column states for this one, or else for the whole worksheet. All rows that state one must agree. */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly Row[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
-  const stated = (paired.length > 0 ? paired : limitsOf(table)).flatMap((at) =>
-    filledCells(rows, at),
-  );
+  const stated = (paired.length > 0 ? paired : limitsOf(table))
+    .flatMap((at) => filledCells(rows, at))
+    .filter((cell) => numberIn(cell) > 0);
   const [first = ''] = stated.toSorted();
   return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
 }

@@ -16,7 +16,8 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   peer: () => t('a store’s replica of a Region, or null'),
   entry: () => t('an entry of a replica’s log, or null'),
   client: () => t('a client'),
-  ops: () => t('the operations of one client or of all, the newest last'),
+  ops: () =>
+    t('the operations of one client or of all, the newest last, but a workload’s after all others'),
   position: () => t('a timestamp’s number on the screen and in console lines'),
   link: () => t('one direction of a link'),
   schedulers: () => t('PD’s schedulers'),

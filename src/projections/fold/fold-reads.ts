@@ -81,5 +81,8 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallbac
   if (there?.hasMetLock) return because('locked');
   const state = there?.state ?? (world.replicas[asked]?.[region] ? null : 'absent');
   if (state === 'starting' || state === 'empty') return because(state);
-  return because(state === 'absent' ? 'no-replica' : 'unavailable');
+  if (state === 'absent') return because('no-replica');
+  const known = world.clients[operation.client]?.cache[region]?.region.peers;
+  const isUnknown = !there && known?.every(({ storeId }) => storeNode(storeId) !== asked);
+  return because(isUnknown ? 'uncached' : 'unavailable');
 }

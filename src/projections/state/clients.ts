@@ -48,6 +48,7 @@ export interface Fallback {
   readonly why:
     | 'no-lease'
     | 'no-replica'
+    | 'uncached'
     | 'unavailable'
     | 'not-ready'
     | 'locked'

@@ -169,3 +169,19 @@ test('a tie is a step of its own, which leads to the figure', async () => {
   const write = await after([...tie, 'c2: put kim 1']);
   expect(write.answer.brief.steps.some(({ election }) => election !== undefined)).toBe(true);
 });
+
+test('a replica that the client has not heard of is not called unavailable', async () => {
+  const { text } = await after([...LEARNER, 'wait 8s', 'c3: read amy --path replica --store s4']);
+  expect(text).toMatch(/the client did not know of the replica on S4/);
+});
+
+test('an old election is not why a cut-off follower knows no leader', async () => {
+  const { text } = await after(['cut s1 s3', 'wait 5s', 'c3: read amy --path replica --store s3']);
+  expect(text).toMatch(/knew no leader to ask\.\n.*You cut/);
+});
+
+test('PD’s clock is named when a bounded read has to choose its timestamp again', async () => {
+  const { text } = await after(['skew pd -5s', 'wait 1000ms', 'c3: read amy --max-stale 0s']);
+  expect(text).toMatch(/clock of PD put the read .* earlier/);
+  expect(text).toMatch(/so c3 chose an earlier one/);
+});

@@ -93,7 +93,7 @@ function fallbackNote(request: ClientRequest, fallback: Fallback): string {
       rest,
     );
   const reason = t(
-    '{why, select, behind {{asked}’s safe-ts had not reached that moment} locked {it met a lock on {asked}} absent {{asked} has no replica of Region {region}} starting {{asked} was still starting} empty {{asked} had no data of the Region yet} other {the replica on {asked} was not available}}',
+    '{why, select, behind {{asked}’s safe-ts had not reached that moment} locked {it met a lock on {asked}} absent {{asked} has no replica of Region {region}} starting {{asked} was still starting} empty {{asked} had no data of the Region yet} uncached {the client did not know of the replica on {asked}} other {the replica on {asked} was not available}}',
     {
       why: why === 'not-ready' ? 'behind' : why === 'no-replica' ? 'absent' : why,
       asked: nodeName(fallback.asked),

@@ -1,7 +1,7 @@
 // Why a store turned a call away, by what it was at that moment and the error that it gave.
 
 import { t } from '../../../../language/translate.ts';
-import { storeNode, type Micros } from '../../../../tikv/ids.ts';
+import { storeNode } from '../../../../tikv/ids.ts';
 import { callErrorWords } from '../../../topics/clients/failure-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
 import type { Asked, Member, RecordOf } from '../../../topics/journal/search.ts';
@@ -32,6 +32,11 @@ const requestFor = (asked: Asked, refused: Refused): Sent | null =>
 const factsOf = (asked: Asked, refused: Refused): RefusalFacts =>
   refusalFacts(asked, refused, requestFor(asked, refused));
 
+function isReplicaRead(asked: Asked, refused: Refused): boolean {
+  const message = requestFor(asked, refused)?.event.message;
+  return message !== undefined && 'context' in message && message.context.read === 'replica';
+}
+
 /** One cause for each store and reason. */
 export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const all = handled(asked, calls, 'raftstore/request-refused');
@@ -58,9 +63,7 @@ function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidde
     return regionErrorWords(error);
   if (error.type === 'RegionNotFound') return t('it had no replica of the Region');
   if (error.type !== 'NotLeader') return callErrorWords({ type: 'refused', error: error.type });
-  const message = requestFor(asked, refused)?.event.message;
-  const isForAnyReplica = message && 'context' in message && message.context.read === 'replica';
-  return isForAnyReplica ? t('it knew no leader to ask') : t('it was not the leader');
+  return isReplicaRead(asked, refused) ? t('it knew no leader to ask') : t('it was not the leader');
 }
 
 /** Rejections of one kind by one store. */
@@ -107,7 +110,7 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
       case 'StaleCommand':
         return [
           ...(isLeading(state) ? noMajority(asked, member, instant) : []),
-          ...[first, final].flatMap(({ at }) => whyNotLeader(asked, member, at)),
+          ...[first, final].flatMap((each) => whyNotLeader(asked, member, each)),
         ];
       case 'ServerIsBusy':
       case 'ReadIndexNotReady':
@@ -121,12 +124,14 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   return claiming(cause(['refused', alike.length], first, sentence, because), was(past));
 }
 
-function whyNotLeader(asked: Asked, { store, region }: Member, at: Micros): Cause[] {
+function whyNotLeader(asked: Asked, { store, region }: Member, refused: Refused): Cause[] {
+  const { at } = refused;
   const won = lastElection(asked, region, at);
   const leader = won?.id.node ?? store;
-  return [
-    ...vacancy(asked, region, at),
-    // A store that is cut off from the leader cannot say who leads.
-    ...(leader === store ? [] : cuts(asked, { from: leader, to: store }, { from: at, to: at })),
-  ];
+  // A store that is cut off from the leader cannot say who leads.
+  const cut =
+    leader === store ? [] : cuts(asked, { from: leader, to: store }, { from: at, to: at });
+  // A replica read does not need this store to lead, so it does not matter who won.
+  if (cut.length > 0 && isReplicaRead(asked, refused)) return cut;
+  return [...vacancy(asked, region, at), ...cut];
 }

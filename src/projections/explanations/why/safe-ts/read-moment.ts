@@ -51,7 +51,15 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
   // A bounded read works out its bound as it begins, and may then take a safe-ts or PD's last timestamp instead.
-  const { isBound } = request.read;
+  // If that lies in the future, its second choice is made like any other stale read's.
+  const isSecond =
+    last(
+      asked,
+      'client/stale-ts-chosen',
+      chosen,
+      (each) => each.event.op === op && each.n < chosen.n,
+    ) !== null;
+  const isBound = request.read.isBound && !isSecond;
   const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
   const wanted = Math.max(0, at - ago);
   const isTaken =

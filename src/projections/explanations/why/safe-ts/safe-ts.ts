@@ -387,9 +387,16 @@ export function missedSafeTs(asked: Asked, journey: Journey) {
           store,
           time: duration(at - lag.from),
         });
+  const again = during(asked, 'client/stale-ts-chosen', trace, having({ op }))
+    .filter(({ n }) => n > chosen.n)
+    .map(() =>
+      t('PD had not issued that timestamp yet, so {client} chose an earlier one.', {
+        client: nodeName(client),
+      }),
+    );
   return {
     ...finding,
-    remarks: [gap, ...finding.remarks],
+    remarks: [gap, ...again, ...finding.remarks],
     symptom: stepAt(miss, asSentence(statement)),
   };
 }
