@@ -15,7 +15,7 @@ import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { regionNow } from '../../state/view/use-view.ts';
-import { tryNext } from './try-next.ts';
+import { tryNext } from '../story/try-next.ts';
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;

@@ -10,7 +10,7 @@ import { usePinned } from './pins.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 import { useViewWords } from '../selection/view-words.ts';
 
-type Said = Pick<Narration, 'what' | 'then' | 'aside'>;
+type Said = Pick<Narration, 'what' | 'then' | 'aside' | 'claims'>;
 
 export function useNarrator(): Said {
   const broken = useBrokenInvariants();
@@ -18,9 +18,13 @@ export function useNarrator(): Said {
   const pinned = usePinned();
   return useModel(
     (world, now) => {
-      const { what, then, aside, kind } = narrate(world, now, broken, (at) => voiceAt(scene, at));
+      const { what, then, aside, kind, claims } = narrate(world, now, broken, (at) =>
+        voiceAt(scene, at),
+      );
       const invited = invitation(world, now, pinned, kind);
-      return invited === null ? { what, then, aside } : { what: invited, then: null, aside };
+      return invited === null
+        ? { what, then, aside, claims }
+        : { what: invited, then: null, aside, claims: [] };
     },
     [broken, scene, pinned],
   );
@@ -30,5 +34,5 @@ export function useNarration(): Said {
   const said = useNarrator();
   const what = useViewWords((words) => words.what);
   const then = useViewWords((words) => words.then ?? null);
-  return what === undefined ? said : { what, then, aside: null };
+  return what === undefined ? said : { what, then, aside: null, claims: [] };
 }

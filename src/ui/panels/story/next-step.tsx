@@ -1,0 +1,47 @@
+// What the headline leads to: the one step that fits the moment.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { type Action, perform } from '../../actions/table/action.ts';
+import { useActions } from '../action-bar/use-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
+import { regionNow } from '../../state/view/use-view.ts';
+import { tryNext } from './try-next.ts';
+
+function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
+  if (replicasOf(world, region).length > 0) return null;
+  const members = pdMembers(world);
+  const left = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
+  return left.length * 2 <= members.length
+    ? t(
+        'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.',
+      )
+    : null;
+}
+
+const listSuggestion = (live: Live): Action[] =>
+  [tryNext(live.source.world, regionNow(live)) ?? []].flat();
+
+export function NextStep(): ReactNode {
+  const live = useLive();
+  const [action] = useActions(listSuggestion);
+  const why = useModel(whyNothing);
+  if (action === undefined) return why !== null && <p className="job-note">{why}</p>;
+  return (
+    <Button
+      className="job-button try-next"
+      look="primary"
+      icon={action.icon}
+      iconSize={18}
+      // The second click of a double click would land on the next suggestion.
+      onClick={({ detail }) => detail < 2 && perform(live, action)}
+    >
+      {action.title ?? action.label}
+    </Button>
+  );
+}
