@@ -3,7 +3,7 @@
 import { finishSteps, type Steps } from '../base/steps.ts';
 import type { Lab } from '../lab/lab.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
-import { momentOf } from '../projections/topics/status/moment.ts';
+import { statusPhrase } from '../projections/topics/status/status-words.ts';
 import type { Judged } from './judged.ts';
 import { culpritOf } from '../projections/topics/rules/written-words.ts';
 
@@ -19,7 +19,7 @@ export const summaryOf = (lab: Lab, judged: Judged): Summary =>
 
 export function* summaryInSteps({ world, conductor }: Lab, judged: Judged): Steps<Summary> {
   const regions = Object.keys(world.regions).map(
-    (region) => `Region ${region}: ${momentOf(world, Number(region), conductor.now).chip}`,
+    (region) => `Region ${region}: ${statusPhrase(world, Number(region), conductor.now)}`,
   );
   const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
   const { lines, broken } = yield* judged.words(conductor.recording().base === undefined);

@@ -11,14 +11,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { labOf } from '../testing/harness/drivers/lab-of.ts';
-import { alarmsOf } from './topics/status/alarms.ts';
 import { foldRecord } from './fold/fold.ts';
 import { hasManyRegions } from './topics/cluster/questions.ts';
-import { clusterSentence } from './topics/status/alarm-words.ts';
 import { listRecord, newEventList } from './explanations/events/event-list.ts';
 import { clock } from './state/format.ts';
 import { lineText } from './topics/wording/line.ts';
-import { momentOf } from './topics/status/moment.ts';
+import { statusPhrase } from './topics/status/status-words.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { newWorld } from './state/world.ts';
 import { namesIn } from '../scripts/listing.mjs';
@@ -94,13 +92,10 @@ class Conversation {
     const world = this.#world;
     const { at } = must(this.#lab, 'a cluster').world;
     const { what, then, aside } = narrate(world, at);
-    const { title, lines, chip } = momentOf(world, 1, at);
     const guide = [what, then, aside].filter((each) => each !== null);
     return [
       ...guide.map((words, i) => `${i === 0 ? 'guide:' : '      '} ${words}`),
-      `ring:  ${title}. ${lines.join(' ')}`,
-      `chip:  ${chip}`,
-      `cluster: ${clusterSentence(world, alarmsOf(world, at))}`,
+      `chip:  ${statusPhrase(world, 1, at)}`,
     ];
   }
 }

@@ -11,7 +11,7 @@ import { doomWords } from './topics/network/loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from './state/format.ts';
 import { lineKey, lineText } from './topics/wording/line.ts';
 import { activityLines } from './explanations/events/activity-words.ts';
-import { momentOf } from './topics/status/moment.ts';
+import { statusPhrase } from './topics/status/status-words.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { ruleWords } from './topics/rules/rule-words.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
@@ -69,11 +69,8 @@ describe('the picture "ring", in words', () => {
     ]);
   });
 
-  test('the centre and the chip', () => {
-    const { title, lines, chip, tone } = momentOf(world, 1, 13_705_000);
-    expect([title, tone]).toEqual(['Term 7', 'election']);
-    expect(lines.join(' ')).toMatch(/^S2 .*2 of 3.* 1\b.* 1\b/);
-    expect(plain(chip)).toContain('1.2 s');
+  test('the status', () => {
+    expect(plain(statusPhrase(world, 1, 13_705_000))).toBe('no leader for 1.2 s, electing');
   });
 
   test('what happened, in two sentences, and what is easily misunderstood', () => {
@@ -104,69 +101,6 @@ describe('the picture "ring", in words', () => {
   test('the reason of a doom', () => {
     const doomed = world.flights.find(({ kind, to }) => kind === 'vote' && to === 's1');
     expect(doomed && doomWords(doomed)).toContain('S1 is down');
-  });
-});
-
-describe('moments', () => {
-  test('a leader with nothing to do, a lagging follower, an uncommitted entry', () => {
-    const fixture = new HandJournal();
-    fixture.go(1).raft('s2', { type: 'raft/became-candidate', term: 6 });
-    fixture.raft('s2', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
-    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
-      title: 'Term 6',
-      lines: [expect.stringContaining('S2'), expect.stringMatching(/\b5\b/)],
-      chip: expect.stringMatching(/^S2 .*6 .*6\.4\u00a0s$/),
-      tone: 'calm',
-    });
-    fixture.append('s2', [6, 6, 'no-op']);
-    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
-      lines: [expect.stringContaining('S2'), expect.stringMatching(/^Entry 6 .*no disk.*2/)],
-      tone: 'replication',
-    });
-    fixture.raft('s2', { type: 'raft/committed', index: 6, term: 6, by: 'quorum', verdicts: [] });
-    expect(momentOf(read(fixture).world, 1, 7_400_000).lines[1]).toMatch(/S1 .*1.*S3 .*1/);
-  });
-
-  test('two who believe they lead', () => {
-    const fixture = new HandJournal();
-    for (const [node, term] of [
-      ['s1', 6],
-      ['s2', 7],
-    ] as const) {
-      fixture.go(term).raft(node, { type: 'raft/became-candidate', term });
-      fixture.raft(node, { type: 'raft/became-leader', term, lastIndex: 5 });
-    }
-    const { lines, tone } = momentOf(read(fixture).world, 1, 8_000_000);
-    expect(lines).toEqual([expect.stringMatching(/^S2/), expect.stringMatching(/^S1 still/)]);
-    expect(tone).toBe('fault');
-  });
-
-  test('no majority is up', () => {
-    const fixture = new HandJournal();
-    for (const node of ['s1', 's3'])
-      fixture.go(1).tell('world', { type: 'node/killed', node, why: 'command' });
-    expect(momentOf(read(fixture).world, 1, 2_000_000)).toMatchObject({
-      title: 'No majority',
-      lines: [expect.stringMatching(/^1 of 3 .* 2/), expect.any(String)],
-      tone: 'fault',
-    });
-  });
-
-  test('nobody asks yet: who will be first', () => {
-    const fixture = new HandJournal();
-    fixture.go(1);
-    for (const [node, ticks] of [
-      ['s1', 15],
-      ['s2', 12],
-      ['s3', 19],
-    ] as const)
-      fixture.raft(node, {
-        type: 'raft/timeout-set',
-        randomizedElectionTimeout: ticks,
-        electionElapsed: 0,
-      });
-    const { lines } = momentOf(read(fixture).world, 1, 1_100_000);
-    expect(plain(lines.join(' '))).toMatch(/S2 .*1\.1 s\.$/);
   });
 });
 

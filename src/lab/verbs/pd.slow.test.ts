@@ -1,6 +1,5 @@
 // What PD knows and wants, asked for on the console; and what it refuses, with the way out.
 import { describe, expect, test } from 'vitest';
-import { clusterSentence } from '../../projections/topics/status/alarm-words.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';
 
@@ -82,11 +81,8 @@ describe('a store that PD wants emptied', () => {
     expect(await said(lab, 'store s1')).toMatch(
       /^s1 Down, 1 Region, .*; PD cannot replace S1: .* Add a store\.$/,
     );
-    const sentence = () => clusterSentence(lab.world, []);
-    expect(sentence()).toMatch(/^Store 1 is down\. PD .* Add a store\.$/);
     await runAll(lab, ['join s4', 'wait 20s']);
     expect(await said(lab, 'store s1')).toMatch(/^s1 Down, 0 Regions, 0 leaders, \d+ bytes?$/);
-    expect(sentence()).toMatch(/^Store 1 is down\. Every Region has a leader/);
   });
 
   test('a drain that has no room, too', async () => {

@@ -8,7 +8,8 @@ import { isBackground, isHeartbeat } from '../../projections/topics/network/mess
 import { doomWords } from '../../projections/topics/network/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
-import { momentOf } from '../../projections/topics/status/moment.ts';
+import { regionStatus } from '../../projections/topics/status/region-status.ts';
+import { statusLabel, statusPhrase } from '../../projections/topics/status/status-words.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
 import {
@@ -29,9 +30,8 @@ import { every } from '../clock/timers.ts';
 function tell(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);
   // Only the words that stay: a running clock would be read for ever.
-  const { title, lines } = momentOf(world, region, world.at);
   return {
-    moment: paragraph([withStop(title), ...lines]),
+    moment: statusLabel(regionStatus(world, region)),
     stores: storeLines(world, overview, region),
     others: actorLines(overview),
     transactions: transactionsInSight(world, world.at)
@@ -144,8 +144,7 @@ function LatestWords() {
 }
 
 function pastWords({ world, at }: Looking, region: RegionId): string {
-  const { title, lines } = momentOf(world, region, at);
   // The status line has said that this is the past.
-  const moment = paragraph([withStop(title), ...lines]);
+  const moment = withStop(statusPhrase(world, region, at));
   return t('At {time} seconds: {moment}', { time: clock(at), moment });
 }

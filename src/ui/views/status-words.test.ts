@@ -5,26 +5,27 @@ import { must } from '../../base/assert.ts';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { mergePhases } from '../../projections/topics/pd/merge-words.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
-import { leadWords } from '../../projections/topics/status/lead-words.ts';
+import { regionStatus } from '../../projections/topics/status/region-status.ts';
+import { statusLabel } from '../../projections/topics/status/status-words.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 test.each([
-  ['pause', 'is paused', 'leader paused', 'paused'],
-  ['kill', 'no leader', 'no leader', 'down'],
-])('after %s, no view says that the leader leads', async (verb, inKeys, inRow, inHead) => {
+  ['pause', 'leader paused', 'paused'],
+  ['kill', 'no leader', 'down'],
+])('after %s, no view says that the leader leads', async (verb, label, inHead) => {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ['wait 3s']);
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   const name = leader.toUpperCase();
-  expect(leadWords(lab.world, 1)).toBe(`${name} leads`);
+  expect(statusLabel(regionStatus(lab.world, 1))).toBe(`${name} leads`);
   expect(overviewOf(lab.world, lab.world.at, null).stripes[leader]).toEqual(['leader']);
 
   await runAll(lab, [`${verb} ${leader}`]);
   const { world } = lab;
-  expect(leadWords(world, 1)).toContain(inKeys);
+  expect(statusLabel(regionStatus(world, 1))).toBe(label);
   const { heads, remarks } = overviewOf(world, world.at, null);
   expect(heads.find(({ node }) => node === leader)?.remark?.words).toBe(inHead);
-  expect(remarks[1]?.words).toBe(inRow);
+  expect(remarks[1]?.words).toBe(label);
 });
 
 test('the phase Freeze of a merge lasts exactly as long as its source is frozen', async () => {

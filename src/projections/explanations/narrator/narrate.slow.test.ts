@@ -11,7 +11,6 @@ import {
 import { microsOf } from '../../../tikv/config.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { activityLines } from '../events/activity-words.ts';
-import { regionWords } from '../../pictures/cluster/region-words.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
 import { narrate } from './narrate.ts';
 import type { Claim } from './told.ts';
@@ -135,15 +134,6 @@ test.each([
   const { hear, problems } = await listener(2);
   expect(textOf((await hear(lines)).at(-1))).toMatch(ending);
   expect(problems).toEqual([]);
-});
-
-test('a fresh cluster has no new write to point out, not even when it compacts its log', async () => {
-  const { lab } = await listener(2);
-  for (; lab.conductor.now < 7e6; await lab.pass(20_000))
-    expect(
-      regionWords(lab.world, lab.world.at, 1, 'usual').sentences.join(),
-      `${lab.world.at}`,
-    ).not.toContain('new write');
 });
 
 test('the oracle catches false claims, and sentences that have outlived their facts', async () => {

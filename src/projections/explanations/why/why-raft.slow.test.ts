@@ -1,7 +1,7 @@
 // Each answer about a store, an entry or a Region says only what the records prove.
 import { expect, test } from 'vitest';
 import type { RecordOf } from '../../topics/journal/search.ts';
-import { momentOf } from '../../topics/status/moment.ts';
+import { statusPhrase } from '../../topics/status/status-words.ts';
 import { leaderGaps } from './replicas/leader-gaps.ts';
 import { kindOf } from '../../../sim/network.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -182,5 +182,5 @@ test('a store that joined after the election follows because it got a replica', 
 
 test('full disks are called that', async () => {
   const { world } = await after('disk s2 full; disk s3 full; wait 1s');
-  expect(momentOf(world, 1, world.at).chip).toBe('2 of 3 disks are full');
+  expect(statusPhrase(world, 1, world.at)).toBe('2 of 3 disks are full');
 });

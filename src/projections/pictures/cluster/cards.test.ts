@@ -5,8 +5,6 @@ import type { World } from '../../state/world.ts';
 import { openRowsOf, timeLeft } from './cards.ts';
 import { columnsOf } from './columns.ts';
 import { overviewOf } from './overview.ts';
-import { regionWords } from './region-words.ts';
-import { partitionVerdict } from './partition-verdict.ts';
 import { rowNames, shortKey, tableOf } from './rows.ts';
 
 function opened(world: World, more = {}) {
@@ -63,29 +61,17 @@ test('a partition has its sides, running timers, and then a doomed entry', async
   expect(JSON.stringify(secret)).not.toMatch(/"doomed"|"isDoomed":true|lost/);
 });
 
-test('each side of a partition says what it can do, until the logs agree again', async () => {
+test('each side of a partition says what it can do', async () => {
   const lab = await labOf();
   const { world } = lab;
-  const told = () => [
-    ...columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []),
-    partitionVerdict(world, 1)
-      .parts.map(({ text }) => text)
-      .join(''),
-  ];
+  const told = () =>
+    columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
   expect(told()[1]).toBe('Can only wait');
   await lab.run('config set client.lease-reads true');
-  expect(told()).toEqual([
-    'Can go on',
-    'Can read for now',
-    'The leader, S3, has 1 of 3 stores on its side.',
-  ]);
+  expect(told()).toEqual(['Can go on', 'Can read for now']);
   await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
-  expect(told()).toEqual(['Can only wait', 'Can only wait', 'No store is the leader.']);
-  await runAll(lab, ['heal', 'wait 6s']);
-  expect(told()).toEqual(['S2 is the leader, and the log of S1 differs from its own.']);
-  await runAll(lab, ['restart s1', 'wait 3s']);
-  expect(told()).toEqual(['S2 is the leader, and all 3 logs agree.']);
+  expect(told()).toEqual(['Can only wait', 'Can only wait']);
 });
 
 test('a lesson before PD has every client with its cut links, and PD only while it is down', async () => {
@@ -99,18 +85,6 @@ test('a lesson before PD has every client with its cut links, and PD only while 
   expect(overview().pd?.status).toBe('down');
   expect(overview().clients[0]?.steps).toMatchObject([{ words: 'A request has waited 2 s' }]);
 });
-
-test.each([[['put ann 1']], [['begin', 'put ann 1', 'commit']]])(
-  '%j is news until the next command',
-  async (lines) => {
-    const lab = await labOf();
-    const said = () => regionWords(lab.world, lab.world.at, 1, 'usual').sentences;
-    await runAll(lab, ['wait 4s', 'kill s1', ...lines, 'wait 2s']);
-    expect(said()).toEqual(['S2 and S3 have the new write.', 'Two of three are a majority.']);
-    await runAll(lab, ['get ann', 'wait 1s']);
-    expect(said().join()).not.toContain('new write');
-  },
-);
 
 test('a write that was acknowledged without a sync is not said to be on disk', async () => {
   const lab = await labOf();

@@ -11,8 +11,6 @@ import { worldOf } from '../../../testing/fixtures/world-of.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { keepWorld } from '../../state/copy-on-write.ts';
 import { newWorld, type World } from '../../state/world.ts';
-import { clusterSentence } from '../../topics/status/alarm-words.ts';
-import { alarmsOf } from '../../topics/status/alarms.ts';
 import { openRowsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
 
@@ -29,11 +27,8 @@ const waitsIn = (world: World): string[] =>
   );
 
 test('one transaction is committed, one is about to commit, and one waits for it', async () => {
-  const { records, at } = await txnFixture();
+  const { records } = await txnFixture();
   const world = worldOf({ records });
-  expect(clusterSentence(world, alarmsOf(world, at))).toBe(
-    'A is committed. C waits for B, which is about to commit.',
-  );
   expect(waitsIn(world)).toEqual(['c2 holds max', 'c3 waits max']);
   // The lock on ann remains only on the replicas that have not applied its commit.
   const locked = pictureOf(world)
@@ -43,12 +38,9 @@ test('one transaction is committed, one is about to commit, and one waits for it
   expect(locked.filter((lock) => lock === 'A joe')).toHaveLength(3);
 });
 
-test('a deadlock shows both waits, and who has to give way', async () => {
-  const { records, at } = await deadlockFixture();
+test('a deadlock shows both waits', async () => {
+  const { records } = await deadlockFixture();
   const world = worldOf({ records });
-  expect(clusterSentence(world, alarmsOf(world, at))).toBe(
-    'A and B wait for each other, which is a deadlock. B closed the circle, so B has to give way.',
-  );
   expect(waitsIn(world).filter((wait) => wait.includes('waits'))).toEqual([
     expect.stringMatching(/^c1/),
     expect.stringMatching(/^c2/),

@@ -14,6 +14,7 @@ import type { World } from '../../state/world.ts';
 import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
 import { regionStatus, type RegionStatus } from '../../topics/status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
+import { statusLabel } from '../../topics/status/status-words.ts';
 
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
@@ -65,29 +66,18 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
 function leadRemark(status: RegionStatus): RegionRemark | null {
   switch (status.kind) {
     case 'no-majority':
-      return remark('no-majority', t('no majority'), 'fault');
     case 'forced':
-      return remark('no-majority', t('forced leader'), 'fault');
+      return remark('no-majority', statusLabel(status), 'fault');
     case 'leaderless':
-      return remark('no-leader', t('no leader'), 'election');
     case 'electing':
-      return remark(
-        'no-leader',
-        status.leader === null ? t('no leader') : t('electing'),
-        'election',
-      );
+      return remark('no-leader', statusLabel(status), 'election');
     case 'impaired':
-      if (status.impairment === 'paused') return remark('no-leader', t('leader paused'), 'fault');
-      if (status.impairment === 'cut-off') return remark('no-leader', t('leader cut off'), 'fault');
-      return status.impairment === 'disk-stuck'
-        ? remark('no-leader', t('leader stuck'), 'fault')
-        : null;
-    case 'rivals': {
-      const words = t('{count, plural, =2 {two leaders} other {# leaders}}', {
-        count: status.rivals.length + 1,
-      });
-      return remark('two-leaders', words, status.isSameTerm ? 'fault' : 'election');
-    }
+      // A leader without room still leads, and its store's head shows the disk.
+      return status.impairment === 'disk-full' || status.impairment === 'disk-almost-full'
+        ? null
+        : remark('no-leader', statusLabel(status), 'fault');
+    case 'rivals':
+      return remark('two-leaders', statusLabel(status), status.isSameTerm ? 'fault' : 'election');
     default:
       return null;
   }

@@ -5,18 +5,11 @@ import {
   splitFixture,
   deadStoreFixture,
 } from '../../../testing/fixtures/cluster-fixtures.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from '../status/alarms.ts';
-import {
-  groupsOf,
-  holdsUnsplit,
-  mapRegions,
-  reachesMajority,
-  holdsMajority,
-} from './region-map.ts';
-import { alarmWords, clusterSentence } from '../status/alarm-words.ts';
+import { groupsOf, mapRegions, reachesMajority, holdsMajority } from './region-map.ts';
+import { alarmWords } from '../status/alarm-words.ts';
 import { isJoint } from '../../state/membership.ts';
 import { membersIn } from './questions.ts';
 import { own, ownEntry } from '../../state/copy-on-write.ts';
@@ -57,9 +50,6 @@ describe('the map of Regions', () => {
 
   test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {
     expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
-    expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toBe(
-      'Store 4 is down. Region 1001 is unavailable: S4 is down and S5 is cut off.',
-    );
     expect(alarmsIn(deadStore)).toEqual([
       [1001, 'no-majority', 'S4 S5'],
       [1025, 'no-majority', 'S4 S5'],
@@ -110,51 +100,6 @@ describe('a torn network', () => {
   });
 });
 
-test('a store that has not applied a split still holds both parts', () => {
-  const world = worldOf(split);
-  const [left, right] = mapRegions(world);
-  if (left === undefined || right === undefined) throw new Error('no split');
-  expect([left.id, right.id]).toEqual([1013, 1001]);
-  const held = (store: string) => holdsUnsplit(world.replicas[store]?.[1001], left);
-  expect([held('s1'), held('s2'), held('s3')]).toEqual([false, false, true]);
-});
-
-test('a split under way is said, and which stores have still to apply it', () => {
-  const world = worldOf(split);
-  expect(clusterSentence(world, alarmsOf(world, split.at))).toMatch(
-    /Regions 1013 and 1001 .* b\. S1 and S2 have .*, S3 has not/,
-  );
-});
-
-test('nothing is called quiet while a client works, PD moves something or a Region is hot', () => {
-  const fixture = new HandJournal({
-    regions: [
-      { id: 1, from: null, to: 'm', stores: [1, 2, 3], leader: 1, term: 6, last: 9 },
-      { id: 2, from: 'm', to: null, stores: [1, 2, 3], leader: 2, term: 6, last: 9 },
-    ],
-  }).go(2);
-  const says = (...events: LoomEvent[]) => {
-    for (const event of events) fixture.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
-    const world = worldOf(fixture);
-    return clusterSentence(world, alarmsOf(world, fixture.at));
-  };
-  expect(says()).toMatch(/quiet/);
-  const load = { kind: 'hot', rate: 20, duration: null } as const;
-  expect(says({ type: 'client/load-started', load })).toMatch(/^c1 (?!.*quiet).* 20 a second/);
-  const flow = {
-    approximateSize: 100,
-    approximateKeys: 4,
-    writtenBytesRate: 400,
-    writtenKeysRate: 20,
-    readBytesRate: 0,
-    readKeysRate: 0,
-    pending: [],
-    down: [],
-    hot: true,
-  };
-  expect(says({ type: 'pd/region-measured', regionId: 2, flow })).toContain('Region 2 is hot.');
-});
-
 test('of 300 Regions three ask for attention, the most urgent first', () => {
   expect(alarmsIn(bigFixture())).toEqual([
     [117, 'electing', 'S1 9'],
@@ -171,9 +116,6 @@ test('too few stores for a majority is said first', () => {
   }
   const [first] = alarmsOf(world, deadStore.at);
   expect(first?.kind).toBe('no-majority');
-  expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toMatch(
-    /^S1, S3 and S4 are down\./,
-  );
 });
 
 test('in a joint configuration the alarm asks both sets of voters, as the ring does', async () => {
@@ -185,7 +127,7 @@ test('in a joint configuration the alarm asks both sets of voters, as the ring d
   await runAll(lab, ['kill s1', 'kill s2']);
   const alarms = alarmsOf(lab.world, lab.world.at);
   expect(alarms.map(({ kind }) => kind)).toEqual(['no-majority']);
-  expect(clusterSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
+  expect(alarmWords(lab.world, alarms[0]!).line).toContain('3 of 5 old and 2 of 3 new');
 });
 
 test('two worlds keep their own maps', () => {

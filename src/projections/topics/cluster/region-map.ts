@@ -8,12 +8,10 @@ import { t } from '../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../../tikv/mvcc/key.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
-import { covers } from '../../../tikv/raftstore/merge.ts';
 import { regionHolds, type Region } from '../../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
 import { canTalk } from './reach.ts';
 import { canServe } from './store-status.ts';
-import type { Replica } from '../../state/raft.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
 
 export interface MappedRegion {
@@ -115,13 +113,6 @@ export function groupsOf(world: StableWorld): NodeId[][] {
   return groups;
 }
 
-/** There are exactly two groups of stores, and nothing is cut inside either. */
-export function isTornInTwo(world: StableWorld): boolean {
-  const groups = groupsOf(world);
-  const isWhole = (group: NodeId[]) => group.every((a) => group.every((b) => passes(world, a, b)));
-  return groups.length === 2 && groups.every(isWhole);
-}
-
 /** Whether this store and the working voters that it can talk to are a majority. */
 export const reachesMajority = (world: StableWorld, region: RegionId, store: NodeId): boolean =>
   canDecide(
@@ -136,43 +127,3 @@ export const holdsMajority = (
   region: RegionId,
   stores: readonly NodeId[],
 ): boolean => canDecide(world, region, (voter) => stores.includes(voter) && canServe(world, voter));
-
-/** True where a replica still holds keys that a newer Region has taken over: it has not applied the split. */
-export function holdsUnsplit(replica: Replica | undefined, region: MappedRegion): boolean {
-  const range = replica?.described;
-  if (range === null || range === undefined) return false;
-  return (
-    range.epoch.version < region.region.epoch.version &&
-    // A replica that has not applied a merge lacks keys instead.
-    (replica?.region !== region.id || covers(range, region.region)) &&
-    range.startKey <= region.region.startKey &&
-    (range.endKey === '' || region.region.startKey < range.endKey)
-  );
-}
-
-/** A split that some stores have applied and others still have to. */
-export interface SplitUnderWay {
-  readonly left: MappedRegion;
-  /** It keeps the number. */
-  readonly right: MappedRegion;
-  readonly applied: readonly NodeId[];
-  readonly late: readonly NodeId[];
-}
-
-export function splitsUnderWay(
-  world: StableWorld,
-  regions: readonly MappedRegion[],
-): SplitUnderWay[] {
-  const found: SplitUnderWay[] = [];
-  for (const [i, right] of regions.entries()) {
-    const left = regions[i - 1];
-    if (left === undefined) continue;
-    const late = right.stores.filter((store) =>
-      holdsUnsplit(world.replicas[store]?.[right.id], left),
-    );
-    if (late.length === 0) continue;
-    const applied = right.stores.filter((store) => !late.includes(store));
-    found.push({ left, right, applied, late });
-  }
-  return found;
-}

@@ -266,7 +266,3 @@ export const roomWords = ({ store: { node, state }, regions }: Waiting): string 
         'PD cannot replace {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions. Add a store.',
         { store: nodeName(node), regions },
       );
-
-/** The same, for a headline. */
-export const roomHeadline = ({ store: { node } }: Waiting): string =>
-  t("PD has no store to move {store}'s replicas to. Add a store.", { store: nodeName(node) });

@@ -16,7 +16,7 @@ export interface RecentWrite {
 }
 
 /** `memory`: not on its disk yet. `open`: on its disk, but not committed. */
-export type HasWrite = 'yes' | 'open' | 'memory' | 'no';
+type HasEntry = 'yes' | 'open' | 'memory';
 
 /** Of each key the newest value that any log has, in the order in which they were written. */
 export function recentWrites(world: World, region: RegionId, most: number): RecentWrite[] {
@@ -36,25 +36,8 @@ export function recentWrites(world: World, region: RegionId, most: number): Rece
   return [...older, ...logged].slice(-most);
 }
 
-export function hasWrite(
-  world: World,
-  replica: Replica,
-  { entry }: Pick<RecentWrite, 'entry'>,
-): HasWrite {
-  if (entry === null) return replica.initialized ? 'yes' : 'no';
-  const state = entryState(world, replica, entry.index);
-  if (state === 'compacted') return 'yes';
-  const own = entryAt(replica.log, entry.index);
-  if (state === 'missing' || own === null || own.term !== entry.term) return 'no';
-  return hasEntry(world, replica, own);
-}
-
 /** Of an entry in this replica's log. It is committed as soon as any store knows that. */
-export function hasEntry(
-  world: World,
-  replica: Replica,
-  { index, term }: LogEntry,
-): Exclude<HasWrite, 'no'> {
+export function hasEntry(world: World, replica: Replica, { index, term }: LogEntry): HasEntry {
   if (entryState(world, replica, index) === 'memory') return 'memory';
   const knows = ({ commit, log }: Replica) => commit >= index && entryAt(log, index)?.term === term;
   return replicasOf(world, replica.region).some(knows) ? 'yes' : 'open';

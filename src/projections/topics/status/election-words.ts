@@ -2,11 +2,13 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { canDecide, leaderOf } from '../cluster/questions.ts';
+import { canDecide, commitOf, leaderOf, votingReplicas } from '../cluster/questions.ts';
 import { lastLeadership, type Candidate, type StatusOfKind } from './region-status.ts';
 import { counted, duration, nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { NOTICED, unsettled } from './moment.ts';
+import { NOTICED } from './status-words.ts';
+import { entryAt } from '../../state/log-window.ts';
+import type { Replica } from '../../state/raft.ts';
 import { neededVotes } from '../raft/quorum-words.ts';
 
 /** The statuses of a Region that has a majority but no leader that it can hear. */
@@ -53,9 +55,9 @@ function campaignWords({ store: node, campaign }: Candidate): string {
 
 /** Names an entry that a majority has on disk, and that is not committed because its leader failed. */
 function unsettledSentence(world: World, region: RegionId): string | null {
-  const open = unsettled(world, region);
-  if (open === null || leaderOf(world, region) !== null) return null;
-  const { index, disks } = open;
+  if (leaderOf(world, region) !== null) return null;
+  const index = commitOf(world, region) + 1;
+  const disks = disksWith(world, region, index);
   if (!canDecide(world, region, (store) => disks.some((each) => each.store === store))) return null;
   const last = lastLeadership(world, region);
   const count = disks.length;
@@ -69,4 +71,16 @@ function unsettledSentence(world: World, region: RegionId): string | null {
         'Entry {index} is on {disks}, but not committed: {store} stopped leading before it could commit it.',
         { index, disks: where, store: nodeName(last.store) },
       );
+}
+
+/** The voters that have the entry at `index` on disk. If disks hold different entries, the one of the latest term counts. */
+function disksWith(world: World, region: RegionId, index: number): Replica[] {
+  const holders = votingReplicas(world, region)
+    .filter(
+      ({ store, persistedIndex }) =>
+        persistedIndex >= index && world.nodes[store]?.status !== 'destroyed',
+    )
+    .map((replica) => ({ replica, term: entryAt(replica.log, index)?.term ?? 0 }));
+  const latest = Math.max(0, ...holders.map(({ term }) => term));
+  return holders.filter(({ term }) => term === latest).map(({ replica }) => replica);
 }

@@ -1,7 +1,7 @@
 // Why a Region lacks replicas or a working leader.
 
 import { t } from '../../../language/translate.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import type { Availability } from './availability.ts';
 import type { Impairment, StatusOfKind } from './region-status.ts';
 import { storeStatus, type StoreStatus } from '../cluster/store-status.ts';
@@ -66,8 +66,3 @@ export const impairedSentence = ({ leader, impairment }: StatusOfKind<'impaired'
 
 /** It follows a sentence that names the forced leader or its Region. */
 export const forcedSentence = (): string => t('It serves no requests until the recovery ends.');
-
-export const absentSentence = (region: RegionId, { mergedInto }: StatusOfKind<'absent'>): string =>
-  mergedInto === null
-    ? t('There is no Region {region}.', { region })
-    : t('Region {region} was merged into Region {target}.', { region, target: mergedInto });

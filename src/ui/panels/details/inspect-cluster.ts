@@ -36,7 +36,7 @@ import {
   operation as operationOf,
 } from '../../../projections/topics/cluster/questions.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
-import { momentOf } from '../../../projections/topics/status/moment.ts';
+import { statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import { messageLabel } from '../../../projections/topics/network/message-label.ts';
@@ -398,7 +398,7 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   return {
     ...NOTHING,
     title: t('Region {region}', { region: id }),
-    under: momentOf(world, id, world.at).chip,
+    under: statusPhrase(world, id, world.at),
     fields: fieldsOf(ofRegion(), values, real),
     tables: [
       {

@@ -14,8 +14,7 @@ import {
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { alarmWords } from '../../../projections/topics/status/alarm-words.ts';
-import { momentOf } from '../../../projections/topics/status/moment.ts';
-import { plainMoment } from '../../../projections/topics/status/plain-moment.ts';
+import { statusLabel, statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
 import { runToBreach } from '../../../storm/profiles/kinds.ts';
 import { Storm } from '../../../storm/run/storm-run.ts';
@@ -66,35 +65,19 @@ const BAND_NOBODY = /^no (working )?leader$/;
 const BAND_LED = /is the leader$|locked$/;
 
 const READERS: Readonly<Record<string, Reader>> = {
-  ring: {
-    read(world, region) {
-      const { title, lines } = momentOf(world, region, world.at);
-      return [title, ...lines].join('|');
-    },
+  table: {
+    read: (world, region) =>
+      `${statusLabel(regionStatus(world, region))}|${statusPhrase(world, region, world.at)}`,
     claims: {
-      starting: /^Starting\|/,
-      absent: /^No Region\|/,
-      forced: /is the forced leader/,
-      'no-majority': /^No majority\|/,
-      electing: /\|S\d+ needs .*votes\.\|/,
-      leaderless: /There is no leader/,
-      impaired: /is the leader, but/,
-      rivals: /still thinks? |the same term/,
-      led: /is the leader\.\|(Entr|S\d+ is -?\d+ behind)/,
-    },
-  },
-  cards: {
-    read: (world, region) => Object.values(plainMoment(world, region)).flat().join('|'),
-    claims: {
-      starting: /^Starting\|/,
-      absent: /^No Region\|/,
-      forced: /leads by force/,
-      'no-majority': /^(No majority|Nobody can read or write)\|/,
-      electing: /^S\d+ asks for votes\|/,
-      leaderless: /^There is no leader/,
-      impaired: /still the leader, but/,
-      rivals: /not know yet|^Two leaders/,
-      led: /leader\|(It takes|It took|It does not have|Writes wait)/,
+      starting: /^starting\|/,
+      absent: /^no such Region\|/,
+      forced: /^forced leader\|.*by force$/,
+      'no-majority': /^no majority\|/,
+      electing: /electing$/,
+      leaderless: /^no leader\|.*waiting$/,
+      impaired: /, leader of term/,
+      rivals: / leaders\|/,
+      led: /^S\d+ leads\|/,
     },
   },
   alarm: {

@@ -11,7 +11,7 @@ import { useSize } from '../../components/use-size.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useIsPast, useLive, useModel } from '../../state/cluster/live.ts';
-import { isQuestionOpen, setScene, useScene } from '../../state/lesson/scene-store.ts';
+import { isQuestionOpen, setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
@@ -104,7 +104,8 @@ function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const lesson = useLessonOptions();
   const about = useTopicOptions(phone);
-  const verdict = useModel((world) => about.topic?.verdict?.(world), [about.topic]);
+  const tried = tryShown(state) && about.topic;
+  const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
   const isBank = accounts.length > 0 && about.topic === undefined;
   // A lesson's tags belong to its own moment, and its stores are answers only while the question is on the screen.
   const isTagged =
@@ -128,12 +129,11 @@ function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
         {...lesson}
         {...about}
         {...(!isTagged && UNTAGGED)}
-        hasSentence={false}
         onNode={onNode}
       />
       <div className="embed-foot" data-narrow style={{ height: foot }}>
         {isBank && <Totals keys={accounts} />}
-        {verdict && <VerdictLine verdict={isQuestionOpen(state) ? null : verdict} />}
+        {verdict && <VerdictLine verdict={verdict} />}
       </div>
     </>
   );

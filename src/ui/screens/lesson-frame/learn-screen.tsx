@@ -258,7 +258,6 @@ function PlainPicture() {
         leastTiles={leastTiles}
         marksNews={marksNews}
         cast={phone && cast === 'all' ? 'clients' : cast}
-        hasSentence={!phone && cast === 'stores'}
       />
     </>
   );

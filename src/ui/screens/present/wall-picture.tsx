@@ -4,8 +4,7 @@ import { useMemo, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { clientCard } from '../../../projections/pictures/cluster/client-card.ts';
 import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
-import { overviewOn, type Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
-import { plainMoment } from '../../../projections/topics/status/plain-moment.ts';
+import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
 import { type Size } from '../../components/use-size.ts';
@@ -18,7 +17,7 @@ import { Totals } from '../../views/cluster/totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { placeOnWall } from './wall-scale.ts';
-import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props {
   readonly wall: Size;
@@ -44,7 +43,6 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
     favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
     ...useTopicOptions(true),
-    hasSentence: false,
   };
   const options = withPointed(own, pointed);
   const { region, cast, topic } = options;
@@ -80,17 +78,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
         />
       </div>
       <div className="present-state" data-across={isAcross || undefined}>
-        {topic?.verdict ? (
-          <TopicLine topic={topic} />
-        ) : accounts.length > 0 ? (
-          <Totals keys={accounts} />
-        ) : (
-          region !== null && (
-            <p className="present-title">
-              <RegionTitle />
-            </p>
-          )
-        )}
+        {topic === undefined && accounts.length > 0 && <Totals keys={accounts} />}
         {cast === 'stores' && topic === undefined && <ClientLine />}
       </div>
     </>
@@ -105,9 +93,6 @@ function withPointed(options: PictureOptions, pointed: readonly string[]): Pictu
     ? { ...options, cast: 'clients' }
     : options;
 }
-
-const RegionTitle = (): ReactNode =>
-  useModel((world, _now, region) => plainMoment(world, region).title, []);
 
 /** The stores get the whole wall, so the first client that has a request gets only a line. */
 function ClientLine(): ReactNode {
@@ -124,12 +109,4 @@ function ClientLine(): ReactNode {
       </p>
     )
   );
-}
-
-/** A verdict might answer an open question, so the heading takes its place then. */
-function TopicLine({ topic }: { readonly topic: Topic }): ReactNode {
-  const isSecret = useScene((state) => isQuestionOpen(state) || state.phase === 'running');
-  const title = useModel((world) => topic.heading?.(world).title, [topic]);
-  const parts = useModel((world) => topic.verdict?.(world).parts, [topic]);
-  return isSecret ? title : parts?.map(({ text }) => text);
 }

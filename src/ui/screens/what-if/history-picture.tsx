@@ -65,7 +65,6 @@ export function HistoryPicture(props: Props): ReactNode {
         isExcerpt={besideName === null && hasManyRegions(world)}
         regions={contrast.regions}
         tagsOf={tagsOf}
-        hasSentence={false}
         onNode={(node) => {
           onChoose(node);
           return true;

@@ -1,6 +1,5 @@
 // What a picture leaves out while time runs fast: first heartbeats, then all messages.
 
-import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from './live.ts';
 
@@ -18,5 +17,3 @@ export function useTempo() {
     messages: !playing || rate <= TOO_FAST,
   };
 }
-
-export const tooFastWords = (): string => t('Messages are too fast to draw at this speed.');

@@ -12,7 +12,7 @@ export interface VerdictPlace {
   readonly isSecret: boolean;
 }
 
-/** It is null on the workbench, in a challenge and in a talk. There a picture keeps its own sentence. */
+/** It is null on the workbench, in a challenge and in a talk. */
 export const VerdictSlot = createContext<VerdictPlace | null>(null);
 
 export const useHasVerdict = (): boolean => useContext(VerdictSlot) !== null;

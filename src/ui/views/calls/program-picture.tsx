@@ -156,7 +156,6 @@ export function ProgramPicture(): ReactNode {
         hasMessages={!flies}
         favorsLeaders={isInScene}
         hasLogMarks={!isInScene}
-        hasSentence={false}
       />
     </div>
   );

@@ -18,7 +18,6 @@ import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layo
 import { isNarrow } from './layout/layout.ts';
 import { planRing } from './layout/ring-layout.ts';
 import type { PictureOptions } from './picture-options.ts';
-import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
 import { useExtras } from './use-extras.ts';
 import { useTools } from './use-tools.ts';
@@ -36,9 +35,7 @@ const IN_ROWS = '.replica-card, .row-name';
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, region, cast, topic, favorsLeaders, detail = 'usual', hasSentence = true } = props;
-  const foot = hasSentence && region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
-  const height = props.height - foot;
+  const { width, height, region, cast, topic, favorsLeaders, detail = 'usual' } = props;
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
   const isCalm = useModel(isLarge);
@@ -151,12 +148,11 @@ export const ClusterPicture = memo(function ClusterPicture(
           overview={overview}
           rows={opened.rows}
           layout={layout}
-          setting={`${width} ${props.height} ${source.history} ${to - from < rows.length && from}`}
+          setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
           pointedAt={attention.regions}
           options={props}
         />
       </div>
-      {foot > 0 && <RegionSentence detail={detail} middle={plan.middle} />}
     </>
   );
 });

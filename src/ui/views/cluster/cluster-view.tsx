@@ -5,7 +5,6 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 import { usePinned } from '../../state/view/pins.ts';
 import { useManyRegions, useRegionShown } from '../../state/view/use-view.ts';
 import { BankFoot } from './bank-foot.tsx';
@@ -13,7 +12,6 @@ import { BankHead } from './bank-head.tsx';
 import { ClusterHead } from './cluster-head.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { RegionHead } from './region-head.tsx';
-import { RegionVerdict } from './region-verdict.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
 import { TopicHead } from './topic-head.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
@@ -27,7 +25,6 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
-  const hasVerdict = useHasVerdict();
   const isWhole = name === 'weave';
   const isInScene = useInScene();
   const isBank = pinned.length > 0 && about.topic === undefined;
@@ -49,12 +46,10 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
         keys={keys}
         favorsLeaders={isBank}
         cast={isBank && phone ? 'clients' : 'all'}
-        hasSentence={!hasVerdict && !isBank}
         {...lesson}
         {...about}
       />
       {isBank && <BankFoot keys={pinned} height={foot} />}
-      {hasVerdict && !isWhole && !isBank && <RegionVerdict detail={lesson.detail} />}
     </>
   );
 }

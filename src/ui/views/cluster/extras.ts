@@ -1,7 +1,6 @@
 // What the first screen's picture can do without for a moment. Get it from `useExtras`, because an import would load it at once.
 
 export { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
-export { regionWords } from '../../../projections/pictures/cluster/region-words.ts';
 export { requestLines, waitLines } from './layout/client-lines.ts';
 export { Actors } from './parts/actors.tsx';
 export { RowBands, Sides } from './parts/backdrop.tsx';

@@ -45,8 +45,6 @@ export interface PictureOptions {
   /** It takes the place of `tags` where they depend on the cards that are drawn. */
   readonly tagsOf?: (cards: readonly Card[]) => Tags;
   readonly arrows?: readonly Arrow[];
-  /** A Region's picture has a sentence, unless the screen says one of its own. */
-  readonly hasSentence?: boolean;
   /** It gets a click anywhere on a node first, and returns whether it has used the click. */
   readonly onNode?: (node: NodeId) => boolean;
 }

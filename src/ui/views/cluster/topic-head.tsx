@@ -1,11 +1,11 @@
-// The heading and the verdict of a picture with a topic.
+// The heading of a picture with a topic, and its verdict while the step has handles.
 
 import type { ReactNode } from 'react';
 import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { ClusterHead } from './cluster-head.tsx';
 
@@ -14,12 +14,13 @@ export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
   const verdict = useModel((world) => topic.verdict?.(world), [topic]);
   const refused = useScene((state) => state.refused);
   const { phone } = useScreenKind();
-  if (!heading || !verdict) return <ClusterHead phone={phone} />;
+  const hasHandles = useScene(tryShown) !== null;
+  if (!heading) return <ClusterHead phone={phone} />;
   // A phone needs the heading's height for the picture.
-  if (phone) return <PictureVerdict verdict={refused ?? verdict} />;
   return (
-    <PictureHead {...heading}>
-      <PictureVerdict verdict={refused ?? verdict} />
-    </PictureHead>
+    <>
+      {!phone && <PictureHead {...heading} />}
+      {hasHandles && <PictureVerdict verdict={refused ?? verdict ?? ''} />}
+    </>
   );
 }

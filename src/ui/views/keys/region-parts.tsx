@@ -4,7 +4,8 @@ import type { ComponentProps, ReactNode } from 'react';
 import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { leadWords } from '../../../projections/topics/status/lead-words.ts';
+import { regionStatus } from '../../../projections/topics/status/region-status.ts';
+import { statusLabel } from '../../../projections/topics/status/status-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { button } from '../../drawing/press.ts';
 import { RegionBox } from '../../drawing/region-box.tsx';
@@ -40,7 +41,7 @@ export function NamedRegion(props: BoxProps): ReactNode {
 }
 
 export const Leads = ({ id }: { readonly id: RegionId }): string =>
-  useModel((world) => leadWords(world, id), [id]);
+  useModel((world) => statusLabel(regionStatus(world, id)), [id]);
 
 interface CardProps {
   readonly store: NodeId;

@@ -1,15 +1,13 @@
-// The keys of the newest transaction that writes: what each lock or record says, who has checked it, and what follows.
+// The keys of the newest transaction that writes: what each lock or record says, and who has checked it.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import { rich, t } from '../../../../language/translate.ts';
+import { t } from '../../../../language/translate.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { isAlive } from '../../../topics/cluster/questions.ts';
-import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { listed, series, shown } from '../../../state/format.ts';
 import {
-  newestValue,
   ordinalOf,
   type KeyVersions,
   type LockRow,
@@ -17,7 +15,6 @@ import {
 } from '../../../state/mvcc.ts';
 import { rowAt } from '../../../state/stored.ts';
 import type { World } from '../../../state/world.ts';
-import { versionsOfKey } from '../../../topics/transactions/key-home.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
 import { withTiles, type Card, type Tile } from '../cards.ts';
 import { brief } from '../entry-label.ts';
@@ -119,55 +116,6 @@ function checkOf(
     : t('{checker} found no lock', { checker });
 }
 
-function locksVerdict(world: World, txn: Transaction): Verdict {
-  const keys = keysOf(txn);
-  const kinds = keys.map((key) => printOf(world, world.at, txn, versionsOfKey(world, key)).kind);
-  const values = listed(
-    keys.slice(0, MOST_KEYS).map((key) => {
-      const versions = versionsOfKey(world, key);
-      const value = versions && newestValue(versions);
-      return `${shown(key)} = ${value === null ? t('none') : shown(value)}`;
-    }),
-  );
-  const count = kinds.filter((kind) => kind === 'lock').length;
-  if (txn.checked === 'missing')
-    return verdict(
-      rich('A lock was missing, so the transaction <strong>can never commit</strong>.'),
-      'fault',
-    );
-  const isChecked = txn.checked === 'locked' && keys.every((key) => txn.checkedKeys?.includes(key));
-  if (count === keys.length && isChecked)
-    return verdict(
-      rich('Every key is locked, so the transaction <strong>is committed</strong>.'),
-      'commit',
-    );
-  if (count > 0)
-    return verdict(
-      rich(
-        'With <strong>{count, plural, one {# lock} other {# locks}}</strong> in place, the stores hold {values}.',
-        { count, values },
-      ),
-      'lock',
-    );
-  if (kinds.includes('rollback'))
-    return verdict(
-      rich('After the <strong>rollback</strong>, the stores hold {values}.', { values }),
-      'fault',
-    );
-  if (!kinds.includes('commit'))
-    return verdict(rich('No key is locked yet, and the stores hold {values}.', { values }));
-  const least = minimumsOf(txn);
-  return verdict(
-    least.length <= MOST_KEYS && Math.max(...least.map(Number)) === txn.commitTs
-      ? rich('It is <strong>committed</strong>, with commit_ts = max({all}) = {at}.', {
-          all: least.map((ts) => position(world, ts)).join(', '),
-          at: position(world, txn.commitTs),
-        })
-      : rich('After the <strong>commit</strong>, the stores hold {values}.', { values }),
-    'commit',
-  );
-}
-
 /** A dead writer says how far it got, and a reader what it has found out. The tiles say who met each lock, so it needs no line. */
 function inRecovery(world: World, usual: ClientCard): ClientCard {
   const card = { ...usual, waits: [] };
@@ -231,10 +179,6 @@ export const LOCKS: Topic = {
           ? ''
           : t('{between} means just after timestamp {ts}.', { between, ts: between.slice(0, -1) }),
     };
-  },
-  verdict(world) {
-    const txn = newestWriter(world);
-    return txn === undefined ? verdict(rich('No key is locked.')) : locksVerdict(world, txn);
   },
   keys(world) {
     const txn = newestWriter(world);

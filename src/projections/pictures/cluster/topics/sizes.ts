@@ -1,17 +1,14 @@
 // How full each Region is, and which borders each store and client knows of.
 
-import { rich, t } from '../../../../language/translate.ts';
+import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { covers } from '../../../../tikv/raftstore/merge.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
-import { storesOf } from '../../../topics/cluster/questions.ts';
-import { verdict, type Verdict } from '../../figures/kit/figure.ts';
 import { orderedMap } from '../../../topics/pd/ordered-map.ts';
 import { asksForVotes } from '../../../topics/raft/replica-status.ts';
 import type { World } from '../../../state/world.ts';
 import { type Card, type Tile, withTiles } from '../cards.ts';
 import type { ClientCard, Step } from '../parts.ts';
-import { replicasOn, rowNames } from '../rows.ts';
+import { rowNames } from '../rows.ts';
 import type { Topic } from './topic.ts';
 
 const MOST_CACHED = 5;
@@ -46,72 +43,6 @@ function withMap(world: World, card: ClientCard): ClientCard {
   return { ...card, doing, steps, waits: [], startTs: null };
 }
 
-function splitVerdict(world: World): Verdict | null {
-  const stores = storesOf(world).filter((store) => replicasOn(world, store).length > 0);
-  const done = stores.filter((store) =>
-    replicasOn(world, store).every(
-      ({ region, described, initialized }) =>
-        !initialized || !described || covers(world.regions[region]?.region ?? described, described),
-    ),
-  ).length;
-  if (done === stores.length) return null;
-  return verdict(
-    rich(
-      '<strong>{done} of {all} stores</strong> {done, plural, one {has} other {have}} applied the split.',
-      { done, all: stores.length },
-    ),
-    'replication',
-  );
-}
-
-function sizeVerdict(world: World): Verdict {
-  const { regions } = orderedMap(world);
-  const [largest] = regions.toSorted((a, b) => b.entries.length - a.entries.length);
-  if (largest === undefined) return verdict(rich('There is no Region yet.'));
-  const { id } = largest;
-  const count = largest.entries.length;
-  const limit = limitOf(world);
-  if (count >= limit)
-    return verdict(
-      rich('Region {id} holds <strong>{count} keys</strong>, and its limit is {limit}.', {
-        id,
-        count,
-        limit,
-      }),
-      'lock',
-    );
-  const unled = regions.find(({ leader }) => leader === null);
-  if (unled !== undefined)
-    return verdict(
-      rich('Every store knows Region {id}, but it has <strong>no leader</strong>.', {
-        id: unled.id,
-      }),
-      'election',
-    );
-  const client = Object.keys(world.clients).find((node) =>
-    cachedBy(world, node).some((region) => isStale(world, region)),
-  );
-  if (client !== undefined)
-    return verdict(
-      rich('Every Region has a leader, but {client}’s map is <strong>out of date</strong>.', {
-        client,
-      }),
-      'lock',
-    );
-  return verdict(
-    regions.length > 1
-      ? rich(
-          'Each of the {count} Regions has a leader, and is <strong>below the limit</strong> of {limit} keys.',
-          { count: regions.length, limit },
-        )
-      : rich(
-          'Region {id} holds {count, plural, one {# key} other {# keys}}, <strong>below its limit</strong> of {limit}.',
-          { id, count, limit },
-        ),
-    'commit',
-  );
-}
-
 /** A card names its Region, because the stores differ on that during a split. The election is a side matter here. */
 function named(card: Card): Card {
   const { region, status, role, notes } = card;
@@ -125,7 +56,6 @@ function named(card: Card): Card {
 export const SIZES: Topic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
-  verdict: (world) => splitVerdict(world) ?? sizeVerdict(world),
   overview: (world, usual) => ({
     ...usual,
     clients: usual.clients.map((card) => withMap(world, card)),

@@ -11,8 +11,9 @@ import type { Overview } from '../overview.ts';
 export interface Topic {
   readonly name: TopicName;
   readonly hasNoTiles?: true;
-  /** Without these two, the picture keeps its usual words. */
+  /** Without a heading, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
+  /** It answers a step's handles, whose outcome the lesson's own words cannot know. */
   verdict?(world: World): Verdict;
   /** These encoded keys always have tiles. */
   keys?(world: World): readonly Bytes[];

@@ -36,7 +36,13 @@ function cluster({ world }: Lab, { picture }: Scene) {
   const tiles = cards
     .filter(({ status }) => status === 'leader')
     .flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
-  return { ...overview, rows, cards, tiles, verdict: textOf(topic.verdict!(world)) };
+  return {
+    ...overview,
+    rows,
+    cards,
+    tiles,
+    verdict: topic.verdict && textOf(topic.verdict(world)),
+  };
 }
 
 function logs(lab: Lab, scene: Scene) {
@@ -60,15 +66,6 @@ test('the first split shows the size and the cut, and who knows of it', async ()
     'Region 1001: before dan',
     'Region 1: from dan on',
   ]);
-  expect(
-    ['one', 'too-large', 'first-cut', 'all-cut', 'both-led'].map((id) => after(id).verdict),
-  ).toEqual([
-    'Region 1 holds 0 keys, below its limit of 24.',
-    'Region 1 holds 32 keys, and its limit is 24.',
-    '1 of 3 stores has applied the split.',
-    'Every store knows Region 1001, but it has no leader.',
-    'Each of the 2 Regions has a leader, and is below the limit of 24 keys.',
-  ]);
 });
 
 test('the locks of an async commit decide it, and its timestamp', async () => {
@@ -85,11 +82,7 @@ test('the locks of an async commit decide it, and its timestamp', async () => {
     ['Found 3 of 3 locks', 'So it is committed'],
   ]);
   expect(checks('dies')).toEqual([null, null, null]);
-  expect(after('dies').verdict).toBe(
-    'With 3 locks in place, the stores hold ann = 100, bob = 100 and eve = 100.',
-  );
   expect(checks('checks')).toEqual(Array(3).fill('c2 found the lock'));
-  expect(after('timestamp').verdict).toContain('commit_ts = max(10½, 10½, 11½) = 11½');
   expect(kinds('undone')).toEqual(Array(3).fill('rollback'));
   expect(checks('undone').at(-1)).toBe('c2 found no lock');
   expect(after('undone').tiles.map(({ value }) => value)).toEqual(['80', '110', '110']);

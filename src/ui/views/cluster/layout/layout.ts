@@ -72,8 +72,6 @@ export interface Plan {
   readonly cardTop: (store: NodeId, row: Bytes) => number;
   /** The ring is two stacks. Unless a partition has pulled them apart, the width is 0 and they share one lane. */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
-  /** A wide ring has room for its sentence here. */
-  readonly middle?: Box;
 }
 
 export const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };

@@ -21,7 +21,6 @@ import {
 /** A store is only a rim around its one card, and its name is on that card. */
 const RIM = 3;
 const LOWEST = 84;
-const MIDDLE = { width: 250, height: 140 };
 
 /** A place goes from 0 at the left edge to 1 at the right, and its level counts from the top. */
 type Place = readonly [across: number, level: number];
@@ -83,8 +82,6 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     const x = left + part * (across - width);
     boxes.set(store, { x, y: top + level * (height + gap), width, height });
   });
-  const hasMiddle = stores.length === 3 && actors.boxes.length === 0 && gap >= 200;
-  const y = top + height + gap - MIDDLE.height;
   return {
     shape: 'ring',
     ...(overview.topic === 'stores' && { topic: overview.topic }),
@@ -105,7 +102,6 @@ export function planRing(overview: Overview, room: Room): Plan | null {
         partsActors: parted !== null,
       },
     }),
-    ...(hasMiddle && { middle: { ...MIDDLE, x: (room.width - MIDDLE.width) / 2, y } }),
   };
 }
 

@@ -81,7 +81,6 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       };
     }),
     ...rows.map((row) => nameBox(layout, row)),
-    ...(plan.middle ? [plan.middle] : []),
   ];
   const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
 

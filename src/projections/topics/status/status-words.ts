@@ -1,0 +1,130 @@
+// The one table that words a Region's status: as a label for pictures, and as a phrase with its term and its duration.
+
+import { t } from '../../../language/translate.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { duration, nodeName } from '../../state/format.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { missingVoters } from './outage-words.ts';
+import {
+  lastLeadership,
+  regionStatus,
+  type Impairment,
+  type RegionStatus,
+  type StatusOfKind,
+} from './region-status.ts';
+
+/** A shorter time is not worth a number. */
+export const NOTICED: Micros = 10_000;
+
+interface Asked {
+  readonly world: StableWorld;
+  readonly region: RegionId;
+  readonly at: Micros;
+}
+
+interface Wording<Status> {
+  label(status: Status): string;
+  /** Without a phrase, the label says it all. */
+  phrase?(status: Status, asked: Asked): string | null;
+}
+
+const leaderIn = ({ leader }: { readonly leader: Replica }): { store: string; term: number } => ({
+  store: nodeName(leader.store),
+  term: leader.term,
+});
+
+const IMPAIRED: Readonly<Record<Impairment, Required<Wording<{ store: string; term: number }>>>> = {
+  paused: {
+    label: () => t('leader paused'),
+    phrase: ({ store, term }) => t('{store}, leader of term {term}, is paused', { store, term }),
+  },
+  'cut-off': {
+    label: () => t('leader cut off'),
+    phrase: ({ store, term }) => t('{store}, leader of term {term}, is cut off', { store, term }),
+  },
+  'disk-stuck': {
+    label: () => t('leader stuck'),
+    phrase: ({ store, term }) =>
+      t('{store}, leader of term {term}, has a stuck disk', { store, term }),
+  },
+  'disk-full': {
+    label: () => t('disk full'),
+    phrase: ({ store, term }) =>
+      t('{store}, leader of term {term}, has a full disk', { store, term }),
+  },
+  'disk-almost-full': {
+    label: () => t('disk almost full'),
+    phrase: ({ store, term }) =>
+      t('{store}, leader of term {term}, has an almost full disk', { store, term }),
+  },
+};
+
+const WORDINGS: { readonly [Kind in RegionStatus['kind']]: Wording<StatusOfKind<Kind>> } = {
+  starting: { label: () => t('starting') },
+  absent: { label: () => t('no such Region') },
+  forced: {
+    label: () => t('forced leader'),
+    phrase: ({ leader: { store, term } }) =>
+      t('{store} leads term {term} by force', { store: nodeName(store), term }),
+  },
+  'no-majority': {
+    label: () => t('no majority'),
+    phrase: (status, asked) =>
+      status.leader === null ? vacancy(asked, t('no majority')) : fullDisks(status, asked),
+  },
+  electing: {
+    label: ({ leader }) => (leader === null ? t('no leader') : t('electing')),
+    phrase: ({ leader }, asked) => (leader === null ? vacancy(asked, t('electing')) : null),
+  },
+  leaderless: { label: () => t('no leader'), phrase: (_, asked) => vacancy(asked, t('waiting')) },
+  impaired: {
+    label: (status) => IMPAIRED[status.impairment].label(leaderIn(status)),
+    phrase: (status, asked) => IMPAIRED[status.impairment].phrase(leaderIn(status), asked),
+  },
+  rivals: {
+    label: ({ rivals }) =>
+      t('{count, plural, =2 {two leaders} other {# leaders}}', { count: rivals.length + 1 }),
+    phrase: tenure,
+  },
+  led: {
+    label: ({ leader }) => t('{store} leads', { store: nodeName(leader.store) }),
+    phrase: tenure,
+  },
+};
+
+const wordingOf = ({ kind }: RegionStatus): Wording<RegionStatus> => WORDINGS[kind];
+
+/** `S1 leads`, `no leader`, `leader cut off`. */
+export const statusLabel = (status: RegionStatus): string => wordingOf(status).label(status);
+
+/** `S1 has led term 6 for 3.2 s`. The instant `at` is not before the newest record. */
+export function statusPhrase(world: StableWorld, region: RegionId, at: Micros): string {
+  const status = regionStatus(world, region);
+  return wordingOf(status).phrase?.(status, { world, region, at }) ?? statusLabel(status);
+}
+
+function tenure(status: StatusOfKind<'led' | 'rivals'>, { at }: Asked): string {
+  const { store, term } = leaderIn(status);
+  const time = at - status.leader.since;
+  return time < NOTICED
+    ? t('{store} leads term {term}', { store, term })
+    : t('{store} has led term {term} for {time}', { store, term, time: duration(time) });
+}
+
+function vacancy({ world, region, at }: Asked, state: string): string {
+  const time = at - (lastLeadership(world, region)?.endedAt ?? 0);
+  return time < NOTICED
+    ? t('no leader, {state}', { state })
+    : t('no leader for {time}, {state}', { time: duration(time), state });
+}
+
+/** Stores with full disks still vote and answer their leader, so “no majority” would mislead. */
+function fullDisks({ availability }: StatusOfKind<'no-majority'>, { world }: Asked): string | null {
+  const missing = missingVoters(world, [availability]).map((store) => world.nodes[store]);
+  if (missing.some((node) => node?.status !== 'up' || node.diskFault.type !== 'full')) return null;
+  return t('{count} of {voters} disks {count, plural, one {is} other {are}} full', {
+    count: missing.length,
+    voters: availability.voters.length,
+  });
+}
