@@ -2,12 +2,14 @@
 
 import { perform } from '../actions/table/action.ts';
 import { afterFirstScreen } from '../components/later.ts';
-import { FIELDS, listenToKeys } from '../navigation/keys.ts';
+import { isFreeSpace, isInside, listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import type * as tableModule from '../actions/table/table.ts';
 import { isStalled } from '../../browser/protocol/downloads.ts';
+import { routeNow } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
 
 /** Where arrows move something other than time. */
 const MOVES_BY_ARROWS =
@@ -20,7 +22,8 @@ function isTaken(target: EventTarget | null, key: string): boolean {
     return true;
   if (target.closest('input, textarea, select, [contenteditable="true"]') !== null) return true;
   if (/^(?:Arrow|Home|End)/.test(key) && target.closest(MOVES_BY_ARROWS) !== null) return true;
-  if (key === ' ') return target.closest('button, [role="button"], [role="combobox"]') !== null;
+  if (key === ' ')
+    return target.closest('button, summary, [role="button"], [role="combobox"]') !== null;
   return target.closest('[role="slider"]') !== null && (key === '+' || key === '-');
 }
 
@@ -45,37 +48,16 @@ function verbOf(live: Live, shortcut: string): (() => void) | null {
   return action === undefined ? null : () => perform(live, action);
 }
 
-/** A thing in the picture that a press selects. */
-// Untranslated: this is a selector.
-const THINGS = '[role="button"]:not(button), [role="gridcell"], [role="grid"] button, .actor-main';
-
-/**
- * Space runs or stops time even if a click has left the focus on a thing of the picture, where it would only select that thing
- * again. If the Tab key led to the thing, Space selects it.
- */
-function listenToSpace(live: Live): () => void {
-  let clicked = false;
-  const noteClick = (): void => void (clicked = true);
-  document.addEventListener('pointerdown', noteClick, { capture: true });
-  const stop = listenToKeys('picture', ({ key, target }) => {
-    if (/^(?:Tab|Arrow)/.test(key)) clicked = false;
-    const isOnThing = clicked && target instanceof Element && target.matches(THINGS);
-    // A dialog's picture must not start the time of the cluster behind it.
-    return key === ' ' && isOnThing && target.closest(FIELDS) === null
-      ? verbOf(live, 'Space')
-      : null;
-  });
-  return () => {
-    stop();
-    document.removeEventListener('pointerdown', noteClick, { capture: true });
-  };
-}
-
 /** Listens until the returned function is called. */
 export function listenToClusterKeys(live: Live): () => void {
   // If this fails, the first key tries again and reports it.
   afterFirstScreen(fetchTable).catch(() => undefined);
-  const stopSpace = listenToSpace(live);
+  const stopSpace = listenToKeys('time', (event) =>
+    // A dialog must not start the time of the cluster behind it.
+    isFreeSpace(event) && !isInside(event, '[role="dialog"]') && kindOf(routeNow()) !== 'page'
+      ? () => verbOf(live, 'Space')?.()
+      : null,
+  );
   const stop = listenToKeys('cluster', (event) => {
     const shortcut = shortcutOf(event);
     if (shortcut === null) return null;

@@ -9,6 +9,8 @@ const BEFORE_FOCUS = [
   'lesson',
   'first-screen',
   'picture',
+  'player',
+  'time',
 ] as const;
 /** These scopes get what the element with the focus has let pass. */
 const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
@@ -44,12 +46,57 @@ const INPUT_METHOD_CODE = 229;
 const isComposing = (event: KeyboardEvent): boolean =>
   event.isComposing || event.keyCode === INPUT_METHOD_CODE;
 
+/** The controls that a pointer reached. A menu or a dialog that gives one of them the focus back does not change that. */
+const clicked = new WeakSet<EventTarget>();
+
+function followFocus(): void {
+  /** It is null if a pointer was used last. */
+  let lastKey: string | null = '';
+  const onPointer = ({ target }: Event): void => {
+    lastKey = null;
+    // A menu's button gets the focus only when its menu closes.
+    if (target instanceof Element) clicked.add(target.closest('button, [tabindex]') ?? target);
+  };
+  const onKey = ({ key, target }: KeyboardEvent): void => {
+    if (lastKey === null && target !== null) clicked.add(target);
+    lastKey = key;
+  };
+  const onFocus = ({ target }: Event): void => {
+    if (target !== null && /^(?:Tab|Arrow|Home|End)/.test(lastKey ?? '')) clicked.delete(target);
+  };
+  addEventListener('pointerdown', onPointer, { capture: true });
+  addEventListener('keydown', onKey, { capture: true });
+  addEventListener('focusin', onFocus, { capture: true });
+}
+
+// Untranslated: it is a selector.
+const TEXT_FIELDS =
+  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable="true"]';
+
+/** Whether this is a Space that belongs to no control. Only a text field, or a control that the keyboard reached, keeps it. */
+export function isFreeSpace(event: KeyboardEvent): boolean {
+  const { key, target } = event;
+  if (key !== ' ' || hasModifier(event) || !(target instanceof Element)) return false;
+  return (
+    (clicked.has(target) || target.matches('body, [role="dialog"]')) &&
+    !isInside(event, TEXT_FIELDS)
+  );
+}
+
+/** Gives Space to a player with a time of its own, until the returned function is called. No dialog but its `own` lets it through. */
+export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
+  listenToKeys('player', (event) =>
+    // Untranslated: it is a selector.
+    isFreeSpace(event) && !isInside(event, `[role="dialog"]:not(${own})`) ? toggle : null,
+  );
+
 /** Call it before anything else listens to keys: it hides those of an input method from every field, dialog and shortcut. */
 export function startKeys(): void {
   const beforeFocus = (event: KeyboardEvent): void => {
     if (isComposing(event)) event.stopImmediatePropagation();
     else if (dispatch(BEFORE_FOCUS, event)) event.stopPropagation();
   };
+  followFocus();
   addEventListener('keydown', beforeFocus, { capture: true });
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
 }

@@ -1,6 +1,6 @@
 // An embed's player. In a lesson, each step has an equal part of the scrubber. Otherwise the scrubber spans the run so far.
 
-import { useState, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useState, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -13,6 +13,7 @@ import { pageSearch, useRoute } from '../../navigation/navigate.ts';
 import { useLive, useLooking, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { isFree } from './embed-store.ts';
+import { listenToSpace } from '../../navigation/keys.ts';
 
 /** A replay of a whole stretch takes this long. */
 const REPLAY_MS = 6000;
@@ -61,6 +62,7 @@ export function Player(): ReactNode {
   const state = useScene();
   /** While the reader holds the thumb, it stays where they put it, even in a step that takes no time. */
   const [held, setHeld] = useState<number | null>(null);
+  useEffect(() => listenToSpace(() => playOrPause(live)), [live]);
   const isMoving = looking?.replaying ?? playing;
   const free = isFree(state);
   const [at, steps] = free ? [1, 1] : [state.steps.length, state.scene?.script.length ?? 1];

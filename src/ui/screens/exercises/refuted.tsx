@@ -27,6 +27,7 @@ import { lookOf, ReproductionCell } from './reproduction-cell.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+import { listenToSpace } from '../../navigation/keys.ts';
 
 /** Wall time for reading one step's caption. */
 const STEP_MS = 2000;
@@ -58,6 +59,7 @@ export function Refuted({
   const deciding = steps.findLastIndex(({ decision }) => decision !== null);
   const stop = deciding < 0 ? steps.length - 1 : deciding;
   const { at, playing, show, toggle } = usePlayer(stop);
+  useEffect(() => listenToSpace(toggle));
   const head = useRef<HTMLHeadingElement>(null);
   useEffect(() => head.current?.focus(), []);
   const step = steps[at];

@@ -2,7 +2,7 @@
 // the letters of the faults stay what they are.
 
 import { routeNow } from '../../navigation/navigate.ts';
-import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { isFreeSpace, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
@@ -49,7 +49,8 @@ function actOf(key: string): Act | null {
 export const listenInTalk = (live: Live): (() => void) =>
   listenToKeys('talk', (event) => {
     const { key } = event;
-    if (hasModifier(event) || (key === ' ' && isInside(event, 'button'))) return null;
+    if (hasModifier(event) || (key === ' ' && isInside(event, 'button') && !isFreeSpace(event)))
+      return null;
     // Untranslated: This begins the name of a key.
     if (key.startsWith('Arrow') && isInside(event, '[role="slider"]')) return null;
     // A dialog or a tool in hand is put away first.

@@ -17,7 +17,7 @@ import { Window } from '../../components/window.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { t } from '../../../language/translate.ts';
 import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
-import { listenToKeys } from '../../navigation/keys.ts';
+import { listenToSpace, listenToKeys } from '../../navigation/keys.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { useAskedWhatIf } from '../../actions/open-what-if.ts';
 import { noteDone } from '../../actions/history-note.ts';
@@ -127,6 +127,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
     setShown('both');
     go(playing ? at : fork, !playing);
   };
+  useEffect(() => listenToSpace(() => result !== null && playBoth(), '.what-if'));
   const runLonger = (): void => {
     const longer = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
     setRecording({ ...recording, end: { at: longer, after: null } });
