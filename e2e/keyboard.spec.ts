@@ -89,9 +89,9 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('h');
   await recorded(page, 'heal');
   await page.keyboard.press('f');
-  await expect(statusLine(page)).toContainText('Pause:');
+  await expect(statusLine(page)).toContainText('Freeze:');
   await page.keyboard.press('Escape');
-  await expect(statusLine(page)).not.toContainText('Pause:');
+  await expect(statusLine(page)).not.toContainText('Freeze:');
 
   // The console, then help.
   await page.keyboard.press('/');
@@ -159,7 +159,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('Tab');
   await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(thingBar(page).getByRole('button', { name: 'Pause' })).toBeFocused();
+  await expect(thingBar(page).getByRole('button', { name: 'Freeze' })).toBeFocused();
   await page.keyboard.press('Enter');
   await recorded(page, 'pause s2');
   await page.keyboard.press('Escape');

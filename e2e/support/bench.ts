@@ -33,7 +33,21 @@ export const menuEntry = (page: Page, name: Name): Locator =>
     .reduce((all, each) => all.or(each))
     .first();
 
+/** Looks through the open menu's submenus until the entry shows. */
+export async function findEntry(page: Page, name: Name): Promise<boolean> {
+  await page.getByRole('menu').first().waitFor();
+  await settled(page);
+  if (await menuEntry(page, name).isVisible()) return true;
+  for (const submenu of await page.locator('[data-submenu]').all()) {
+    await submenu.press('ArrowRight');
+    if (await findEntry(page, name)) return true;
+    await page.keyboard.press('ArrowLeft');
+  }
+  return false;
+}
+
 export async function chooseEntry(page: Page, name: Name): Promise<void> {
+  await findEntry(page, name);
   await menuEntry(page, name).click();
   await settled(page);
 }

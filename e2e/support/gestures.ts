@@ -3,7 +3,7 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
 import type { Command } from '../../src/sim/command.ts';
-import { chooseEntry, menuEntry } from './bench.ts';
+import { findEntry, chooseEntry, menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
 
 export async function commands(page: Page): Promise<readonly Command[]> {
@@ -71,6 +71,7 @@ export async function chooseByKey(
 ): Promise<void> {
   await target.first().focus();
   await page.keyboard.press('Shift+F10');
+  await findEntry(page, entry);
   const wanted = menuEntry(page, entry);
   await expect(wanted).toBeVisible();
   for (let i = 0; i < 40; i++) {

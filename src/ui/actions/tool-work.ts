@@ -42,10 +42,10 @@ const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
     means: t('Cuts its power. Its memory is gone, and its disk stays.'),
   }),
   pause: () => ({
-    word: t('Pause'),
+    word: t('Freeze'),
     icon: 'freeze',
     key: 'F',
-    means: t('Freezes it. It processes nothing, but loses nothing.'),
+    means: t('It stays paused until you resume it, and loses nothing.'),
   }),
   cut: () => ({
     word: t('Cut'),

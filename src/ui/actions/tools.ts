@@ -45,10 +45,17 @@ export async function giveLogged(session: Session, command: Command, mark?: Mark
 export const act = (session: Session, command: Command): Promise<void> =>
   actAll(session, [command]);
 
-/** Gives the commands in order, as one action. The first one that is refused ends it. */
-export async function actAll(session: Session, commands: readonly Command[]): Promise<void> {
-  for (const [place, command] of commands.entries()) {
-    const given = await giveLogged(session, command, place > 0 ? { continues: true } : undefined);
+/** Gives the commands in order, as one action that begins with Loom's `setup`. The first one that is refused ends it. */
+export async function actAll(
+  session: Session,
+  commands: readonly Command[],
+  setup: readonly Command[] = [],
+): Promise<void> {
+  for (const [place, command] of [...setup, ...commands].entries()) {
+    const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
+    const given = await (place < setup.length
+      ? session.give(command, { ...mark, role: 'setup' })
+      : giveLogged(session, command, mark));
     if (!given.ok) return showStatus(lineOf(command), given.reason, true);
   }
   return undefined;

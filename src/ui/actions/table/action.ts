@@ -23,6 +23,8 @@ export interface Action {
   readonly section: string;
   /** The section's heading, if it has one. */
   readonly heading?: string | undefined;
+  /** The submenus that lead to it, from the outermost: “Replicas”, “Region 1”. */
+  readonly under?: readonly string[];
   readonly thing?: Target;
   /** On a bar, the actions that have the same words here stand behind one button: “Merge into…”. */
   readonly choiceOf?: string;

@@ -83,7 +83,7 @@ export function transactionActions(world: World, startTs: number): Action[] {
       },
     }),
     ...whyAndDetails(thing, t('transaction {name}', { name })),
-    ...section(thing, inMore('show'), {
+    ...section(thing, inMore(t('Show')), {
       trace: {
         label: t('Open the trace'),
         title: t('Open the trace of {name}', { name }),

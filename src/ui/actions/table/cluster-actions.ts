@@ -59,6 +59,7 @@ function showActions(isChallenge: boolean): Action[] {
     {
       ...SHOW,
       id: 'embed',
+      place: 'own',
       label: t('Copy embed code'),
       icon: 'console',
       keywords: ['iframe', 'slides', 'article'],

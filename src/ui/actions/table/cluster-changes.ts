@@ -38,6 +38,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const bank = change('bank', {
     label: t('Open the bank'),
     icon: 'twin',
+    place: 'own',
     keywords: ['bank', 'transfer', 'transaction'],
     run: goToBank,
   });

@@ -9,6 +9,8 @@ import { isListComplete, keysIn } from '../../../projections/pictures/cluster/re
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { setVersions } from '../../state/selection/versions-store.ts';
 import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
@@ -33,6 +35,8 @@ import {
 } from './thing-action.ts';
 import { thingName } from './thing-name.ts';
 import { tryEntry } from './try-actions.ts';
+import { nextClient } from '../../../sim/commands/nodes.ts';
+import { actAll } from '../tools.ts';
 
 export function keyActions(world: World, thing: KeyThing): Action[] {
   const { key, space } = thing;
@@ -51,6 +55,9 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
       ...writeAndRead(world, thing),
       move: moveEntry(world, thing),
       'split-here': splitEntry(world, thing),
+    }),
+    ...whyAndDetails(thing, thingName(world, thing)),
+    ...section(thing, inMore(t('Show')), {
       versions: {
         label: t('Versions'),
         title: t('Versions of {key}', { key: name }),
@@ -69,9 +76,6 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
           setViewer({ view: 'chronicle' });
         },
       },
-    }),
-    ...whyAndDetails(thing, thingName(world, thing)),
-    ...section(thing, inMore('details'), {
       inside: {
         label: t('Look inside'),
         title: t('Look at the rows of {name} inside a store', { name }),
@@ -84,7 +88,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
   if (space === 'raw') return actions;
   return [
     ...actions,
-    ...section(thing, inMore('show'), {
+    ...section(thing, inMore(t('Show')), {
       pin: pinned.includes(key)
         ? {
             label: t('Unpin'),
@@ -109,16 +113,16 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
   const client = clientToAsk(world);
   const write = { label: t('Write'), title: t('Write {name}…', { name }), icon: 'send' } as const;
   const read = { label: t('Read'), title: t('Read {name}', { name }), icon: 'search' } as const;
-  if (client === undefined)
-    return {
-      write: { ...write, unavailable: noClient() },
-      read: { ...read, unavailable: noClient() },
-    };
   const isRaw = space === 'raw';
   const unavailable = isRaw ? ifNoFreeClient(world) : undefined;
   const request = isRaw
     ? ({ type: 'get', key } as const)
     : ({ type: 'read', keys: [key], at: null } as const);
+  if (client === undefined)
+    return {
+      write: { ...write, unavailable: noClient() },
+      read: { ...read, ...byNewReader(world, request) },
+    };
   return {
     write: {
       ...write,
@@ -144,6 +148,17 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
   };
 }
 
+/** A dead client stays dead if there is room for a new one, because its locks may be what the read is meant to find. */
+function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'run'> {
+  const added = nextClient(Object.keys(clients));
+  const client = added ?? 'c1';
+  const start: Command =
+    added === null ? { type: 'restart', node: client } : { type: 'join', node: client, labels: [] };
+  return {
+    run: ({ session }) => void actAll(session, [{ type: 'request', client, request }], [start]),
+  };
+}
+
 export function staleReadActions(world: World, thing: KeyThing): Action[] {
   const { key, space } = thing;
   const client = clientToAsk(world);
@@ -164,18 +179,23 @@ export function staleReadActions(world: World, thing: KeyThing): Action[] {
       icon: 'clock',
     };
   };
-  return section(thing, inMore('stale', t('Stale read')), {
+  const under = [t('Other stale reads')];
+  return section(thing, inMore(t('Stale read')), {
     'read-stale': entry(
       false,
       t('Read as of 3\u00a0s ago'),
       t('Stale read of {name}, as of 3\u00a0s ago', { name }),
     ),
-    'read-max-stale': entry(
-      true,
-      t('Read as fresh as the nearest replica can'),
-      t('Stale read of {name}, as fresh as the nearest replica can', { name }),
-    ),
+    'read-max-stale': {
+      under,
+      ...entry(
+        true,
+        t('Read as fresh as the nearest replica can'),
+        t('Stale read of {name}, as fresh as the nearest replica can', { name }),
+      ),
+    },
     'read-stale-form': {
+      under,
       label: t('Choose the age, client and store…'),
       title: t('Stale read of {name}…', { name }),
       icon: 'filter',

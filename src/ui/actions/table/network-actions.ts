@@ -90,10 +90,10 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
     ...whyAndDetails(thing, name),
     ...section(
       thing,
-      inMore('ways'),
+      inMore(t('Direction')),
       both ? { 'cut-there': way(from, to), 'cut-back': way(to, from) } : { 'cut-both': bothWays },
     ),
-    ...section(thing, inMore('settings'), {
+    ...section(thing, inMore(t('Settings')), {
       change: {
         label: t('Latency, jitter and loss…'),
         title: t('Change {name}…', { name }),
@@ -146,7 +146,7 @@ export function messageActions(world: World, id: string): Action[] {
       },
     }),
     ...whyAndDetails(thing, name),
-    ...section(thing, inMore('message'), {
+    ...section(thing, inMore(t('Message')), {
       deliver: {
         label: t('Deliver now'),
         title: t('Deliver {name} now', { name }),
@@ -171,20 +171,16 @@ export function messageActions(world: World, id: string): Action[] {
         run: () => openPalette(`${delayLine} `),
       },
     }),
-    ...section(
-      thing,
-      inMore('kind', t('Messages like this {rpc}', { rpc: rpcName(flight.message) })),
-      {
-        'hold-kind': holdKind({ from: null, to: null }, t('every {kind}', { kind })),
-        'hold-from': holdKind(
-          { from, to: null },
-          t('every {kind} from {node}', { kind, node: nameIn(world, from) }),
-        ),
-        'hold-to': holdKind(
-          { from: null, to },
-          t('every {kind} to {node}', { kind, node: nameIn(world, to) }),
-        ),
-      },
-    ),
+    ...section(thing, inMore(t('Messages like this {rpc}', { rpc: rpcName(flight.message) })), {
+      'hold-kind': holdKind({ from: null, to: null }, t('every {kind}', { kind })),
+      'hold-from': holdKind(
+        { from, to: null },
+        t('every {kind} from {node}', { kind, node: nameIn(world, from) }),
+      ),
+      'hold-to': holdKind(
+        { from: null, to },
+        t('every {kind} to {node}', { kind, node: nameIn(world, to) }),
+      ),
+    }),
   ];
 }

@@ -8,7 +8,7 @@ import type { NodeState } from '../../../projections/state/cluster.ts';
 import { duration, nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { costWords, retireProblem } from '../../../projections/topics/status/cost-words.ts';
-import type { RegionId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { isIsolated } from '../../state/cluster/readings.ts';
 import { openWhatIf } from '../open-what-if.ts';
@@ -35,8 +35,7 @@ type NodeThing = Extract<Target, { type: 'node' }>;
 /** What the entries of one node are made from. */
 interface Subject {
   readonly world: World;
-  /** It names the Region whose replica is meant. */
-  readonly thing: Required<NodeThing>;
+  readonly thing: NodeThing;
   readonly state: NodeState;
   readonly name: string;
   /** The reason for what needs a running node. */
@@ -45,67 +44,103 @@ interface Subject {
   readonly ifGone: string | undefined;
 }
 
-/** `focus` is the Region that the views look at, for a thing that names none. */
-export function nodeActions(world: World, focus: RegionId, target: NodeThing): Action[] {
-  const { node, region = focus } = target;
+/** A store offers its part in each of `regions`. A shortcut means the first of them in which it has a replica. */
+export function nodeActions(world: World, node: NodeId, regions: readonly RegionId[]): Action[] {
   const state = world.nodes[node];
   if (state === undefined) return [];
   const name = nameIn(world, node);
   const ifGone = state.status === 'destroyed' ? t('{name} lost its disk.', { name }) : undefined;
   const ifDown = state.status === 'down' ? t('{name} is down.', { name }) : ifGone;
-  const thing = { type: 'node', node, region } as const;
+  const thing = { type: 'node', node } as const;
   const subject: Subject = { world, thing, state, name, ifDown, ifGone };
   const isUp = ifDown === undefined;
-  const retire = state.kind === 'store' ? retireEntry(subject) : null;
-  const first: Entries = isUp
-    ? { ...stopEntries(subject), cut: cutEntry(subject) }
-    : { restart: restartEntry(subject), retire };
-  const links = section(thing, inMore('links', t('Its links')), {
-    cut: isUp ? null : cutEntry(subject),
-    ...linkEntries(subject),
-  });
-  const zones = section(thing, inMore('zone', t('Put it in')), zoneEntries(world, node));
+  const isStore = state.kind === 'store';
+  const held = regions.filter((region) => world.replicas[node]?.[region] !== undefined);
+  const fault = (part: string, entries: Entries): Action[] =>
+    section(thing, inMore(t('Faults'), part), entries);
+  const retire = isStore ? retireEntry(subject) : null;
+  const bar = [
+    ...section(thing, ON_BAR, {
+      ...(isUp
+        ? { ...stopEntries(subject), cut: cutEntry(subject) }
+        : { restart: restartEntry(subject), retire }),
+      inside: isStore ? insideEntry(subject, held[0] ?? regions[0] ?? 1) : null,
+    }),
+    ...whyAndDetails(thing, name),
+  ];
+  const common = [
+    ...section(thing, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(subject) }),
+    ...fault(t('Links'), { cut: isUp ? null : cutEntry(subject), ...linkEntries(subject) }),
+    ...section(thing, inMore(t('Cluster'), t('Zone')), zoneEntries(world, node)),
+  ];
   // A client stores nothing and gets its timestamps from PD, so faults of its disk or clock would show nothing.
   if (state.kind === 'client')
     return [
-      // A running client's bar is its form, which leaves no room for these.
-      ...(isUp ? [] : section(thing, ON_BAR, first)),
-      ...whyAndDetails(thing, name),
-      ...section(
-        thing,
-        inMore('stop'),
-        isUp ? { ...first, ...clientEntries(world, node) } : { 'what-if': whatIfEntry(subject) },
-      ),
-      ...links,
-      ...zones,
+      ...bar,
+      ...section(thing, inMore(t('Transactions')), isUp ? clientEntries(world, node) : {}),
+      ...common,
     ];
   return [
-    ...section(thing, ON_BAR, { ...first, inside: insideEntry(subject) }),
-    ...whyAndDetails(thing, name),
-    ...section(thing, inMore('role'), {
-      'what-if': isUp ? null : whatIfEntry(subject),
-      campaign: state.kind === 'store' ? campaignEntry(subject) : null,
-      lead: state.kind === 'pd' && isPdGroup(world) ? leadPdEntry(subject) : null,
-      skew: skewEntry(subject),
+    ...bar,
+    ...(isStore
+      ? raftActions(subject, regions, isUp ? held : [])
+      : section(thing, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(subject) : null })),
+    ...common,
+    ...fault(t('Disk'), diskEntries(subject)),
+    ...fault(t('Clock'), clockEntries(subject)),
+    ...section(thing, isUp && isStore ? inMore(t('Cluster'), t('Remove')) : inMore(t('Cluster')), {
       retire: isUp ? retire : null,
+      destroy: destroyEntry(subject),
     }),
-    ...(isUp ? section(thing, inMore('recovery'), recoveryEntries(world)) : []),
-    ...section(thing, inMore('disk', t('Its disk')), diskEntries(subject)),
-    ...links,
-    ...section(thing, inMore('replica', t('Its part in Region {region}', { region })), {
-      ...(isUp && replicaEntries(world, region, node)),
-      ...moveEntries(world, region, node),
-    }),
-    ...zones,
-    ...section(thing, inMore('rare', t('Rarer faults')), rareEntries(subject)),
+    ...section(thing, inMore(t('Cluster')), isUp ? recoveryEntries(world) : {}),
   ];
+}
+
+// Untranslated: it is a name.
+const RAFT = 'Raft';
+
+/** Each action names its Region, or lies in a submenu that does. `running` are the Regions of its running replicas. */
+function raftActions(
+  { world, thing: { node }, name, ifDown }: Subject,
+  regions: readonly RegionId[],
+  running: readonly RegionId[],
+): Action[] {
+  const isOnly = mapRegions(world).length === 1;
+  const inRegion = (region: RegionId, under: string[], entries: Entries): Action[] =>
+    section({ type: 'node', node, region }, inMore(RAFT, ...under), entries).map((action) => ({
+      ...action,
+      id: `${action.id}:r${region}`,
+    }));
+  const elections = running.flatMap((region, i) =>
+    inRegion(region, isOnly ? [] : [t('Start an election')], {
+      campaign: byTool(
+        world,
+        'campaign',
+        { type: 'node', node, region },
+        {
+          title: t('Make {name} start an election in Region {region}', { name, region }),
+          ...(!isOnly && { label: t('Region {region}', { region }) }),
+          ...(i > 0 && { shortcut: undefined }),
+        },
+      ),
+    }),
+  );
+  const parts = regions.flatMap((region) => {
+    const part = t('Its part in Region {region}', { region });
+    const under = regions.length > 1 ? [t('Replicas'), part] : [part];
+    return [
+      ...inRegion(region, under, ifDown === undefined ? replicaEntries(world, region, node) : {}),
+      ...inRegion(region, [...under, t('Move its replica')], moveEntries(world, region, node)),
+    ];
+  });
+  return [...elections, ...parts];
 }
 
 function stopEntries({ world, thing, state, name }: Subject): Entries {
   const isLeader =
     state.kind === 'pd'
       ? isPdGroup(world) && pdLeader(world) === thing.node
-      : leaderOf(world, thing.region)?.store === thing.node && mapRegions(world).length === 1;
+      : mapRegions(world).every(({ id }) => leaderOf(world, id)?.store === thing.node);
   return {
     kill: byTool(world, 'kill', thing, {
       title: isLeader ? t('Kill {name}, the leader', { name }) : t('Kill {name}', { name }),
@@ -116,34 +151,19 @@ function stopEntries({ world, thing, state, name }: Subject): Entries {
       thing,
       state.status === 'paused'
         ? { label: t('Resume'), title: t('Resume {name}', { name }), icon: 'play', hint: undefined }
-        : { title: t('Pause {name}', { name }), keywords: ['freeze'] },
+        : { title: t('Freeze {name}', { name }), keywords: ['pause'] },
     ),
   };
 }
 
-/** It opens the replica of the Region that is meant, or else the first one that the store has. */
-function insideEntry({
-  world,
-  thing: { node, region },
-  state,
-  name,
-  ifGone,
-}: Subject): Entry | null {
-  if (state.kind !== 'store') return null;
-  const held = world.replicas[node] ?? {};
-  return {
-    label: t('Look inside'),
-    title: t('Look inside {name}', { name }),
-    icon: 'disk',
-    hint: t('Shows its memory, its log and its rows.'),
-    unavailable: ifGone,
-    run: () =>
-      lookInside({
-        store: node,
-        region: (held[region] ?? Object.values(held)[0])?.region ?? region,
-      }),
-  };
-}
+const insideEntry = ({ thing, name, ifGone }: Subject, region: RegionId): Entry => ({
+  label: t('Look inside'),
+  title: t('Look inside {name}', { name }),
+  icon: 'disk',
+  hint: t('Shows its memory, its log and its rows.'),
+  unavailable: ifGone,
+  run: () => lookInside({ store: thing.node, region }),
+});
 
 const restartEntry = ({ world, thing, name, ifGone }: Subject): Entry =>
   byTool(world, 'restart', thing, {
@@ -179,12 +199,6 @@ function retireEntry({ world, thing, name }: Subject): Entry {
     unavailable: retireProblem(world) ?? undefined,
   });
 }
-
-const campaignEntry = ({ world, thing, name, ifDown }: Subject): Entry =>
-  byTool(world, 'campaign', thing, {
-    title: t('Make {name} start an election', { name }),
-    unavailable: ifDown,
-  });
 
 function leadPdEntry({ world, thing, name, ifDown }: Subject): Entry {
   const leader = pdLeader(world);
@@ -235,8 +249,20 @@ function diskEntries({ world, thing, state, name, ifGone }: Subject): Entries {
       unavailable: ifGone,
       ...(state.diskFault.type === fault && repairDisk(name)),
     });
+  const isAlmostFull = state.diskFault.type === 'almost-full';
+  const almostFull: Entry = {
+    label: t('Almost full'),
+    title: t('Give {name} an almost full disk', { name }),
+    icon: 'disk',
+    commands: [
+      { type: 'disk', node: thing.node, fault: { type: isAlmostFull ? 'none' : 'almost-full' } },
+    ],
+    unavailable: ifGone,
+    ...(isAlmostFull && repairDisk(name)),
+  };
   return {
     'disk-slow': disk('slow', t('Slow (context: verb)'), t('Give {name} a slow disk', { name })),
+    'disk-almost-full': state.kind === 'store' ? almostFull : null,
     'disk-full':
       state.kind === 'store'
         ? disk('full', t('Full'), t('Give {name} a full disk', { name }))
@@ -271,20 +297,16 @@ function linkEntries({ thing, name }: Subject): Entries {
   };
 }
 
-function rareEntries({ world, thing: { node }, state, name, ifGone }: Subject): Entries {
-  const isAlmostFull = state.diskFault.type === 'almost-full';
-  const almostFull: Entry = {
-    label: t('Almost full disk'),
-    title: t('Give {name} an almost full disk', { name }),
-    icon: 'disk',
-    commands: [{ type: 'disk', node, fault: { type: isAlmostFull ? 'none' : 'almost-full' } }],
-    unavailable: ifGone,
-    ...(isAlmostFull && repairDisk(name)),
-  };
+function clockEntries(subject: Subject): Entries {
+  const {
+    thing: { node },
+    state,
+    name,
+  } = subject;
   const behind = duration(SKEW);
   const gain = duration(10_000);
   return {
-    'disk-almost-full': state.kind === 'store' ? almostFull : null,
+    skew: skewEntry(subject),
     'clock-behind': {
       label: t('Clock {behind} behind', { behind }),
       title: t('Set {name}’s clock {behind} behind', { name, behind }),
@@ -297,13 +319,14 @@ function rareEntries({ world, thing: { node }, state, name, ifGone }: Subject): 
       icon: 'clock',
       commands: [{ type: 'skew', node, offset: state.clock.offset, ppm: 10_000 }],
     },
-    destroy: {
-      label: t('Destroy it and its disk'),
-      title: t('Destroy {name} and its disk', { name }),
-      icon: 'trash',
-      commands: [{ type: 'destroy', node }],
-      unavailable: ifGone,
-      cost: () => costWords(world, 'destroy', node),
-    },
   };
 }
+
+const destroyEntry = ({ world, thing: { node }, name, ifGone }: Subject): Entry => ({
+  label: t('Destroy it and its disk'),
+  title: t('Destroy {name} and its disk', { name }),
+  icon: 'trash',
+  commands: [{ type: 'destroy', node }],
+  unavailable: ifGone,
+  cost: () => costWords(world, 'destroy', node),
+});

@@ -22,6 +22,7 @@ import { settledRead } from '../../../projections/topics/transactions/read-at.ts
 import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
+import { inMore } from './thing-action.ts';
 
 const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
   ...action,
@@ -100,7 +101,7 @@ function writerOf(world: World, key: Bytes): number | null {
 export function rowActions(live: Live, key: Bytes): Action[] {
   if (viewNow(live) !== 'chronicle') return [];
   const { world } = live.source;
-  const row = { place: 'more', section: 'row', thing: { type: 'key', key } } as const;
+  const row = { ...inMore(t('Show')), thing: { type: 'key', key } } as const;
   const hide: Action = {
     ...row,
     id: `key/${key}/hide-row`,

@@ -39,7 +39,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
       ...mergeEntries(world, region, ifNoPd),
     }),
     ...whyAndDetails(thing, t('Region {region}', { region })),
-    ...section(thing, inMore('region'), {
+    ...section(thing, inMore(t('Region')), {
       open: {
         label: t('Show its replicas'),
         title: t('Show the replicas of Region {region}', { region }),
@@ -55,7 +55,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
         run: () => openPalette('try split '),
       },
     }),
-    ...section(thing, inMore('timers', t('Its election timers')), {
+    ...section(thing, inMore(t('Its election timers')), {
       'align-timers': {
         ...timers('align-timers'),
         label: t('Align them'),

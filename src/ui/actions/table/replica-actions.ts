@@ -97,7 +97,7 @@ export function moveEntries(world: World, region: RegionId, store: NodeId): Entr
     const { words, request } = replicaMove(world, { type: 'replica', store, region }, to);
     if (request?.type !== 'transfer-peer') continue;
     entries[`move-to-${to}`] = {
-      label: t('Move its replica to {store}', { store: nodeName(to) }),
+      label: nodeName(to),
       title: words,
       icon: 'right',
       commands: [{ type: 'pd', request }],
@@ -126,14 +126,17 @@ export function recoveryEntries(world: World): Entries {
   const recovery = isRecovering(world.recovery)
     ? null
     : (recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']));
+  const under = recovery && world.recovery.run ? [t('Unsafe recovery')] : [];
   return {
     recover: recovery && {
+      under,
       label: t('Recover…'),
       title: t('Recover the Regions that lost their majority…'),
       icon: 'heal',
       run: () => setViewer({ recovery }),
     },
     'show-recovery': world.recovery.run && {
+      under,
       label: t('Show the recovery'),
       icon: 'list',
       run: () => setViewer({ recoveryStagesOpen: true }),

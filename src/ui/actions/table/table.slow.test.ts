@@ -23,6 +23,7 @@ import { WorldSource } from '../../state/cluster/world-source.ts';
 import { choose, takeTool } from '../touch.ts';
 import { perform, type Action } from './action.ts';
 import { actionByShortcut, actionsOn, allActions, generalActions, menuActions } from './table.ts';
+import { inOneMenu, menuLevel } from './menu-level.ts';
 
 const LED = ["wait until {leader('r1')}", 'wait 1s'];
 const WRITTEN = [...LED, 'put ann 1', 'put bob 2', 'wait 1s'];
@@ -47,6 +48,10 @@ const CLUSTERS = {
       'kill c2',
       'wait 3s',
     ],
+  ],
+  'dead clients in zones': [
+    { clients: 1, settings: { 'network.zones': 3 } },
+    [...WRITTEN, 'kill c1'],
   ],
   'a PD group': [{ settings: { 'pd.members': 3 } }, WRITTEN],
   'the bank': [{}, [...LED, ...ACCOUNTS, 'split bob --txn', 'wait 2s', 'c2: begin', 'wait 1s']],
@@ -110,6 +115,17 @@ const everyAction = (live: Live): Action[] => [
 const repeated = (words: readonly (string | undefined)[]) =>
   words.filter((word, i) => word !== undefined && words.indexOf(word) !== i);
 
+/** Walks a menu and its submenus, and checks that each is short and has no two entries alike. */
+function reached(actions: readonly Action[], path: readonly string[] = []): Action[] {
+  const entries = menuLevel(actions, path).flat();
+  const labels = entries.map(({ action, submenu }) => submenu ?? action.label);
+  expect(labels.length, labels.join()).toBeLessThanOrEqual(8);
+  expect(repeated(labels)).toEqual([]);
+  return entries.flatMap(({ action, submenu }) =>
+    submenu === undefined ? action : reached(actions, [...path, submenu]),
+  );
+}
+
 describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
   test('ids are unique, and no two shortcuts clash', () => {
     const live = open(name);
@@ -140,7 +156,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     expect(ids(allActions(live))).toEqual(expect.arrayContaining(ids(generalActions(live))));
   });
 
-  test('an action is on its thing’s bar or directly under More, or in one menu', () => {
+  test('a thing shows five actions at most, and each level of its menus eight entries', () => {
     const live = open(name);
     for (const thing of thingsIn(live.source.world)) {
       const actions = actionsOn(live, thing);
@@ -148,11 +164,11 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       const inMore = actions.filter(({ place }) => place === 'more');
       expect([...onBar, ...inMore]).toEqual(actions);
       expect(inMore.filter(({ choiceOf }) => choiceOf !== undefined)).toEqual([]);
-      expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(
-        thing.type === 'key' ? 6 : thing.type === 'node' ? 5 : 4,
-      );
+      expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(5);
       expect([onBar.at(-1)?.label, inMore[0]?.label]).toEqual(['Why?', 'Details']);
-      expect(repeated(actions.map(({ label }) => label))).toEqual([]);
+      expect(inMore.filter(({ heading }) => heading === undefined)).toEqual([]);
+      expect(reached(inMore)).toHaveLength(inMore.length);
+      expect(reached(inOneMenu(actions))).toHaveLength(actions.length);
     }
     const inMenus = (['cluster', 'panels', 'speed', 'views', 'page'] as const).flatMap((menu) =>
       menuActions(live, menu),
@@ -199,6 +215,28 @@ test('with many Regions, the palette gets the one in focus and those that are na
   expect(listed('')).toEqual(new Set([1]));
   expect(listed(`merge Region ${ids[3]}`)).toEqual(new Set([1, ids[3]]));
   expect(allActions(live).length).toBeLessThan(550);
+});
+
+test('a store asks for the Region of an election, and the palette finds any that is named', () => {
+  const actions = actionsOn(open('the bank'), { type: 'node', node: 's1' });
+  const choices = menuLevel(actions, ['Start an election']).flat();
+  expect(choices.map(({ action }) => [action.label, action.commands])).toEqual(
+    [1, 1001].map((region) => [`Region ${region}`, [{ type: 'campaign', node: 's1', region }]]),
+  );
+  const live = open('seven stores and many Regions');
+  const { world } = live.source;
+  for (const { id } of mapRegions(world)) {
+    const text = `start an election in Region ${id}`;
+    const [found] = searchActions(allActions(live, text), text);
+    expect(found?.action.commands).toMatchObject([{ type: 'campaign', region: id }]);
+  }
+});
+
+test('a key can be read while every client is dead', async () => {
+  const live = open('dead clients in zones');
+  for (const action of actionsOn(live, { type: 'key', key: 'ann', space: 'raw' }))
+    if (action.label === 'Read') perform(live, action);
+  await expect.poll(() => live.given.map(printCommand)).toEqual(['join c2', 'c2: get ann']);
 });
 
 test('a shortcut acts on the selection only while its bar is visible, and never without a cluster', () => {
@@ -250,7 +288,7 @@ test('a cost says what would happen, also to PD', () => {
   const plain = 'three stores and a message in flight';
   expect(['kill:s3', 'pause:s1', 'kill:pd1'].map((id) => costOf(plain, id)?.sentence)).toEqual([
     'If you kill S3, Region 1 elects a new leader.',
-    'If you pause S1, Region 1 keeps working: 2 of 3 is a majority.',
+    'If you freeze S1, Region 1 keeps working: 2 of 3 is a majority.',
     'If you kill PD, no Region stops, but there are no timestamps or moves.',
   ]);
   expect(costOf(plain, 'kill:c1')).toBeNull();

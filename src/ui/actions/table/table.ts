@@ -3,13 +3,13 @@
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { RegionId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { useVersions } from '../../state/selection/versions-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { thingId, thingOf, thingWithBar } from '../../state/selection/things.ts';
+import { isSameThing, thingId, thingOf, thingWithBar } from '../../state/selection/things.ts';
 import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { hasCalls } from '../../state/cluster/program.ts';
@@ -35,6 +35,7 @@ import { timeActions } from './time-actions.ts';
 import { figureActions, viewActions } from './view-actions.ts';
 import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
 import { zoneActions } from './zone-actions.ts';
+import { MENU_ENTRIES_MAX } from './menu-level.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
@@ -82,7 +83,11 @@ export function actionsOn(live: Live, thing: Target): Action[] {
   const { world } = live.source;
   switch (thing.type) {
     case 'node':
-      return nodeActions(world, regionNow(live), thing);
+      return nodeActions(
+        world,
+        thing.node,
+        regionsOffered(world, thing.node, thing.region ?? regionNow(live)),
+      );
     case 'link':
       return linkActions(world, thing);
     case 'message':
@@ -97,6 +102,13 @@ export function actionsOn(live: Live, thing: Target): Action[] {
     case 'transaction':
       return transactionActions(world, thing.startTs);
   }
+}
+
+/** A store's menu has room for a few Regions: the one in focus, then those that it holds, then the others. */
+function regionsOffered(world: World, node: NodeId, focus: RegionId): RegionId[] {
+  const all = mapRegions(world).map(({ id }) => id);
+  const held = all.filter((id) => world.replicas[node]?.[id] !== undefined);
+  return [...new Set([focus, ...held, ...all])].slice(0, MENU_ENTRIES_MAX - 1);
 }
 
 /** With more Regions than this, only the one in focus and those that the text names are listed. */
@@ -139,10 +151,23 @@ function thingsListed(live: Live, text: string): Target[] {
 /** Everything that the palette lists, beginning with the selection's actions. `text` is what has been typed there. */
 export function allActions(live: Live, text = ''): Action[] {
   const things = thingsListed(live, text);
+  const { world } = live.source;
+  const selected = thingOf(useViewer.getState().selection);
+  const named = (text.match(/\b\d+|(?<=\br)\d+/gi) ?? [])
+    .map(Number)
+    .filter((id) => id in world.regions);
+  // Every store's part in every Region would be thousands of actions.
+  const actionsListed = (thing: Target): Action[] => {
+    if (thing.type !== 'node') return actionsOn(live, thing);
+    const offered = regionsOffered(world, thing.node, regionNow(live));
+    const held = offered.filter((id) => world.replicas[thing.node]?.[id] !== undefined);
+    const usual = isSameThing(thing, selected) ? offered : [held[0] ?? regionNow(live)];
+    return nodeActions(world, thing.node, [...new Set([...usual, ...named])]);
+  };
   return [
-    ...things.flatMap((thing) => actionsOn(live, thing)),
+    ...things.flatMap(actionsListed),
     ...benchActions(live),
-    ...(things.some(({ type }) => type === 'key') ? [] : anyStaleRead(live.source.world, text)),
+    ...(things.some(({ type }) => type === 'key') ? [] : anyStaleRead(world, text)),
   ];
 }
 

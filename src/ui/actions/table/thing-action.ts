@@ -19,7 +19,7 @@ export type Entries = Readonly<Record<string, Entry | null>>;
 
 export function section(
   thing: Target,
-  where: Pick<Action, 'place' | 'section' | 'heading'>,
+  where: Pick<Action, 'place' | 'section' | 'heading' | 'under'>,
   entries: Entries,
 ): Action[] {
   const id = thingId(thing);
@@ -32,9 +32,9 @@ export function section(
 
 export const ON_BAR = { place: 'bar', section: 'act' } as const;
 
-/** A section under More. */
-export const inMore = (name: string, heading?: string) =>
-  ({ place: 'more', section: name, heading }) as const;
+/** A titled group under More, or a submenu in that group. */
+export const inMore = (heading: string, ...under: string[]) =>
+  ({ place: 'more', section: heading, heading, under }) as const;
 
 /** What a tool does to this thing. `words` has the label, and whatever else differs from the tool. */
 export function byTool(
@@ -77,7 +77,7 @@ export const whyAndDetails = (thing: Target, name: string): Action[] => [
       },
     },
   ),
-  ...section(thing, inMore('details'), {
+  ...section(thing, inMore(t('Show')), {
     details: {
       label: t('Details'),
       title: t('Details of {name}', { name }),

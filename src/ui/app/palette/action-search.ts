@@ -31,9 +31,9 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
     hasLast(forms) && stems.every((stem) => forms.includes(stem));
   return actions
     .flatMap((action) => {
-      const { title, label, keywords = [], heading = '' } = action;
+      const { title, label, keywords = [], heading = '', under = [] } = action;
       const names = [title, label, ...keywords].join();
-      const all = formsIn([names, heading, ...linesOfAction(action)].join());
+      const all = formsIn([names, heading, ...under, ...linesOfAction(action)].join());
       if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
       const own = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());

@@ -2,17 +2,26 @@
 
 import { DropdownMenu, Portal } from 'radix-ui';
 import { Popper } from 'radix-ui/internal';
-import { useId, useRef, type ReactElement, type ReactNode } from 'react';
+import {
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactElement,
+  type ReactNode,
+} from 'react';
 import type { Action, MenuName } from '../../actions/table/action.ts';
 import { menuActions } from '../../actions/table/table.ts';
 import { Icon } from '../../components/icon.tsx';
-import { Menu, MenuLine } from '../../components/menu.tsx';
+import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { ActionNote } from './action-note.tsx';
 import { useActions } from './use-actions.ts';
 import { useAsking, type Asking } from './use-asking.ts';
 import { t } from '../../../language/translate.ts';
+import { menuLevel, type MenuEntry } from '../../actions/table/menu-level.ts';
 
 interface Props {
   readonly menu: MenuName;
@@ -33,32 +42,74 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
   <ActionList actions={useActions((live) => menuActions(live, menu))} />
 );
 
-function sectionsOf(actions: readonly Action[]): Action[][] {
-  const sections: Action[][] = [];
-  for (const action of actions) {
-    const last = sections.at(-1);
-    if (last?.[0]?.section === action.section) last.push(action);
-    else sections.push([action]);
-  }
-  return sections;
-}
-
-/** A longer menu stands in two columns, so that it needs neither submenus nor scrolling. */
-const ONE_COLUMN = 16;
-
-/** The entries alone, for any `Menu`. */
+/** The entries alone, for any `Menu`. A submenu takes their place, so that it needs no room beside them and no pointing. */
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
   const asking = useAsking(actions);
-  const sections = sectionsOf(actions);
-  const isAllChoices = (section: readonly Action[] = []) =>
-    section.length > 0 && section.every(({ isOn }) => isOn !== undefined);
+  const list = useRef<HTMLDivElement>(null);
+  const [turn, setTurn] = useState<{ path: readonly string[]; left?: string } | null>(null);
+  const path = turn?.path ?? [];
+  const title = path.at(-1);
+  const groups = menuLevel(actions, path);
+  useLayoutEffect(() => {
+    if (turn === null) return;
+    const items = [...(list.current?.querySelectorAll<HTMLElement>('.menu-item') ?? [])];
+    (items.find(({ dataset }) => dataset.submenu === turn.left) ?? items[0])?.focus();
+  }, [turn]);
+  const goBack = (event: Event | KeyboardEvent): void => {
+    if (title === undefined) return;
+    event.preventDefault();
+    setTurn({ path: path.slice(0, -1), left: title });
+  };
+  const entryOf = ({ action, submenu }: MenuEntry): ReactNode => {
+    if (submenu === undefined) return <Entry key={action.id} action={action} asking={asking} />;
+    const open = (event: Event | KeyboardEvent): void => {
+      event.preventDefault();
+      setTurn({ path: [...path, submenu] });
+    };
+    return (
+      <MenuItem
+        key={submenu}
+        icon={isRest({ action, submenu }) ? 'more' : action.icon}
+        aria-haspopup="menu"
+        data-submenu={submenu}
+        onSelect={open}
+        onKeyDown={(event) => event.key === 'ArrowRight' && open(event)}
+      >
+        {submenu}…
+        <Icon name="right" />
+      </MenuItem>
+    );
+  };
   return (
-    <div className="action-list" role="none" data-long={actions.length > ONE_COLUMN || undefined}>
-      {sections.map((section, i) => {
-        const { id, heading, place } = section[0] ?? {};
-        const label = place === 'page' ? undefined : heading;
+    <div
+      ref={list}
+      className="action-list"
+      role="none"
+      onKeyDown={(event) => event.key === 'ArrowLeft' && goBack(event)}
+      // The second click of a double click would land on an entry of the submenu.
+      onClickCapture={(event) =>
+        turn !== null && event.detail > 1 && !asking.isAsked && event.stopPropagation()
+      }
+    >
+      {title !== undefined && (
+        <MenuItem
+          icon="left"
+          data-back
+          aria-label={t('Back from {menu}', { menu: title })}
+          onSelect={goBack}
+        >
+          <strong>{title}</strong>
+        </MenuItem>
+      )}
+      {groups.map((group, i) => {
+        const { id, heading, place } = group[0]?.action ?? {};
+        const isTitled =
+          place !== 'page' && !group.some(isRest) && (title === undefined || groups.length > 1);
+        const label = isTitled ? heading : undefined;
         // A heading is border enough, except between two lists of check marks.
-        const hasLine = i > 0 && (label === undefined || isAllChoices(sections[i - 1]));
+        const hasLine =
+          i > 0 &&
+          (label === undefined || groups[i - 1]?.every(({ action }) => action.isOn !== undefined));
         return (
           <DropdownMenu.Group key={id} aria-label={label}>
             {hasLine && <MenuLine />}
@@ -67,15 +118,16 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
                 {label}
               </DropdownMenu.Label>
             )}
-            {section.map((action) => (
-              <Entry key={action.id} action={action} asking={asking} />
-            ))}
+            {group.map(entryOf)}
           </DropdownMenu.Group>
         );
       })}
     </div>
   );
 }
+
+/** More holds several groups, so neither the heading nor the icon of its first action fits it. */
+const isRest = ({ submenu }: MenuEntry): boolean => submenu === t('More');
 
 function Entry({ action, asking }: { readonly action: Action; readonly asking: Asking }) {
   const { phone } = useScreenKind();
@@ -127,7 +179,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
   );
 }
 
-/** The entry's row over the whole width of its menu, so that a note beside it covers no other column. */
+/** The entry's row over the whole width of its menu, so that a note beside it clears the menu. */
 function rowAcrossMenu(item: Element | null): DOMRect {
   const row = item?.getBoundingClientRect();
   const menu = item?.closest('[role="menu"]')?.getBoundingClientRect();

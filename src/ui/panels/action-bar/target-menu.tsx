@@ -10,6 +10,7 @@ import { useModel } from '../../state/cluster/live.ts';
 import { ActionList } from './action-menu.tsx';
 import { useActions } from './use-actions.ts';
 import { giveFocusBack, pointOf } from './open-menu.ts';
+import { inOneMenu } from '../../actions/table/menu-level.ts';
 
 export function TargetMenu() {
   const opened = useViewer((viewer) => viewer.opened);
@@ -29,6 +30,7 @@ function OpenMenu({ opened }: { readonly opened: Opened }) {
         onOpenChange: (open) => !open && setViewer({ opened: null }),
       }}
       opener={<span className="menu-anchor" style={pointOf(opened)} aria-hidden="true" />}
+      isBeside
       aria-label={title}
       aria-labelledby={undefined}
       onCloseAutoFocus={(event) => {
@@ -39,7 +41,7 @@ function OpenMenu({ opened }: { readonly opened: Opened }) {
       <DropdownMenu.Label className="menu-label">
         {actions.length === 0 ? t('It does not exist at this moment.') : title}
       </DropdownMenu.Label>
-      <ActionList actions={actions} />
+      <ActionList actions={inOneMenu(actions)} />
     </Menu>
   );
 }

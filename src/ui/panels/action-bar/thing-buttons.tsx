@@ -129,6 +129,7 @@ const BarMenu = ({ icon, actions, children }: BarMenuProps) => (
   <Menu
     root={{ modal: false }}
     sideOffset={10}
+    isBeside
     opener={
       <Toolbar.Button className="thing-button" data-plain={icon === 'more' || undefined}>
         <Icon name={icon} />

@@ -103,10 +103,9 @@ function Tools({ allow }: { allow: readonly string[] }) {
       (verb) => toolActions().find(({ tool }) => tool === verb) ?? [],
     ),
   );
-  return tools.map(({ id, tool, label, icon, isOn, run }) => (
+  return tools.map(({ id, label, icon, isOn, run }) => (
     <Button key={id} icon={icon} data-on={isOn} aria-pressed={isOn} onClick={() => run(live)}>
-      {/* The Pause beside it stops time. */}
-      {tool === 'pause' ? t('Freeze (context: a node)') : label}
+      {label}
     </Button>
   ));
 }
