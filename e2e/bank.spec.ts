@@ -6,7 +6,7 @@ import { openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { recorded } from '../src/testing/harness/drivers/lab-of.ts';
-import { fromClusterMenu, menuEntry, sidePanel } from './support/bench.ts';
+import { byPalette, menuEntry, sidePanel } from './support/bench.ts';
 import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
 import { settled } from './support/settled.ts';
 
@@ -39,7 +39,7 @@ const balances = (page: Page): Promise<string> =>
 async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await fromClusterMenu(page, 'Open the bank');
+  await byPalette(page, 'Open the bank');
   await expect(move(page)).toBeVisible({ timeout: 60_000 });
 }
 

@@ -4,6 +4,7 @@ import { expect, test, type Locator, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
 import { doEach, openStand, type Act, type Action, type Ways } from './support/action-table.ts';
 import {
+  byPalette,
   fromBar,
   fromClusterMenu,
   fromMore,
@@ -487,7 +488,7 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
 test('a cluster that is made after the bank has the usual form', async ({ page }) => {
   await openStand(page);
   const operation = page.getByRole('combobox', { name: 'Operation' });
-  await fromClusterMenu(page, 'Open the bank');
+  await byPalette(page, 'Open the bank');
   await expect(page.locator('main [data-key=ann]').first()).toBeVisible();
   await press(page, 'w');
   await expect(operation).toHaveText('move');

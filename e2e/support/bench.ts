@@ -105,3 +105,11 @@ export async function fromMore(thing: Locator, name: Name): Promise<void> {
   await fromBar(thing, 'More');
   await chooseEntry(thing.page(), name);
 }
+
+/** Runs an action that is in no menu. */
+export async function byPalette(page: Page, name: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(name);
+  await page.getByRole('option', { name }).first().click();
+  await settled(page);
+}

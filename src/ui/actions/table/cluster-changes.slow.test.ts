@@ -34,7 +34,7 @@ test('each change works, or says why it would not', async () => {
   const action = (id: string) =>
     [
       ...clusterChanges(lab.world, false),
-      ...nodeActions(lab.world, 1, { type: 'node', node: 's1' }),
+      ...nodeActions(lab.world, 's1', [1]),
       ...regionActions(lab.world, 1),
     ].find((each) => each.id === id);
   const press = async (id: string, then: string) => {
