@@ -116,7 +116,7 @@ test('axe: menu, settings of a link, messages, status line', async ({ page }) =>
   await expect(page.getByRole('list', { name: 'Choose a message' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await press(page, 'Escape k');
-  expect(await axeFindings(page, page.locator('.status-line, .cluster-picture'))).toEqual([]);
+  expect(await axeFindings(page, page.locator('.notice-bar, .cluster-picture'))).toEqual([]);
   await press(page, 'Escape');
   await nodeOf(page, 's1').click({ button: 'right' });
   await expect(page.getByRole('menu')).toBeVisible();

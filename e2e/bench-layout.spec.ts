@@ -21,10 +21,6 @@ const STATES: readonly State[] = [
   { name: 'nothing selected', open: async () => {} },
   { name: 'a store selected', open: (page) => nodeOf(page, 's3').click(), shows: '[role=toolbar]' },
   panel('Details of the selection'),
-  {
-    name: 'What happened',
-    open: (page) => page.keyboard.press('Escape').then(() => fromPanels(page, 'What happened')),
-  },
   ...['Messages in flight', 'PD’s stores and moves'].map(panel),
   { name: 'Legend', open: (page) => page.getByRole('button', { name: 'Legend' }).click() },
   { name: 'Rules', open: (page) => page.locator('.invariants-chip').click() },
@@ -94,7 +90,7 @@ test('the calm workbench has its six actions and at most 36 other controls, and 
   // A key's tile can be pressed, but it is the cluster's data.
   const controls = page
     .locator(
-      'button:not(.key-tile, .six-actions *), a[href], input, select, summary, [tabindex="0"]',
+      'button:not(.key-tile, .story-moment, .six-actions *), a[href], input, select, summary, [tabindex="0"]',
     )
     .filter({
       visible: true,

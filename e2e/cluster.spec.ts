@@ -1,7 +1,7 @@
 // The picture of the cluster, live: its gestures, its table, its cost while idle, and its text in a crowded cluster.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
-import { nodeOf, statusLine, thingBar } from './support/bench.ts';
+import { nodeOf, statusLine, story, thingBar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -126,7 +126,7 @@ test('a click goes to what was pressed, even if the picture moves before the rel
   await nodeOf(page, 's4').click();
   const kill = thingBar(page).getByRole('button', { name: 'Kill', exact: true });
   await pressDuring(kill, 'join s5', nodeOf(page, 's5'));
-  await expect(statusLine(page)).toContainText('You killed S4');
+  await expect(story(page)).toContainText('You killed S4');
 });
 
 test('heartbeats move without changing any other part of the picture', async ({ page }) => {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { importPart } from '../src/browser/protocol/downloads.ts';
 import { root } from '../src/scripts/house.mjs';
-import { fromClusterMenu, showView, sidePanel, statusLine } from './support/bench.ts';
+import { fromShareMenu, showView, sidePanel, statusLine } from './support/bench.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
 import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -89,7 +89,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
     await button(page, 'Close help').click();
   });
   await test.step('the dialog that saves the cluster', async () => {
-    await fromClusterMenu(page, /^Export/);
+    await fromShareMenu(page, /^Export/);
     expect(await savedCluster(page)).toContain('precious');
     await button(page.getByRole('dialog'), 'Close').click();
   });

@@ -1,5 +1,6 @@
 // The figures in the page: handles by mouse, keys and touch, the way back to the lesson, questions, and the other screens.
 
+import { VIEWS } from '../src/projections/pictures/views/view-table.ts';
 import { must } from '../src/base/assert.ts';
 import { SCRIPTED } from '../src/lessons/catalogue.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
@@ -120,7 +121,7 @@ test('the workbench draws each figure for the visitor’s own cluster', async ({
   for (const line of ['put ann 1', 'begin', 'put bob 2', 'commit', 'wait 2s'])
     await run(page, line);
   for (const name of FIGURE_NAMES) {
-    await fromPanels(page, new RegExp(`^${name}$`, 'i'));
+    await fromPanels(page, VIEWS[name].entry().title ?? '');
     await expect(page.locator(`.figure[data-figure=${name}] .picture-verdict`)).toHaveText(
       /\w.*\.$/,
     );

@@ -1,6 +1,6 @@
 // The first screen's four acts with real workers and disks, and the workbench's six actions.
 
-import { statusLine } from './support/bench.ts';
+import { statusLine, story } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { complete, openLoom, reload, run } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -80,15 +80,15 @@ test('each action takes one click and one Undo, also in the past, or says why no
   for (const [name, said] of [
     ['Write a key', /write zoe = 100/],
     ['Split a Region', /split the Region at bob/],
-    ['Move money', /move 30 from ann to joe/],
-    ['Two at once', /c2 asked to move 20 from ann to bob/],
+    ['Move money', /You sent 30 from ann to joe/],
+    ['Two at once', /You sent 2 transfers at once/],
     ['Kill a leader', /You killed S\d, the leader/],
     ['Add a store', /You added S4/],
   ] as const) {
     await six.getByRole('button', { name }).click();
-    await expect(status).toContainText(said);
+    await expect(story(page)).toContainText(said);
     await expect(button(page, /^ann,/)).toHaveCount(3);
-    await status.getByRole('button', { name: 'Undo' }).click();
+    await story(page).getByRole('button', { name: 'Undo' }).click();
     await expect(status).toContainText('Undone');
     expect(await commands(), name).toBe(3);
   }

@@ -12,6 +12,7 @@ import {
   showView,
   sidePanel,
   statusLine,
+  story,
   thingBar,
 } from './support/bench.ts';
 import {
@@ -33,7 +34,7 @@ import { settled } from './support/settled.ts';
 
 test.describe.configure({ timeout: 480_000 });
 
-const said = (words: RegExp) => (page: Page) => statusLine(page).getByText(words).first();
+const said = (words: RegExp) => (page: Page) => story(page).getByText(words).first();
 
 const onBar = (page: Page, name: string) =>
   thingBar(page).getByRole('button', { name, exact: true });

@@ -3,7 +3,7 @@
 import { run, openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
-import { sidePanel, statusLine, thingBar, fromBar } from './support/bench.ts';
+import { fromBar, sidePanel, story, thingBar } from './support/bench.ts';
 
 test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -142,7 +142,7 @@ test('no view shows a control byte, and Split here takes the whole key', async (
   await run('wait 2s', `batch-put a 1 ${pair('a')}`, 'split z');
   await page.keyboard.press('Alt+2');
   await fromBar(page.locator('.key-tile[data-key^=k]').first(), 'Split here');
-  await expect(statusLine(page)).toContainText('You asked PD to split');
+  await expect(story(page)).toContainText('You asked PD to split');
   await run('wait 1s');
   expect(await page.evaluate((line) => window.lab.run(line), `split '${stem}a'`)).toMatchObject({
     reason: expect.stringContaining('already begins'),

@@ -13,7 +13,7 @@ import { settled } from './support/settled.ts';
 const { messages } = readTranslations('zh');
 const chinese = (english: string): string => messages[english] ?? english;
 
-const [WIDE, , , , PHONE] = SIZES;
+const [WIDE, , , , , PHONE] = SIZES;
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

@@ -17,7 +17,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.').toBe(true));
 
-const [WIDE, , , , PHONE] = SIZES;
+const [WIDE, , , , , PHONE] = SIZES;
 
 const isStop = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop);
 

@@ -9,7 +9,7 @@ import { closeClipboard } from './support/gestures.ts';
 import { openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { fromClusterMenu, statusLine } from './support/bench.ts';
+import { fromShareMenu, statusLine } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
@@ -187,7 +187,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
     });
   });
   await openStopped(page, '?seed=7&host=one');
-  await fromClusterMenu(page, 'Share this moment');
+  await fromShareMenu(page, 'Share this moment');
   await expect(statusLine(page)).toContainText(/Copied a link to [\d.]+\ss/);
   const copied = await page.evaluate(() => (globalThis as unknown as { copied: string[] }).copied);
   expect(readLink(copied[0] ?? '')).toMatchObject({ ok: true });

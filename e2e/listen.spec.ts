@@ -2,7 +2,8 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
-import { statusLine } from './support/bench.ts';
+import { sidePanel, statusLine } from './support/bench.ts';
+import { settled } from './support/settled.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 /** Everything that is announced from now on. */
@@ -19,28 +20,14 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate(() => (window as unknown as { heard: string[] }).heard);
 }
 
-test('an election is heard: the time-out, the question, the votes, the leader', async ({
-  page,
-}) => {
+test('the headline is heard once, and the cluster can be read thing by thing', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   const status = page.getByRole('status', { name: 'Latest events' });
   await expect(status).toHaveAttribute('aria-live', 'polite');
   const heard = await listen(page);
-  await page.evaluate(() => window.lab.play(40));
-  await expect(status).toContainText('the leader of term', { timeout: 30_000 });
-  await page.evaluate(() => window.lab.stop());
-  const all = (await heard()).join(' ');
-  const order = [
-    /S3 heard no leader for 1\.6\ss and started a pre-vote/,
-    /S3 sent a vote request to S1 and S2/,
-    /S[12] voted for S3 in term 6/,
-    /S3 became the leader of term 6/,
-  ].map((sentence) => all.search(sentence));
-  expect(
-    order.every((place) => place >= 0),
-    all,
-  ).toBe(true);
-  expect(order).toEqual(order.toSorted((a, b) => a - b));
+  await page.evaluate(() => window.lab.run('wait 3s'));
+  await settled(page);
+  await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());
 
   // What is now can be read at any time, thing by thing.
   const twin = page.getByRole('region', { name: 'The cluster in words' });
@@ -50,16 +37,12 @@ test('an election is heard: the time-out, the question, the votes, the leader', 
   await expect(stores.filter({ hasText: /^S[12], follower/ })).toHaveCount(2);
   await expect(twin.getByRole('list', { name: 'Messages in flight' })).toBeAttached();
 
-  // The leader dies, and is heard to; at full speed nobody is flooded.
+  // It is also heard while another panel has its place, and no other live region repeats it.
+  await page.keyboard.press('g');
   await page.evaluate(() => window.lab.run('kill s3'));
-  await expect(statusLine(page)).toContainText('killed S3');
-  const before = (await heard()).length;
-  await page.evaluate(() => window.lab.play(5000));
-  await expect(status).toContainText(/the leader of term [78]/, { timeout: 30_000 });
-  await page.evaluate(() => window.lab.stop());
-  const fast = (await heard()).slice(before);
-  for (const words of fast) expect(words.split('. ').length).toBeLessThanOrEqual(8);
-  expect(fast.length).toBeLessThan(20);
+  await expect(status).toContainText('S3, the leader, is down.');
+  await expect(page.getByRole('status').filter({ hasText: 'S3' })).toHaveCount(1);
+  expect(await heard()).toHaveLength(2);
 });
 
 test('looking back is heard, and the log is read row by row', async ({ page }) => {
@@ -68,9 +51,9 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   await page.keyboard.press('Shift+ArrowLeft');
   const status = page.getByRole('status', { name: 'Latest events' });
   await expect(statusLine(page)).toContainText('You are looking at the past.');
-  await expect(status).toContainText(/^At 0\.9\d\d seconds.*There is no leader/);
+  await settled(page);
+  await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());
   await page.keyboard.press('End');
-  await expect(status).toContainText('back in the present');
 
   await page.keyboard.press('l');
   const log = page.getByRole('grid', { name: /^Events, oldest first/ });

@@ -1,6 +1,6 @@
 // The page's controls treat a key as the kind that it is, so there is never a second ann.
 
-import { fromBar, fromClusterMenu, nodeOf, statusLine } from './support/bench.ts';
+import { fromBar, fromClusterMenu, nodeOf, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
@@ -14,7 +14,7 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   const anns = page.locator('.key-tile[data-key=ann]');
 
   await fromBar(page.locator('.key-tile[data-key=bob]').first(), 'Split here');
-  await expect(statusLine(page)).toContainText(/split.* bob/);
+  await expect(story(page)).toContainText(/split.* bob/);
   await run('wait 5s');
   await expect(page.locator('.row-keys')).toHaveText(['before bob', 'from bob on']);
   await expect(anns).toHaveText([/100/, /100/, /100/]);
@@ -24,7 +24,7 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   await nodeOf(page, 'c1').click();
   await page.getByRole('textbox', { name: 'key' }).fill('ann');
   await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(statusLine(page)).toContainText(/c1.*(commit|ann = 50)/);
+  await expect(story(page)).toContainText(/write ann\s=\s50/);
   await run('wait 3s');
   await expect(anns).toHaveText([/50/, /50/, /100/]);
   await page.keyboard.press('Escape');

@@ -1,6 +1,6 @@
 import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
-import { fromClusterMenu, clusterCrumb } from './support/bench.ts';
+import { clusterCrumb, fromShareMenu } from './support/bench.ts';
 import { answers, type } from './support/gestures.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -26,7 +26,7 @@ test('no view needs anything but the page’s own files, and nothing else can be
   await expect(answers(page)).toContainText('kill');
   await page.keyboard.press('Escape');
   const saved = page.waitForEvent('download');
-  await fromClusterMenu(page, 'Export');
+  await fromShareMenu(page, 'Export');
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /recording/i })

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
-import { fromBar, nodeOf, sidePanel, statusLine } from './support/bench.ts';
+import { fromBar, nodeOf, sidePanel, story } from './support/bench.ts';
 import {
   answers,
   commands,
@@ -69,7 +69,7 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(promptOf(page)).toHaveValue('kill s2 ');
   await page.keyboard.press('Enter');
   await expect(palette(page)).toBeHidden();
-  await expect(statusLine(page)).toContainText('You killed S2');
+  await expect(story(page)).toContainText('You killed S2');
 
   // A button's command is among the last commands too, and the selection's actions come first.
   await fromBar(nodeOf(page, 's1'), 'Freeze');
@@ -208,7 +208,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
 }) => {
   await openBench(page);
   await button(page, 'Course').click();
-  await page.locator('.palette-field').click();
+  await page.getByRole('button', { name: 'Search or type a command' }).click();
   await page.keyboard.type('pessimistic');
   // The manual arrives after the lessons, and its definition of a term then goes above them.
   await expect(highlighted(page)).toContainText('A transaction that locks a key');
@@ -217,7 +217,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
   expect(await axeFindings(page, palette(page))).toEqual([]);
   await page.getByRole('combobox', { name: 'Search' }).fill('pause s1');
   await page.keyboard.press('Enter');
-  await expect(statusLine(page)).toContainText('You paused S1');
+  await expect(story(page)).toContainText('You paused S1');
   await expect(palette(page)).toBeHidden();
 
   // A story's rule stays secret, and Help opens at the page for the screen.
@@ -305,5 +305,5 @@ test('the palette and the clients’ forms lead to a deadlock, without a console
   await send('c2', 'Lock keys', 'bob');
   await send('c1', 'Lock keys', 'bob');
   await send('c2', 'Lock keys', 'ann');
-  await expect(statusLine(page)).toContainText('waiting for ann would be a deadlock');
+  await expect(sidePanel(page)).toContainText(/deadlock/i);
 });

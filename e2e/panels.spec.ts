@@ -1,7 +1,7 @@
 // The side panel's jobs and the drawer, by mouse and keyboard, and what the browser remembers of them.
 
 import type { Locator, Page } from 'playwright/test';
-import { fromPanels, nodeOf, showView, sidePanel } from './support/bench.ts';
+import { fromPanels, nodeOf, showView, sidePanel, story } from './support/bench.ts';
 import { linesSince, commands, square } from './support/gestures.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -20,23 +20,17 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   await openBench(page, 'put ann 100', 'wait 1s', 'get ann', 'wait 1s');
   const side = sidePanel(page);
   const headline = side.getByRole('heading', { level: 2 });
-  const kill = side.getByRole('button', { name: 'Kill a leader' });
+  const kill = page.getByRole('button', { name: 'Kill a leader' });
 
-  // The words above the buttons grow, and the buttons stay under the pointer.
-  const before = await topOf(kill);
   await kill.click();
   await expect(headline).toHaveText(/^S\d, the leader, is down\.$/);
   await run(page, 'wait 4s');
   await expect(headline).toHaveText('Nothing is lost.');
   await expect(side.getByRole('button', { name: /^Bring S\d back$/ })).toBeVisible();
-  expect(await topOf(kill)).toBe(before);
-  await side.getByRole('button', { name: 'Add a store' }).click();
-  const activity = part(page, 'What happened').getByRole('listitem');
-  await expect(activity).toHaveCount(3);
-  await expect(activity.first()).toHaveText(/^\d+\.\d\dYou added S4\.$/);
+  await page.getByRole('button', { name: 'Add a store' }).click();
+  const activity = story(page).getByRole('listitem');
+  await expect(activity.first()).toHaveText(/^\d+\.\d\dYou added S4\.UndoWhat if$/);
 
-  await fromPanels(page, 'What happened');
-  await expect(activity).toHaveCount(6);
   const write = activity.filter({ hasText: 'c1 wrote ann = 100.' });
   const line = await write.textContent();
   await reload(page);

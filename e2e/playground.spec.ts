@@ -10,7 +10,14 @@ import { drawFewerFrames } from './support/fewer-frames.ts';
 import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { fromBar, fromClusterMenu, showView, sidePanel, statusLine } from './support/bench.ts';
+import {
+  fromBar,
+  fromClusterMenu,
+  fromShareMenu,
+  showView,
+  sidePanel,
+  statusLine,
+} from './support/bench.ts';
 import { press } from './support/gestures.ts';
 
 test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
@@ -106,7 +113,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     const hash = playground.lab.hash();
     await expect.poll(() => hashOf(page)).toBe(hash);
     const saving = page.waitForEvent('download');
-    await fromClusterMenu(page, 'Export');
+    await fromShareMenu(page, 'Export');
     await page.getByRole('button', { name: /^Save the recording/ }).click();
     const file = readFileSync(await (await saving).path(), 'utf8');
     expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
@@ -152,7 +159,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
     await expect.poll(() => hashOf(page)).toBe(hash);
     return { hash, calls: await callsOn(page) };
   };
-  const share = () => fromClusterMenu(page, 'Share this moment');
+  const share = () => fromShareMenu(page, 'Share this moment');
   let link = '';
   let short = { hash: '', calls: [''] };
   let long = { hash: '', calls: [''] };

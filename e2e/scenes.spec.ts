@@ -301,7 +301,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
 
 test('a link to a scene that does not exist says which there are', async ({ page }) => {
   await openStopped(page, '?scene=no-such-scene&host=one');
-  await expect(page.getByRole('region', { name: 'Status' })).toContainText(
+  await expect(page.getByRole('region', { name: 'Notices' })).toContainText(
     'elect, lose-the-leader',
   );
 });

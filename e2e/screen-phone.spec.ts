@@ -1,7 +1,15 @@
 // A phone: watch, choose and kill by touch, read what happened. Everything that is touched is large enough.
 
 import { devices, expect, test, type Page } from './support/test.ts';
-import { fromPanels, menuEntry, nodeOf, sidePanel, statusLine, thingBar } from './support/bench.ts';
+import {
+  fromPanels,
+  menuEntry,
+  nodeOf,
+  sidePanel,
+  statusLine,
+  story,
+  thingBar,
+} from './support/bench.ts';
 import { promptOf, square } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
@@ -48,7 +56,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   expect.soft(await smallTargets(page), 'the bar').toEqual([]);
   await kill.tap();
   await expect(down).toBeVisible();
-  await expect(statusLine(page)).toContainText(/You killed S\d/);
+  await expect(story(page)).toContainText(/You killed S\d/);
 
   await nodeOf(page, 'c1').tap();
   const send = page.getByRole('button', { name: 'Send', exact: true });
@@ -58,16 +66,16 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await send.tap();
   await expect(send).toBeHidden();
   await run(page, 'wait 4s');
-  await expect(statusLine(page)).toContainText('c1 wrote eve = 50.');
+  await expect(nodeOf(page, 'c1')).toContainText('wrote eve = 50');
 
   await page.getByRole('button', { name: /Why so slow/ }).tap();
   await expect(sidePanel(page)).toContainText(/You killed S\d, the leader/);
   expect.soft(await smallTargets(page), 'Why').toEqual([]);
   await statusLine(page).getByRole('button', { name: 'Back to now' }).tap();
   await page.getByRole('button', { name: 'Menu', exact: true }).tap();
-  await menuEntry(page, 'Panels').tap();
   expect.soft(await smallTargets(page), 'the menu').toEqual([]);
-  await menuEntry(page, 'Close all panels').tap();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Close the sheet' }).tap();
 
   await sidePanel(page)
     .getByRole('button', { name: /^A write counts/ })
@@ -104,7 +112,7 @@ test('the timeline is scrubbed by a finger', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toBeVisible();
 });
 
-test('a long press opens a menu, a square cuts a link, and the status line heals both', async ({
+test('a long press opens a menu, a square cuts a link, and the count of faults heals both', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one');
@@ -122,7 +130,7 @@ test('a long press opens a menu, a square cuts a link, and the status line heals
   await square(page, 's2>s3').tap();
   await thingBar(page).getByRole('button', { name: 'Cut', exact: true }).tap();
   await expect(page.getByRole('gridcell', { name: 'S2 to S3, cut' })).toBeVisible();
-  const faults = statusLine(page).getByRole('button', { name: '2 faults' });
+  const faults = page.getByRole('button', { name: '2 faults' });
   await faults.tap();
   await menuEntry(page, 'Heal everything').tap();
   await expect(faults).toBeHidden();
@@ -176,7 +184,7 @@ test('commands are typed, and a scene is played, by taps', async ({ page }) => {
   expect(await scrolls(page)).toBe(false);
   await expect.poll(() => smallTexts(page)).toEqual([]);
   await page.getByRole('option').first().tap();
-  await expect(statusLine(page)).toContainText('You made S2 start an election');
+  await expect(story(page)).toContainText('You made S2 start an election');
 
   await openCourse(page);
   await page

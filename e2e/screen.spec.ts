@@ -9,6 +9,7 @@ import {
   nodeOf,
   sidePanel,
   statusLine,
+  story,
 } from './support/bench.ts';
 import { answers, press, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
@@ -50,13 +51,13 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
   await ask(page, 'put', { Key: 'ann', Value: '43' });
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await expect(page.getByRole('button', { name: /^Client c1: wrote ann = 43/ })).toBeVisible();
-  await expect(statusLine(page)).toContainText(/c1 wrote ann\s=\s43/);
+  await expect(nodeOf(page, 'c1')).toContainText(/wrote ann\s=\s43/);
   await expect(page.locator('[data-mark=leader] [data-mark=fresh]')).toHaveText('ann43');
 
   const dead = (await leader(page).getAttribute('data-node')) ?? '';
   await fromBar(leader(page), 'Kill');
   await expect(nodeOf(page, dead)).toHaveAccessibleName(/^S\d, down/);
-  await expect(statusLine(page)).toContainText(`You killed ${dead.toUpperCase()}`);
+  await expect(story(page)).toContainText(`You killed ${dead.toUpperCase()}`);
   await expect(page.locator('[data-mark=down] .key-tile')).toHaveAccessibleName('ann, 43');
 
   expect(await until(page, `count('raft/became-leader') > 1`)).toMatchObject({ met: true });
@@ -96,7 +97,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   const pair = [flight.from, flight.to].toSorted().join('-');
   await page.keyboard.press('x');
   await page.locator(`[data-link="${pair}"] .wire-hit`).dispatchEvent('click');
-  await expect(statusLine(page)).toContainText('You cut the link between');
+  await expect(story(page)).toContainText('You cut the link between');
   await expect(page.locator(`[data-link="${pair}"][data-mark=cut]`)).toBeAttached();
 
   await page.evaluate(() => window.lab.run('wait 2s'));

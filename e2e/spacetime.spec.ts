@@ -5,7 +5,7 @@ import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
-import { fromClusterMenu, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
+import { fromShareMenu, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 
 test('Messages shows what had to happen first', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -27,7 +27,7 @@ test('Messages shows what had to happen first', async ({ page }) => {
   };
 
   const save = async (entry: RegExp) => {
-    await fromClusterMenu(page, 'Export');
+    await fromShareMenu(page, 'Export');
     const download = page.waitForEvent('download');
     await page.getByRole('dialog').getByRole('button', { name: entry }).click();
     return readFile(await (await download).path(), 'utf8');

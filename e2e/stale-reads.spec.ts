@@ -1,6 +1,6 @@
 // A stale read from a key's actions, the console and the client's form, with a worker and a stored disk for each node.
 
-import { fromClusterMenu, fromMore, nodeOf, sidePanel, statusLine } from './support/bench.ts';
+import { fromClusterMenu, fromMore, nodeOf, sidePanel, story } from './support/bench.ts';
 import { promptOf } from './support/gestures.ts';
 import { openStopped, reload } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
@@ -12,7 +12,7 @@ test('a follower answers a key’s stale read, before and after a reload', async
       for (const line of all) await window.lab.run(line);
     }, lines);
   const followerAnswers = async (): Promise<void> => {
-    await expect(statusLine(page)).toContainText(/c1 (is waiting to )?read ann/);
+    await expect(story(page).getByRole('listitem').first()).toContainText('You asked to read ann');
     await run('wait 500ms');
     await expect(nodeOf(page, 'c1')).toContainText(/100, after \d+\sms/);
     await expect(sidePanel(page)).toContainText(/S\d answered alone/);
@@ -23,7 +23,6 @@ test('a follower answers a key’s stale read, before and after a reload', async
   await run('wait 3s', 'try put ann 100', 'wait 1s');
 
   await fromMore(ann, /Read as of 3\ss ago/);
-  await expect(statusLine(page)).toContainText('Stale reads are now on.');
   await followerAnswers();
 
   await reload(page);
@@ -32,13 +31,12 @@ test('a follower answers a key’s stale read, before and after a reload', async
   await page.getByRole('textbox', { name: 'age' }).fill('4 s');
   await page.getByRole('button', { name: 'Send', exact: true }).click();
   await followerAnswers();
-  await expect(statusLine(page)).not.toContainText('now on');
 
   await fromClusterMenu(page, 'Switch stale reads off');
   await page.keyboard.press('Control+k');
   await promptOf(page).fill('read ann --max-stale 3s');
   await expect(page.getByRole('option', { name: /^try read ann --max-stale 3s/ })).toBeVisible();
   await page.keyboard.press('Enter');
-  await statusLine(page).getByRole('button', { name: 'Switch on and read' }).click();
+  await sidePanel(page).getByRole('button', { name: 'Switch on and read' }).click();
   await followerAnswers();
 });

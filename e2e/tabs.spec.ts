@@ -109,7 +109,7 @@ test('the bank fits 1024 by 730', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 730 });
   await openLoom(page, '?bank&host=one&storage=memory');
   const menu = page.locator('main').getByRole('button', { name: /^Accounts/ });
-  const drawer = page.getByRole('button', { name: /^Panels/ });
+  const drawer = page.getByRole('button', { name: 'Legend' });
   // A trial click would scroll until it hits, so the boxes are measured.
   const left = await menu.boundingBox();
   const right = await drawer.boundingBox();

@@ -1,7 +1,7 @@
 // Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
 
 import { expect, test, type Page } from './support/test.ts';
-import { fromSpeedMenu, menuEntry, sidePanel, statusLine } from './support/bench.ts';
+import { fromSpeedMenu, menuEntry, sidePanel, statusLine, story } from './support/bench.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
@@ -170,10 +170,10 @@ test('Undo takes a fault out of the history, by key and by button', async ({ pag
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S3, (follower|starting)/ })).toBeVisible();
   await page.keyboard.press('x');
-  await expect(statusLine(page)).toContainText('You cut S3 off');
+  await expect(story(page)).toContainText('You cut S3 off');
   await page.keyboard.press('Control+z');
   await expect(statusLine(page)).toContainText('Undone: isolate s3');
-  await expect(page.getByRole('button', { name: /^Undo/ })).toBeHidden();
+  await expect(story(page)).not.toContainText('You cut S3 off');
   await page.keyboard.press('f');
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(statusLine(page)).toContainText('Undone: pause s3');
@@ -192,12 +192,10 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   const question = page.getByRole('button', { name: 'Why so slow?' });
   for (const line of ['wait 3s', 'kill leader', 'put a 1', 'wait 600ms']) await run(page, line);
   await expect(bar).toHaveAccessibleName(/waiting$/);
-  await expect(status).toContainText('c1 is waiting to write a = 1.');
+  await expect(story(page)).toContainText('You asked to write a = 1.');
   await expect(question).toBeHidden();
   await run(page, 'wait 30s');
   await expect(bar).toHaveAccessibleName(/done after \d\.\d\d\ss$/);
-  await expect(status).toContainText('c1 wrote a = 1.');
-  expect((await status.boundingBox())?.height).toBe(44);
   const end = await bar.boundingBox();
   const elected = await page.locator('.band-elected').last().boundingBox();
   expect((end?.x ?? 0) + (end?.width ?? 0)).toBeGreaterThan(elected?.x ?? Infinity);
@@ -211,29 +209,28 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await expect(status).toContainText('You are looking at step 1, in the past.');
   await page.keyboard.press('Escape');
 
-  // The notice that the cluster is only in memory still holds.
-  await status.getByRole('button', { name: '1 notice' }).click();
-  await page.getByRole('button', { name: 'Close this notice' }).click();
-  await expect(status.getByRole('button', { name: /notice/ })).toBeHidden();
-
-  await expect(status.getByRole('button', { name: /fault/ })).toBeHidden();
   await run(page, 'isolate s1');
   await expect(question).toBeHidden();
-  await status.getByRole('button', { name: '2 faults' }).click();
-  await expect(page.getByRole('menuitem')).toHaveText([/^S3 is down/, /^S1 is cut off/]);
-  await page.keyboard.press('Escape');
-  await status.getByRole('button', { name: 'Heal everything' }).click();
-  await expect(status).toContainText('You healed the network. You restarted S3.');
-  await status.getByRole('button', { name: 'Undo' }).click();
-  await expect(status.getByRole('button', { name: '2 faults' })).toBeVisible();
+  await page.getByRole('button', { name: '2 faults' }).click();
+  await expect(page.getByRole('menuitem')).toHaveText([/^S3 is down/, /^S1 is cut off/, /^Heal/]);
+  await menuEntry(page, 'Heal everything').click();
+  await expect(story(page)).toContainText('You healed the network. You restarted S3.');
+  await story(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByRole('button', { name: '2 faults' })).toBeVisible();
   await expect(status).toContainText('Undone: heal; restart s3.');
+
+  // The notice that the cluster is only in memory still holds.
+  await status.getByRole('button', { name: '1 notice' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close this notice' }).click();
+  await expect(status.getByRole('button', { name: '1 notice' })).toBeHidden();
 
   // In the past, the commands that the new history shares with the old one are not part of the action.
   await run(page, 'wait 2s');
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('Shift+ArrowLeft');
-  await status.getByRole('button', { name: 'Heal everything' }).click();
-  await expect(status).toContainText('You healed the network. You restarted S3.');
+  await page.getByRole('button', { name: '2 faults' }).click();
+  await menuEntry(page, 'Heal everything').click();
+  await expect(story(page)).toContainText('You healed the network. You restarted S3.');
 });
 
 test('speed and standing time survive a reload, which every screen calls a power cut', async ({
@@ -247,7 +244,7 @@ test('speed and standing time survive a reload, which every screen calls a power
   await reload(page);
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await expect(page.getByRole('button', { name: '1/10 speed' })).toBeVisible();
-  await expect(statusLine(page)).toContainText('The reload was a power cut.');
+  await expect(sidePanel(page)).toContainText(/power/i);
   await page.locator('.bench-home button').click();
   await expect(page.locator('.learn-plain')).toContainText('The reload was a power cut.');
 });

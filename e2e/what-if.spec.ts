@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { fromMore, nodeOf, statusLine } from './support/bench.ts';
+import { fromMore, nodeOf, statusLine, story } from './support/bench.ts';
 
 const KILL = [
   'put bob 70',
@@ -27,7 +27,7 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   const view = page.getByRole('dialog');
   const button = (name: string | RegExp) => view.getByRole('button', { name });
 
-  await statusLine(page).getByRole('button', { name: 'What if' }).click();
+  await story(page).getByRole('button', { name: 'What if' }).click();
   await expect(view).toHaveAccessibleName(/^What if .*ann/);
   await page.keyboard.press('Escape');
   await expect(view).toBeHidden();
@@ -89,7 +89,7 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   for (const line of ['put zoe 1', 'wait 1s', 'put zoe 2', 'wait 1s']) await run(page, line);
   await nodeOf(page, 's1').click();
   const hash = await page.evaluate(() => window.lab.hash());
-  await statusLine(page).getByRole('button', { name: 'What if' }).click();
+  await story(page).getByRole('button', { name: 'What if' }).click();
   const view = page.getByRole('dialog');
   const tiles = view.getByRole('button', { name: /^zoe, 1/ });
   await expect(tiles).toHaveCount(3);

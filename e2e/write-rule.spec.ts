@@ -233,7 +233,7 @@ test('a true story offers why and what if, and ends with its guard and report', 
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lease');
   await expect(whatIf).toBeInViewport({ ratio: 1 });
   await button(page, 'What happened').click();
-  await expect(page.locator('.activity')).toContainText('One rule is switched off.');
+  await expect(page.locator('.story')).toContainText('One rule is switched off.');
   await whatIf.click();
   await expect(page.getByRole('dialog', { name: /^What if the lesson had not / })).toContainText(
     'First difference: the lesson ',

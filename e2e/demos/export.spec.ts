@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { below, between, newRng, pick, type Rng } from '../../src/base/rng.ts';
 import { Demo } from '../../src/package/demo.ts';
 import { anyLine, runDemoText } from '../../src/testing/fixtures/free-play.ts';
-import { fromClusterMenu, statusLine } from '../support/bench.ts';
+import { fromShareMenu, statusLine } from '../support/bench.ts';
 import { press } from '../support/gestures.ts';
 import { frames, openLoom, reload, run } from '../support/live-page.ts';
 import { expect, loadOnDemand, test, type Page } from '../support/test.ts';
@@ -75,7 +75,7 @@ for (let seed = first; seed <= last; seed++) {
     await page.locator('.bench').waitFor();
     for (let move = 0; move < 20; move++) await act(page, rng);
     await page.evaluate(() => window.lab.stop());
-    await fromClusterMenu(page, 'Export');
+    await fromShareMenu(page, 'Export');
     const saving = page.waitForEvent('download');
     await click(page, 'Playwright demo');
     const file = info.outputPath((await saving).suggestedFilename());

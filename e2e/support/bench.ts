@@ -9,7 +9,10 @@ export const sidePanel = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Side panel' });
 
 export const statusLine = (page: Page): Locator =>
-  page.getByRole('region', { name: 'Status', exact: true });
+  page.getByRole('region', { name: 'Notices', exact: true });
+
+/** The rows of the story, or the newest action where only that has room. */
+export const story = (page: Page): Locator => page.getByRole('list', { name: 'Story' });
 
 /** The bar on the selected thing. */
 export const thingBar = (page: Page): Locator =>
@@ -52,12 +55,20 @@ export async function chooseEntry(page: Page, name: Name): Promise<void> {
   await settled(page);
 }
 
-/** Chooses an entry of the Panels menu. Logs and Links are switches, so a second call closes them. */
-export async function fromPanels(page: Page, name: Name): Promise<void> {
+/** Opens a panel or a figure from the palette. Logs and Links are switches, so a second call closes them. */
+export async function fromPanels(page: Page, name: string): Promise<void> {
+  const words = name === 'Logs' ? 'Logs and Raft numbers' : name;
+  await page.keyboard.press('Control+k');
+  await page.locator('.bench-palette').getByRole('combobox').fill(words);
+  await page.getByRole('option', { name: words }).first().click();
+  await settled(page);
+}
+
+export async function fromShareMenu(page: Page, name: Name): Promise<void> {
   if (isPhone(page)) {
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await menuEntry(page, 'Panels').click();
-  } else await page.getByRole('button', { name: /^Panels/ }).click();
+    await menuEntry(page, 'Share').click();
+  } else await page.getByRole('button', { name: 'Share', exact: true }).click();
   await chooseEntry(page, name);
 }
 

@@ -7,7 +7,8 @@ import { assignmentWith, generateClass, RULES } from '../../src/testing/fixtures
 import { played, S1_LEADS } from '../../src/testing/fixtures/odds-runs.ts';
 import { FIGURE_NAMES } from '../../src/projections/pictures/views/names.ts';
 import { openBench, SLOW_WRITE, splits } from './bench-runs.ts';
-import { menuEntry, nodeOf } from './bench.ts';
+import { fromPanels, menuEntry, nodeOf } from './bench.ts';
+import { settled } from './settled.ts';
 import { fileOf, openStopped } from './live-page.ts';
 
 export interface Reader {
@@ -196,7 +197,7 @@ const RULE: readonly State[] = [
 ];
 
 const STAGE = '.bench .stage';
-const PANELS_MENU = '.picture-tools [aria-haspopup=menu]';
+const openPanel = ({ page, say }: Reader, name: string) => fromPanels(page, say(name));
 
 const bench = (lines: readonly string[]): State => ({
   name: 'nothing selected',
@@ -211,7 +212,7 @@ async function choose({ page, say }: Reader, menu: string, entry: string): Promi
 
 const panel = (name: string): State => ({
   name,
-  open: (reader) => choose(reader, PANELS_MENU, name),
+  open: (reader) => openPanel(reader, name),
   shows: STAGE,
 });
 
@@ -226,12 +227,14 @@ const view = (name: string): State => ({
   shows: STAGE,
 });
 
-const figure = (name: string, place: number): State => ({
+const figure = (name: string): State => ({
   name: `the figure ${name}`,
-  async open({ page, say }) {
-    await page.locator(PANELS_MENU).click();
-    const figures = page.getByRole('group', { name: say('A figure from the lessons') });
-    await figures.getByRole('menuitemcheckbox').nth(place).click();
+  async open({ page }) {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox').fill(`figure ${name}`);
+    await page.keyboard.press('Enter');
+    await settled(page);
+    await page.keyboard.press('Escape');
   },
   shows: '.figure',
 });
@@ -257,12 +260,7 @@ const dialog = (name: string, open?: State['open']): State => ({
 const PANELS: readonly State[] = [
   bench(SLOW_WRITE),
   { name: 'a store selected', open: ({ page }) => nodeOf(page, 's3').click(), shows: STAGE },
-  ...[
-    'Details of the selection',
-    'What happened',
-    'Messages in flight',
-    'PD’s stores and moves',
-  ].map(panel),
+  ...['Details of the selection', 'Messages in flight', 'PD’s stores and moves'].map(panel),
   { name: 'Legend', open: click('Legend'), shows: STAGE },
   { name: 'Rules', open: ({ page }) => page.locator('.invariants-chip').click(), shows: STAGE },
   {
@@ -270,14 +268,14 @@ const PANELS: readonly State[] = [
     async open(reader) {
       await reader.page.keyboard.press('Escape');
       for (const name of ['Events', 'Links', 'Logs and Raft numbers'])
-        await choose(reader, PANELS_MENU, name);
+        await openPanel(reader, name);
     },
     shows: STAGE,
   },
   {
     name: 'Why',
     async open(reader) {
-      await choose(reader, PANELS_MENU, 'Close all panels');
+      await openPanel(reader, 'Close all panels');
       await button(reader, 'Why so slow?').click();
     },
     shows: '.bench-side[data-job=why]',
@@ -299,13 +297,12 @@ const VIEWS: readonly State[] = [
 const OVERLAYS: readonly State[] = [
   bench(SLOW_WRITE),
   menuAt('the cluster’s menu', '.cluster-trigger'),
-  menuAt('the Panels menu', PANELS_MENU),
+  menu('the Share menu', click('Share')),
   menuAt('the speed menu', '.speed-button'),
   menu('a store’s menu', ({ page }) => nodeOf(page, 's3').click({ button: 'right' })),
   menu('a client’s menu', ({ page }) => nodeOf(page, 'c1').click({ button: 'right' })),
-  ...['New cluster', 'All clusters and recordings', 'Settings', 'Export…'].map((name) =>
-    dialog(name),
-  ),
+  ...['New cluster', 'All clusters and recordings', 'Settings'].map((name) => dialog(name)),
+  dialog('Export…', (reader) => openPanel(reader, 'Export…')),
   dialog('the palette', ({ page }) => page.keyboard.press('Control+k')),
   dialog('What if', ({ page }) => page.keyboard.press('i')),
   dialog('Help', click('Help')),

@@ -9,6 +9,7 @@ import { settled } from './settled.ts';
 
 export const SIZES = [
   { width: 1440, height: 900 },
+  { width: 1366, height: 660 },
   { width: 1280, height: 720 },
   { width: 1024, height: 730 },
   { width: 900, height: 600 },

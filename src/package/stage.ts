@@ -46,8 +46,9 @@ const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype 
 </svg>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
-/** Notices and offers to undo are for the person who acts, not for viewers. */
-const UNSEEN = '.status-row, .status-line > *, .learn-parts, .present-buttons';
+/** Notices and offers to undo are for the person who acts, not for viewers. Earlier releases have a status line. */
+const UNSEEN =
+  '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
 /** In an exact demo, the script says when time is stopped, and a step's words go once the next step changes the picture. */
 const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';

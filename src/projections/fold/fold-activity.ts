@@ -34,7 +34,10 @@ type Item<Type> = ActivityItem & { readonly type: Type };
 function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
   const activity: Own<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
-  activity.push(withFields(facts, { at, count: (earlier?.count ?? 0) + 1 }));
+  const count = (earlier?.count ?? 0) + 1;
+  activity.push(
+    withFields(facts, { at, record: world.records - 1, action: world.deeds.actions, count }),
+  );
   if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 

@@ -74,13 +74,13 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
 
 function foldCommand(
   world: Own<World>,
-  { at, mark }: JournalRecord,
+  { n, at, mark }: JournalRecord,
   { command, op }: EventOf<'command/given'>,
 ): void {
+  foldDeed(world, { at, record: n, command, op }, mark);
   if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
   else noteCommand(world, at, command);
   foldUndo(world, command);
-  foldDeed(world, { at, command, op }, mark);
   markFault(world, at, command, mark);
   foldRules(world, command);
   foldHolds(world, command);

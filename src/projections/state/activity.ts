@@ -107,6 +107,10 @@ export type ActivityFacts =
 export type ActivityItem = ActivityFacts & {
   /** The instant of the newest event that it stands for. */
   readonly at: Micros;
+  /** The number of that event's journal record. */
+  readonly record: number;
+  /** The number of the newest action at that instant. The commands of one action share it. */
+  readonly action: number;
   /** How many events it stands for. */
   readonly count: number;
 };

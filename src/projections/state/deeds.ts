@@ -5,6 +5,8 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 export interface Deed {
   readonly at: Micros;
+  /** The number of the command's journal record. */
+  readonly record: number;
   /** The commands of one action share this number. */
   readonly action: number;
   readonly command: Command;
@@ -21,4 +23,4 @@ export interface Deeds {
   readonly list: readonly Deed[];
 }
 
-export const DEEDS_KEPT = 24;
+export const DEEDS_KEPT = 50;

@@ -51,7 +51,7 @@ export function noteSwitch(session: Session, how: How, switched: Switched): void
   showNotice({
     text: switchWords(how, switched),
     icon: how === 'undone' ? 'undo' : 'branch',
-    about: 'history',
+    isAboutCluster: true,
     buttons: history === left ? [] : [{ label, run: () => void goBack() }, ...more],
   });
 }

@@ -1,5 +1,5 @@
-// The verbs behind buttons, keys and touches: each gives commands to the session. The status line says a command once it
-// is in the journal (follow-commands.ts), so only refusals and other answers are said here.
+// The verbs behind buttons, keys and touches: each gives commands to the session. The story tells a command once it
+// is in the journal, so only refusals and other answers are said here.
 
 import type { Mark } from '../../sim/mark.ts';
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
@@ -72,17 +72,17 @@ export async function runLine(
   answered(answer, said.answer);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
   setViewer({ said });
-  if (isForStatusLine(answer, said)) showAnswer(said.answer, said.refused);
+  if (needsNotice(answer, said)) showAnswer(said.answer, said.refused);
   return { said, answer };
 }
 
 /** An answer that is longer than this needs the palette's room. */
 const LONGEST_ANSWER = 200;
 
-function isForStatusLine(answer: RunAnswer, said: SaidLine): boolean {
+function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
   if (!answer.ok) return true;
   return (
-    answer.kind !== 'command' &&
+    (answer.kind === 'text' || answer.kind === 'link') &&
     lengthInLetters(said.answer) <= LONGEST_ANSWER &&
     !said.answer.includes('\n')
   );

@@ -1,5 +1,7 @@
 // Undo takes commands out of the history, as if they had never been given.
 
+import { equalPlain } from '../../base/plain.ts';
+import type { Command } from '../../sim/command.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { GivenAt } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
@@ -15,9 +17,9 @@ async function repair(session: Session): Promise<void> {
   await runLine(session, 'undo');
 }
 
-export function canUndo({ session, source }: Live, commands: readonly GivenAt[]): boolean {
+export function canUndo({ session, source }: Live, commands: readonly Command[]): boolean {
   if (!isFollowing(session.state())) return true;
-  return commands.length === 1 && newestUndo(source.live)?.command === commands[0]?.command;
+  return commands.length === 1 && equalPlain(newestUndo(source.live)?.command, commands[0]);
 }
 
 /** Undoes the action that includes this command. */

@@ -13,7 +13,7 @@ import { useViewer } from '../state/selection/viewer-store.ts';
 import { Loading } from '../components/loading.tsx';
 import { Failed, screenFailed, ScreenNotLoaded } from '../panels/clusters/failed.tsx';
 import { useUpdates } from '../platform/updates.ts';
-import { useOwnPlace } from '../panels/status-line/status-row.tsx';
+import { useOwnPlace } from '../panels/notices/notice-bar.tsx';
 
 export function App({ live }: { live: Live }) {
   const theme = useViewer((viewer) => viewer.theme);

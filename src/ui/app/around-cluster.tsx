@@ -1,9 +1,9 @@
 // What accompanies a running cluster on every screen: its notices, its words for screen readers, and its dialogs.
 
 import { useEffect, type ReactNode } from 'react';
-import { followCommands } from '../actions/follow-commands.ts';
+import { closeOutdated } from '../panels/notices/close-outdated.ts';
 import { ShareDialog } from '../panels/share/share.tsx';
-import { ClusterNotices } from '../panels/status-line/cluster-notices.tsx';
+import { ClusterNotices } from '../panels/notices/cluster-notices.tsx';
 import { useRoute } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { useLive } from '../state/cluster/live.ts';
@@ -13,7 +13,7 @@ import { ClusterLayers } from './cluster-layers.tsx';
 export function AroundCluster(): ReactNode {
   const live = useLive();
   const isPage = useRoute(kindOf) === 'page';
-  useEffect(() => followCommands(live), [live]);
+  useEffect(() => closeOutdated(live), [live]);
   return (
     <>
       <ShareDialog />

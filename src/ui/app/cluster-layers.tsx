@@ -2,7 +2,7 @@
 
 import { useEffect, type ReactNode } from 'react';
 import { fetchSoon, later } from '../components/later.ts';
-import { Loading, tellInStatusLine } from '../components/loading.tsx';
+import { Loading, tellInNotice } from '../components/loading.tsx';
 import { closeLayer, useRoute } from '../navigation/navigate.ts';
 import { tracedIn } from '../navigation/route.ts';
 import { useLive, useLiveModel } from '../state/cluster/live.ts';
@@ -62,7 +62,7 @@ export function ClusterLayers(): ReactNode {
           {opened === 'menu' ? <TargetMenu /> : <LinkEditor />}
         </Loading>
       )}
-      <Loading failed={tellInStatusLine}>{isProgram && <CallKeeper />}</Loading>
+      <Loading failed={tellInNotice}>{isProgram && <CallKeeper />}</Loading>
       {recovery !== null && (
         <Loading onClose={() => setViewer({ recovery: null })}>
           <RecoveryView request={recovery} />
@@ -78,7 +78,7 @@ export function ClusterLayers(): ReactNode {
           <WhatIfView number={whatIf} />
         </Loading>
       )}
-      <Loading failed={tellInStatusLine}>{hasTrace && <TraceLayer />}</Loading>
+      <Loading failed={tellInNotice}>{hasTrace && <TraceLayer />}</Loading>
       {why !== undefined && (
         <Loading onClose={() => closeLayer('why')}>
           <WhyLayer op={why} />

@@ -1,12 +1,11 @@
-// The picture for those who listen: the cluster as lists, and what happens as sentences, politely and not too often.
+// The picture for those who listen: the cluster as lists, and the headline, politely and not too often.
 
-import { regionNow } from '../state/view/use-view.ts';
-import { memo, useEffect, useRef, useState } from 'react';
+import { memo, useEffect, useEffectEvent, useState } from 'react';
 import { transactionsInSight } from '../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
 import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
 import { doomWords } from '../../projections/topics/network/loss-words.ts';
-import { clock, nodeName, withStop } from '../../projections/state/format.ts';
+import { nodeName, withStop } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { regionStatus } from '../../projections/topics/status/region-status.ts';
 import { statusLabel, statusPhrase } from '../../projections/topics/status/status-words.ts';
@@ -18,12 +17,11 @@ import {
   storeLines,
 } from '../../projections/pictures/cluster/picture-text.ts';
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
-import type { Looking } from '../state/cluster/look-back.ts';
-import { useScene } from '../state/lesson/scene-store.ts';
-import { linesInSceneVoice } from '../state/lesson/scene-lines.ts';
-import { announcement } from './announce.ts';
+import { useInScene, useVisitorActs } from '../state/lesson/scene-store.ts';
+import { useNarration } from '../state/view/use-narration.ts';
+import { useRoute } from '../navigation/navigate.ts';
+import { isOnBench } from '../navigation/route.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { isInStatusLine } from '../actions/follow-commands.ts';
 import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
 import { every } from '../clock/timers.ts';
 
@@ -69,6 +67,10 @@ function inFlight(world: World, now: Micros): string[] {
 
 export const Spoken = memo(function Spoken() {
   const told = useModel(tell);
+  const isInScene = useInScene();
+  const isVisitors = useVisitorActs();
+  // The first screen, Present and a lesson's script announce their own words.
+  const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
   return (
     <section className="unseen" aria-label={t('The cluster in words')}>
       <h2>{t('The cluster in words')}</h2>
@@ -80,7 +82,7 @@ export const Spoken = memo(function Spoken() {
       )}
       {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
       <Messages />
-      <LatestWords />
+      {hasHeadline && isVisitors && <SpokenHeadline />}
     </section>
   );
 });
@@ -108,43 +110,17 @@ function Sampled() {
   return items(messages);
 }
 
-/** At most one announcement in this time. */
-const EVERY_MS = 2500;
-
-/** What has happened since the last announcement; of a past instant, what is to be seen there. */
-function LatestWords() {
-  const live = useLive();
-  const { source } = live;
-  const [words, setWords] = useState('');
-  const told = useRef(-1);
-  const shown = useRef<Looking | null>(null);
-  useEffect(() => {
-    return every(EVERY_MS, () => {
-      const { looking, lines } = source;
-      const moved = looking?.records !== shown.current?.records;
-      if (moved) shown.current = looking;
-      // What happens now is not what is seen: it is told when the newest moment is back.
-      if (looking !== null)
-        return moved ? setWords(pastWords(looking, regionNow(live))) : undefined;
-      const from = lines.findLastIndex((line) => line.n <= told.current) + 1;
-      told.current = lines.at(-1)?.n ?? -1;
-      const news = lines.slice(from).filter((line) => !isInStatusLine(line));
-      const said = paragraph([
-        moved ? t('You are back in the present.') : null,
-        announcement(linesInSceneVoice(useScene.getState(), news)) || null,
-      ]);
-      return said === '' ? undefined : setWords(said);
-    });
-  }, [live, source]);
+/** The headline on the screen cannot announce itself: other panels take its place, and at speed it changes too often. */
+function SpokenHeadline() {
+  const { what, then } = useNarration();
+  const [said, setSaid] = useState({ what, words: '' });
+  const sample = useEffectEvent(() => {
+    if (what !== said.what) setSaid({ what, words: paragraph([what, then]) });
+  });
+  useEffect(() => every(SAMPLE_EVERY_MS, () => sample()), []);
   return (
     <div role="status" aria-live="polite" aria-label={t('Latest events')}>
-      {words}
+      {said.words}
     </div>
   );
-}
-
-function pastWords({ world, at }: Looking, region: RegionId): string {
-  // The status line has said that this is the past.
-  const moment = withStop(statusPhrase(world, region, at));
-  return t('At {time} seconds: {moment}', { time: clock(at), moment });
 }

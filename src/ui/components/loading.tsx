@@ -39,7 +39,7 @@ function Stall(): null {
 }
 
 /** The `failed` of a part that has no place of its own. */
-export const tellInStatusLine = (): ReactNode => <Stall />;
+export const tellInNotice = (): ReactNode => <Stall />;
 
 /** React may keep a fallback for some time after the code has arrived, so counting the import is not enough. */
 function Pending({ children }: { readonly children: ReactNode }): ReactNode {

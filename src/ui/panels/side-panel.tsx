@@ -2,12 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { usePanels } from '../state/selection/panels.ts';
-import { ActivityJob } from './what-happened/activity-job.tsx';
 import { DetailsJob } from './details/details-job.tsx';
 import { EventsJob } from './events/events-list.tsx';
 import { Legend } from './legend/legend.tsx';
 import { MessagesJob } from './messages-in-flight/messages-job.tsx';
-import { Now } from './now/now.tsx';
+import { StoryPanel } from './story/story-panel.tsx';
 import { PdJob } from './pd/pd-job.tsx';
 import { RulesJob } from './rules/rules-job.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
@@ -17,11 +16,9 @@ export function SidePanel({ now }: { readonly now?: ReactNode }) {
   const job = usePanels(({ side }) => side);
   switch (job) {
     case 'now':
-      return now ?? <Now />;
+      return now ?? <StoryPanel />;
     case 'details':
       return <DetailsJob />;
-    case 'activity':
-      return <ActivityJob />;
     case 'events':
       return <EventsJob />;
     case 'messages':

@@ -1,4 +1,4 @@
-// What the status line has to say, on any screen. It shows the newest notice, and lists the lasting ones that still hold.
+// Whatever needs the visitor's attention, on any screen. A bar shows the newest notice, and lists the lasting ones that still hold.
 
 import { create } from 'zustand';
 import type { Micros } from '../../tikv/ids.ts';
@@ -30,17 +30,15 @@ export interface Notice {
   /** Lines under the text. */
   readonly list?: readonly string[];
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
-  /** Only the workbench shows a notice about a command. Both kinds go when another cluster opens. */
-  readonly about?: 'command' | 'history';
+  /** It goes when another cluster opens. */
+  readonly isAboutCluster?: boolean;
   /** It matters less than any other notice, so it replaces none, and waits behind the others. */
   readonly givesWay?: boolean;
-  /** The client's operation that it is about. The line tells how that goes on, in place of the text. */
-  readonly op?: number;
-  /** What Ctrl Z does until the next notice comes. The line shows it as a button. */
+  /** What Ctrl Z does until the next notice comes. The bar shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
   /**
    * A notice with a topic lasts until it is closed, or until another one has the same topic. Without a topic, it stays only
-   * until the next notice.
+   * until the next notice or action.
    */
   readonly topic?: string;
   /** It is true of the cluster right now, so only its owner can take it away. */
@@ -48,7 +46,7 @@ export interface Notice {
   readonly onClose?: () => void;
 }
 
-/** The line shows the last of them, and at most one has no topic. */
+/** The bar shows the last of them, and at most one has no topic. */
 export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() => ({
   notices: [],
 }));
@@ -66,7 +64,7 @@ export function showNotice(notice: Notice): void {
 
 /**
  * A condition is announced whenever its screen is drawn, which may be long after it began. So unless it is urgent, it leaves
- * an error in the line: that error may be why the visitor was sent to this screen.
+ * an error in the bar: that error may be why the visitor was sent to this screen.
  */
 export function showCondition(notice: Notice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;

@@ -150,6 +150,7 @@ export function commandSentence(
       ? t('{actor} paused {node}, the leader.', { actor, node })
       : t('{actor} paused {node}.', { actor, node });
   if (command.type === 'restart') return t('{actor} restarted {node}.', { actor, node });
+  if (command.type === 'load') return t('{actor} started a load.', { actor });
   if (command.type === 'join') return t('{actor} added {node}.', { actor, node });
   if (command.type === 'pd' && command.request.type === 'delete-store') {
     const store = nodeName(storeNode(command.request.store));

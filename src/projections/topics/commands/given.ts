@@ -46,3 +46,7 @@ function flightNamedBy(world: World, command: Command): GivenCommand['flight'] {
     ? null
     : { from: flight.from, to: flight.to, message: flight.message };
 }
+
+/** Loom or an outside program gives the other commands. */
+export const isVisitorsCommand = ({ type }: Command): boolean =>
+  type !== 'upgrade' && type !== 'power-cut' && type !== 'crash' && type !== 'outside';

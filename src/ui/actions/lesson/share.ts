@@ -92,10 +92,10 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
   const { at, fragment } = made;
   const embed = () => embedMoment(fragment, at, lastingWarning(session));
   if (form === 'embed') return embed();
-  const hasStatusLine = isOnBench(routeNow());
-  const feedback = hasStatusLine ? 'caller' : 'note';
+  const isBench = isOnBench(routeNow());
+  const feedback = isBench ? 'caller' : 'note';
   const isCopied = await copyMoment(fragment, at, feedback, lastingWarning(session));
-  if (!isCopied || !hasStatusLine) return;
+  if (!isCopied || !isBench) return;
   const time = clock(at);
   const warning = noticesNow().find(({ topic }) => topic === 'copy');
   // A warning about the link must stay in front.

@@ -7,7 +7,7 @@ import { showStatus, type Target, type Tool } from '../../state/selection/viewer
 import type { Live } from '../../state/cluster/live.ts';
 
 /** The menus that belong to no thing. `page` holds what has a button of its own in a wide window. */
-export type MenuName = 'cluster' | 'panels' | 'speed' | 'views' | 'page';
+export type MenuName = 'cluster' | 'share' | 'speed' | 'views' | 'page';
 
 export interface Action {
   /** It is unique among all actions, and the same in every language. */
@@ -17,8 +17,11 @@ export interface Action {
   /** Its words anywhere else, if the label does not stand alone: “Kill S3, the leader”. */
   readonly title?: string | undefined;
   readonly icon: IconName;
-  /** `bar` and `more` are on its thing. `own` is a control of its own, such as Step on the timeline. */
-  readonly place: 'bar' | 'more' | 'own' | MenuName;
+  /**
+   * `bar` and `more` are on its thing. `own` is a control of its own, such as Step on the timeline. `panels` has the panels
+   * and figures, which open from a link beside the thing that they explain.
+   */
+  readonly place: 'bar' | 'more' | 'own' | 'panels' | MenuName;
   /** Neighbors with the same section stand together in a menu. */
   readonly section: string;
   /** The section's heading, if it has one. */

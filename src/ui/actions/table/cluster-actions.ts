@@ -1,4 +1,4 @@
-// The cluster's menu: showing this cluster to others, changing it, and going to another one.
+// Share and the cluster's menu: showing this cluster to others, changing it, and going to another one.
 
 import { t } from '../../../language/translate.ts';
 import { share } from '../lesson/share.ts';
@@ -12,7 +12,7 @@ import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { chooseRecording } from '../files/take-file.ts';
 
-const SHOW = { place: 'cluster', section: 'show' } as const;
+const SHOW = { place: 'share', section: 'show' } as const;
 const MANAGE = { place: 'cluster', section: 'manage' } as const;
 
 export function clusterActions({ session, source }: Live): Action[] {
@@ -38,7 +38,8 @@ export function clusterActions({ session, source }: Live): Action[] {
 
 function showActions(isChallenge: boolean): Action[] {
   const present: Action = {
-    ...SHOW,
+    place: 'page',
+    section: 'side',
     id: 'present',
     label: t('Present'),
     title: t('Present on a projector'),

@@ -23,7 +23,6 @@ export function panelActions(panels: Panels): Action[] {
     icon,
     place: 'panels',
     section: 'side',
-    heading: t('At the side, one at a time'),
     isOn: panels.side === job && !panels.isSideHidden,
     run: () => showSide(job),
     ...more,
@@ -34,7 +33,6 @@ export function panelActions(panels: Panels): Action[] {
     icon,
     place: 'panels',
     section: 'drawer',
-    heading: t('Below the picture'),
     isOn: panels.drawer.includes(part),
     run: () => toggleDrawer(part),
   });
@@ -48,9 +46,8 @@ export function panelActions(panels: Panels): Action[] {
     run: toggleSideHidden,
   };
   return [
-    side('now', t('Now'), 'clock'),
+    side('now', t('Now'), 'clock', { keywords: [t('Story'), t('What happened')] }),
     side('details', t('Details of the selection'), 'list'),
-    side('activity', t('What happened'), 'list'),
     side('events', t('Events'), 'list'),
     {
       id: 'event-columns',

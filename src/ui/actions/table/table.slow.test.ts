@@ -170,7 +170,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       expect(reached(inMore)).toHaveLength(inMore.length);
       expect(reached(inOneMenu(actions))).toHaveLength(actions.length);
     }
-    const inMenus = (['cluster', 'panels', 'speed', 'views', 'page'] as const).flatMap((menu) =>
+    const inMenus = (['cluster', 'share', 'speed', 'views', 'page'] as const).flatMap((menu) =>
       menuActions(live, menu),
     );
     const own = generalActions(live).filter(({ place }) => place === 'own');
@@ -326,7 +326,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'The rules badge': 'panel-rules break-a-rule find-the-harm',
   'Theme and Help': 'theme help keys',
   'The guide': 'panel-now hide-side',
-  'What happened': 'panel-activity',
+  'What happened': 'panel-now',
   'The buttons that change the cluster': 'add-store load gc bank',
   'Splitting and merging': 'split split-at merge-left merge-right open',
   'The toolbar’s faults': 'kill restart pause cut tool-kill tool-pause tool-cut tool-drop',

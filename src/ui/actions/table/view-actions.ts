@@ -21,7 +21,6 @@ function figureAction(name: FigureName, shown: ViewName): Action {
     icon: 'book',
     place: 'panels',
     section: 'figures',
-    heading: t('A figure from the lessons'),
     // Untranslated: it is a console line.
     line: `figure ${name}`,
     isOn: name === shown,

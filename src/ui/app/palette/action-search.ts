@@ -71,6 +71,7 @@ function groupOf(action: Action): string {
   }
   switch (menuOf(action)) {
     case 'cluster':
+    case 'share':
       return t('Cluster');
     case 'views':
       return t('Views');

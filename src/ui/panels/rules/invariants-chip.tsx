@@ -34,7 +34,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
         data-broken={broken}
         onClick={() => showSide('rules')}
       >
-        {broken === 0 ? holds : fails}
+        <span>{broken === 0 ? holds : fails}</span>
       </Button>
       {isFinding !== null && (
         <Loading onClose={() => useRuleTools.setState({ isFinding: null })}>

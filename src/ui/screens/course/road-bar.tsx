@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
 import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { LookMenu } from '../../panels/top-bar/look-menu.tsx';
-import { PaletteField } from '../../panels/top-bar/palette-field.tsx';
+import { PaletteField } from './palette-field.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Logo } from '../../components/icon.tsx';

@@ -24,7 +24,7 @@ import { named, isTall } from '../../../projections/pictures/views/names.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
-import { LearnStatus } from '../../panels/status-line/learn-status.tsx';
+import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
 import { useManyRegions, useRegionShown } from '../../state/view/use-view.ts';
 import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
 import { FirstVisit } from '../first-visit/first-visit.tsx';
@@ -46,10 +46,7 @@ const LessonBar = later(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
 const PictureToggle = later(() => import('../lesson/picture-toggle.tsx'), 'PictureToggle');
 const RefereeChip = later(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
-const ActivityList = later(
-  () => import('../../panels/what-happened/activity-list.tsx'),
-  'ActivityList',
-);
+const StoryList = later(() => import('../../panels/story/story-list.tsx'), 'StoryList');
 const WhyPanel = later(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
 const TimeControls = later(() => import('../../panels/timeline/time-controls.tsx'), 'TimeControls');
 
@@ -173,7 +170,7 @@ function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone:
   const { lowPanel } = useScreenKind();
   return (
     <div className="learn-deck">
-      <LearnStatus isKept={timeline && !phone && !lowPanel} />
+      <PictureNotices room={timeline && !phone && !lowPanel ? 'kept' : undefined} />
       {timeline && (
         <Loading withScreen>
           <TimeControls phone={phone} />
@@ -202,7 +199,10 @@ function Events() {
             closes={t('Close the panel')}
             onClose={() => setViewer({ panelOpen: false })}
           />
-          <ActivityList />
+          <section aria-label={t('What happened')}>
+            <h2 className="panel-heading">{t('What happened')}</h2>
+            <StoryList />
+          </section>
         </>
       ) : (
         <ChosenThing selection={selection} />

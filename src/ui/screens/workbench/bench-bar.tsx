@@ -1,4 +1,4 @@
-// The bar above the workbench: the cluster and the course, the views, and the state of the rules.
+// The bar above the workbench: the cluster and the course, the views, what is broken, and the ways to search and share.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
@@ -7,13 +7,17 @@ import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { InvariantsChip } from '../../panels/rules/invariants-chip.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Logo } from '../../components/icon.tsx';
+import { Logo, type IconName } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { openHelp, openList, setMode } from '../../navigation/navigate.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { ClusterMenu } from '../../panels/clusters/cluster-menu.tsx';
+import { beginTalk } from '../../actions/lesson/talk.ts';
+import { withCommandKey } from '../../navigation/keys.ts';
+import { ActionMenu } from '../../panels/action-bar/action-menu.tsx';
+import { FaultMenu } from '../../panels/top-bar/fault-menu.tsx';
 import { PhoneMenu } from './phone-menu.tsx';
 import { ViewMenu, ViewTabs } from './view-tabs.tsx';
 
@@ -40,6 +44,9 @@ function Home() {
 function DeskBar() {
   const { narrow: isNarrow } = useScreenKind();
   const watched = useScene((state) => state.watched);
+  const isChallenge = useScene(({ scene }) => (scene?.challenge ?? null) !== null);
+  const wordOr = (icon: IconName, word: string) =>
+    isNarrow ? { look: 'bare', icon, 'aria-label': word } : { look: 'plain', children: word };
   return (
     <header className="top-bar bench-bar">
       <div className="top-left">
@@ -57,25 +64,24 @@ function DeskBar() {
         )}
         <ClusterMenu />
         <HistoriesMenu short={isNarrow} />
-        {watched === null && (
-          <Button look="plain" icon="book" onClick={openList}>
-            {t('Course')}
-          </Button>
-        )}
+        {watched === null && <Button {...wordOr('book', t('Course'))} onClick={openList} />}
       </div>
       <ViewTabs />
       <div className="top-right">
+        <FaultMenu />
         <InvariantsChip short={isNarrow} />
+        <Button
+          {...wordOr('search', t('Search'))}
+          aria-label={t('Search or type a command')}
+          hint={t('Search or type a command')}
+          shortcut={withCommandKey('K')}
+          onClick={() => openPalette()}
+        />
+        <ActionMenu menu="share" align="end" opener={<Button {...wordOr('link', t('Share'))} />} />
+        {!isChallenge && <Button {...wordOr('stage', t('Present'))} onClick={() => beginTalk()} />}
+        <Button {...wordOr('help', t('Help'))} onClick={() => openHelp()} />
         <LanguageButton />
         <ThemeButton />
-        <Button
-          look={isNarrow ? 'bare' : 'plain'}
-          icon="help"
-          aria-label={t('Help')}
-          onClick={() => openHelp()}
-        >
-          {!isNarrow && t('Help')}
-        </Button>
       </div>
     </header>
   );
@@ -100,6 +106,7 @@ function PhoneBar() {
         <HistoriesMenu short />
       </div>
       <div className="top-right">
+        <FaultMenu />
         <InvariantsChip short />
         <Button
           look="bare"

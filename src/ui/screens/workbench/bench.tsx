@@ -1,4 +1,4 @@
-// The workbench: the side panel, the picture with its drawer, the status line and the timeline. It is fetched after the first
+// The workbench: the side panel, the picture with its drawer, the actions and the timeline. It is fetched after the first
 // screen, which needs none of it.
 
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
@@ -6,24 +6,23 @@ import { t } from '../../../language/translate.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { toolKind } from '../../actions/tool-work.ts';
 import { ThingBar } from '../../panels/action-bar/thing-bar.tsx';
-import { SixActions } from '../../panels/now/suggestions.tsx';
-import { PaletteField } from '../../panels/top-bar/palette-field.tsx';
-import { StatusLine } from '../../panels/status-line/status-line.tsx';
+import { SixActions } from './six-actions.tsx';
+import { BenchNotices } from '../../panels/notices/bench-notices.tsx';
+import { NewestAction } from '../../panels/story/story-list.tsx';
+import { Button } from '../../components/button.tsx';
 import { iconCursor } from '../../components/icon.tsx';
 import { TooltipGroup } from '../../components/tooltip.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { withCommandKey } from '../../navigation/keys.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
-import { usePanels } from '../../state/selection/panels.ts';
+import { toggleSide, usePanels } from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { BenchBar } from './bench-bar.tsx';
 import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
-import { PictureTools } from './picture-tools.tsx';
 import { Side } from './side.tsx';
 import { Loading } from '../../components/loading.tsx';
 
@@ -68,25 +67,17 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <Side isOpen={side === 'open'} />
         )}
         <main className="bench-picture" aria-label={t('Cluster')}>
-          <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
+          <Stage phone={phone} tools={phone ? undefined : LEGEND} />
           <Loading isSmall>
             <ThingBar />
           </Loading>
           <Drawer />
         </main>
-        {phone && side === 'closed' && !isInScene && <SixActions />}
-        {!phone && (
-          <div className="bench-field" hidden={side === 'palette'}>
-            <PaletteField
-              icon="console"
-              words={t('Search or type a command')}
-              shortcut={withCommandKey('K')}
-            />
-          </div>
-        )}
-        <Loading area="status">
-          <StatusLine />
+        <Loading area="notices">
+          <BenchNotices phone={phone} />
         </Loading>
+        {phone && side === 'closed' && <NewestAction />}
+        {(!phone || side === 'closed') && !isInScene && <SixActions />}
         <Loading area="deck">
           <TimeControls phone={phone} />
         </Loading>
@@ -95,5 +86,19 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   );
 }
 
+function LegendLink() {
+  const isOpen = usePanels(({ side, isSideHidden }) => side === 'legend' && !isSideHidden);
+  return (
+    <Button
+      look="text"
+      className="legend-link"
+      aria-expanded={isOpen}
+      onClick={() => toggleSide('legend')}
+    >
+      {t('Legend')}
+    </Button>
+  );
+}
+
 /** It is made once, so that the stage is not drawn again with the frame. */
-const PICTURE_TOOLS = <PictureTools />;
+const LEGEND = <LegendLink />;

@@ -9,7 +9,6 @@ import { recall, remember } from '../../platform/memory.ts';
 import {
   CALM,
   DRAWER_PARTS,
-  openCount,
   usePanels,
   type Panels,
   type SideJob,
@@ -20,7 +19,7 @@ import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 /** The other jobs answer a question of the moment, so they are not stored, and stay when the view changes. */
-const LASTING_JOBS: readonly SideJob[] = ['now', 'activity', 'events', 'pd', 'legend'];
+const LASTING_JOBS: readonly SideJob[] = ['now', 'events', 'pd', 'legend'];
 
 type Kept = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
 
@@ -58,7 +57,8 @@ export function usePanelMemory(): void {
     const { side } = open;
     // The first split changes the view by itself, and must not close what somebody is reading.
     const isUnasked = last !== null && !last.isChosen && !isChosen;
-    if (last?.view === view || (isUnasked && openCount(open) > 0)) keepPanels(view, open);
+    if (last?.view === view || (isUnasked && (side !== 'now' || open.drawer.length > 0)))
+      keepPanels(view, open);
     else {
       // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
       const isAsked = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);

@@ -1,4 +1,4 @@
-// The ⋯ menu of a phone. There is no room for a menu beside it, so the cluster's menu and Panels open in its place.
+// The ⋯ menu of a phone. There is no room for a menu beside it, so the cluster's menu and Share open in its place.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -8,7 +8,7 @@ import { Icon, type IconName } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { useClusterName } from '../../panels/clusters/cluster-menu.tsx';
 
-type Part = 'page' | 'cluster' | 'panels';
+type Part = 'page' | 'cluster' | 'share';
 
 export function PhoneMenu() {
   const name = useClusterName();
@@ -37,7 +37,7 @@ export function PhoneMenu() {
     >
       {/* The first entry is the same element in every part, so that it keeps the focus. */}
       {part === 'page' ? entry('cluster', 'disk', name) : entry('page', 'left', t('Back'))}
-      {part === 'page' && entry('panels', 'panels', t('Panels'))}
+      {part === 'page' && entry('share', 'link', t('Share'))}
       <MenuLine />
       <ActionItems key={part} menu={part} />
     </Menu>

@@ -5,6 +5,7 @@ import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { SceneColumn } from '../lesson-frame/learn-screen.tsx';
 import { SidePanel } from '../../panels/side-panel.tsx';
+import { NewestAction } from '../../panels/story/story-list.tsx';
 import { useNarration } from '../../state/view/use-narration.ts';
 import { closeSheet, showSide, usePanels } from '../../state/selection/panels.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
@@ -53,6 +54,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
           <SidePanel now={isTrace ? TRACE : usual} />
         </Loading>
       </div>
+      {job === 'now' && usual !== undefined && !phone && <NewestAction />}
       {phone && !isLesson && (
         <button
           type="button"
@@ -79,7 +81,7 @@ function Headline() {
         onClick={() => showSide('now')}
       >
         <strong>{what}</strong>
-        {then !== null && <span className="ellipsis">{then}</span>}
+        {then !== null && <span>{then}</span>}
         <Icon name="down" />
       </button>
     </aside>

@@ -2,16 +2,7 @@
 
 import { create } from 'zustand';
 
-export type SideJob =
-  | 'now'
-  | 'details'
-  | 'activity'
-  | 'events'
-  | 'messages'
-  | 'pd'
-  | 'legend'
-  | 'rules'
-  | 'why';
+export type SideJob = 'now' | 'details' | 'events' | 'messages' | 'pd' | 'legend' | 'rules' | 'why';
 
 export const DRAWER_PARTS = ['logs', 'links'] as const;
 export type DrawerPart = (typeof DRAWER_PARTS)[number];
@@ -75,7 +66,3 @@ export const toggleDrawer = (part: DrawerPart): void =>
 
 export const closeAllPanels = (): void =>
   usePanels.setState({ side: 'now', isSheetOpen: false, drawer: [] });
-
-/** The panels that the Panels menu counts as open. */
-export const openCount = ({ side, drawer }: Panels): number =>
-  drawer.length + (['now', 'legend', 'rules', 'why'].includes(side) ? 0 : 1);

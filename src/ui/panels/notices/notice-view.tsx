@@ -13,13 +13,11 @@ interface Props {
   /** Without one, only the live region is there, which must exist before it has something to say. */
   readonly notice: Notice | undefined;
   readonly isLive: boolean;
-  /** Even a notice that the next one replaces gets a button that closes it. */
-  readonly alwaysCloses?: boolean;
   /** It stands after the buttons. */
   readonly children?: ReactNode;
 }
 
-export function NoticeView({ notice, isLive, alwaysCloses = false, children }: Props) {
+export function NoticeView({ notice, isLive, children }: Props) {
   const { head, text, icon = 'info', tone, title, list = [], progress, undo } = notice ?? {};
   const close = (): void => {
     closeNotice(notice?.topic);
@@ -27,7 +25,7 @@ export function NoticeView({ notice, isLive, alwaysCloses = false, children }: P
   };
   const undoing = undo && { ...undo, icon: 'undo' as const, hint: withCommandKey('Z') };
   const buttons: NoticeButton[] = [...(undoing ? [undoing] : []), ...(notice?.buttons ?? [])];
-  const closes = notice !== undefined && !notice.cannotClose && (alwaysCloses || notice.topic);
+  const closes = notice !== undefined && !notice.cannotClose;
   return (
     <div className="notice" data-tone={tone}>
       <div className="notice-words">

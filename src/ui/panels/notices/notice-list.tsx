@@ -1,4 +1,4 @@
-// The button that lists the notices which still hold, once the line shows something else.
+// The button that lists the notices which still hold, once the bar shows something else.
 
 import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -13,7 +13,7 @@ export function NoticeList({ notices }: { readonly notices: readonly Notice[] })
   const { phone } = useScreenKind();
   return (
     <Popover.Root>
-      <Popover.Trigger className="status-count" aria-label={label}>
+      <Popover.Trigger className="count-button" aria-label={label}>
         <span>
           <Icon name="info" size={14} />
           {phone ? count : label}
@@ -21,7 +21,7 @@ export function NoticeList({ notices }: { readonly notices: readonly Notice[] })
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Content
-          className="status-notices floating"
+          className="other-notices floating"
           aria-label={t('Notices')}
           side="top"
           align="end"

@@ -12,6 +12,7 @@ import { saveHistory } from '../../actions/say-done.ts';
 import { act } from '../../actions/tools.ts';
 import { later } from '../../components/later.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { copy } from '../../platform/copy.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
@@ -22,7 +23,7 @@ import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { Lasting } from './lasting.ts';
 import { sessionWords } from './session-words.ts';
 import { isAboutStorage, type StorageNotice } from './storage-words.ts';
-import { tellInStatusLine, Loading } from '../../components/loading.tsx';
+import { tellInNotice, Loading } from '../../components/loading.tsx';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
@@ -30,6 +31,7 @@ const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'Playg
 export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();
+  const isBench = useRoute(isOnBench);
   // How the cluster is stored is of no interest to an audience.
   const isOnWall = useRoute(({ present }) => present === true);
   // The notice of a loss says more, and offers the file.
@@ -39,7 +41,7 @@ export function ClusterNotices() {
   const lacks = violations.length > 0 ? editionWords(edition) : null;
   return (
     <>
-      {!isInScene && !isOnWall && <PowerCut />}
+      {!isInScene && !isOnWall && !isBench && <PowerCut />}
       {storage.kind === 'memory' && expectsStorage && !isLossShown && (
         <Lasting
           topic="memory"
@@ -61,7 +63,7 @@ export function ClusterNotices() {
         />
       )}
       {!isInScene && <Recovery />}
-      <Loading failed={tellInStatusLine}>
+      <Loading failed={tellInNotice}>
         {playground !== null && <PlaygroundNotices playground={playground} />}
       </Loading>
       {notices.map(
@@ -82,7 +84,7 @@ function hadPowerCut({ timeline, at }: World): boolean {
   return newest?.command.type === 'power-cut' && at - newest.at < JUST_NOW;
 }
 
-/** It is said once, for the cluster that the page opens with. */
+/** It is said once, for the cluster that the page opens with. On the workbench, the story says it. */
 function PowerCut(): null {
   const { phase } = useSessionState();
   const isDue = useLiveModel(hadPowerCut) && phase.name === 'running';
@@ -96,7 +98,7 @@ function PowerCut(): null {
         : t(
             'Closing this cluster was a power cut. Stores that were running restarted from their disks.',
           );
-    showNotice({ text, icon: 'restart', about: 'history', givesWay: true });
+    showNotice({ text, icon: 'restart', isAboutCluster: true, givesWay: true });
   }, [isDue]);
   return null;
 }

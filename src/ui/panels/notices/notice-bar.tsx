@@ -1,4 +1,4 @@
-// The status line of every screen but the workbench. It takes a row only while it has something to say.
+// The newest notice, and the count of the others. The bar takes room only while it has something to say.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
@@ -12,7 +12,7 @@ import { Loading } from '../../components/loading.tsx';
 
 const NoticeList = later(() => import('./notice-list.tsx'), 'NoticeList');
 
-/** How many screens have a place of their own for the line. */
+/** How many screens have a place of their own for the bar. */
 const usePlaces = create(() => ({ count: 0 }));
 
 export function useOwnPlace(): void {
@@ -22,8 +22,8 @@ export function useOwnPlace(): void {
   }, []);
 }
 
-/** The button for the lasting notices, unless the line shows the only one. */
-export function OtherNotices({ shown }: { readonly shown: Notice | undefined }) {
+/** The button for the lasting notices, unless the bar shows the only one. */
+function OtherNotices({ shown }: { readonly shown: Notice | undefined }) {
   const lasting = useNotices(({ notices }) => notices).filter(({ topic }) => topic !== undefined);
   if (lasting.every(({ topic }) => topic === shown?.topic)) return null;
   return (
@@ -33,24 +33,23 @@ export function OtherNotices({ shown }: { readonly shown: Notice | undefined }) 
   );
 }
 
-/** These screens tell of a command themselves, in their headline or their picture. */
 export const useNewestNotice = (): Notice | undefined =>
-  useNotices(({ notices }) => notices.findLast(({ about }) => about !== 'command'));
+  useNotices(({ notices }) => notices.at(-1));
 
-interface RowProps {
+interface BarProps {
   readonly notice: Notice | undefined;
-  /** It keeps its height while it is empty. */
-  readonly isKept?: boolean;
+  readonly room?: 'kept' | 'floats' | undefined;
   readonly children?: ReactNode;
 }
 
-export const StatusRow = ({ notice, isKept = false, children }: RowProps) => (
+export const NoticeBar = ({ notice, room, children }: BarProps) => (
   <section
-    className="status-line status-row"
-    aria-label={t('Status')}
-    data-empty={(notice === undefined && !isKept) || undefined}
+    className="notice-bar"
+    aria-label={t('Notices')}
+    data-room={room}
+    data-empty={(notice === undefined && room !== 'kept') || undefined}
   >
-    <NoticeView notice={notice} isLive alwaysCloses>
+    <NoticeView notice={notice} isLive>
       {children}
     </NoticeView>
     <OtherNotices shown={notice} />
@@ -64,9 +63,9 @@ const closeOnLeaving = (): (() => void) =>
     if (visit !== before.visit && !staysInCluster) closeNotice();
   });
 
-/** It stands below a screen that has no place of its own for the line. */
-export function PageStatus() {
+/** It stands below a screen that has no place of its own for the bar. */
+export function PageNotices() {
   const notice = useNewestNotice();
   useEffect(closeOnLeaving, []);
-  return usePlaces(({ count }) => count > 0) ? null : <StatusRow notice={notice} />;
+  return usePlaces(({ count }) => count > 0) ? null : <NoticeBar notice={notice} />;
 }

@@ -1,0 +1,131 @@
+// The story of a run: one row for each action, however many commands it took, and one for each outcome.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import { askedIn } from '../../../sim/recording.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { ActivityItem } from '../../state/activity.ts';
+import { shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
+import { commandMark } from '../../topics/commands/all.ts';
+import { isVisitorsCommand } from '../../topics/commands/given.ts';
+import { brokenWords } from '../../topics/rules/broken-words.ts';
+import { asSentence } from '../../topics/wording/line.ts';
+import {
+  actorSubject,
+  givesAway,
+  OWN_VOICE,
+  type Voice,
+  type VoiceAt,
+} from '../../topics/wording/voice.ts';
+import { itemText, type BrokenInvariant } from '../events/activity-words.ts';
+import type { Claim } from '../narrator/told.ts';
+
+export interface StoryRow {
+  readonly kind: 'action' | 'outcome' | 'setup';
+  readonly at: Micros;
+  /** The number of its journal record. A failed safety check has none. */
+  readonly record: number | null;
+  readonly text: string;
+  /** The commands of an action that the visitor took. The list is empty in every other row. */
+  readonly own: readonly Command[];
+  /** The operation that an action started. */
+  readonly op: number | null;
+}
+
+export interface StoryOptions {
+  readonly broken?: readonly BrokenInvariant[];
+  readonly voiceAt?: VoiceAt;
+  /** What the headline says. An outcome gets its row only once the headline has moved on. */
+  readonly told?: readonly Claim[];
+}
+
+/** One command of an action. A request has no item, because the activity lists only its answer. */
+interface Step {
+  readonly at: Micros;
+  readonly record: number;
+  readonly action: number;
+  readonly command: Command;
+  readonly op: number | null;
+  readonly item?: ActivityItem;
+}
+
+const OUTCOME = { kind: 'outcome', own: [], op: null } as const;
+
+/** The newest row comes first. */
+export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
+  const { broken = [], voiceAt = () => OWN_VOICE, told = [] } = options;
+  const steps: Step[] = world.deeds.list.filter(({ command }) => command.type === 'request');
+  const rows = broken
+    .filter(({ at }) => !told.some((claim) => claim.type === 'violation' && claim.at === at))
+    .map(({ name, at }): StoryRow => {
+      return { ...OUTCOME, at, record: null, text: asSentence(brokenWords(name)) };
+    });
+  for (const item of world.history) {
+    const { at, record, action } = item;
+    const event = item.type === 'single' ? item.single : item;
+    const isTold = told.some(
+      (claim) => claim.type === 'event' && claim.event === event.type && claim.at === at,
+    );
+    if (event.type === 'command' && isVisitorsCommand(event.given.command))
+      steps.push({ at, record, action, command: event.given.command, op: null, item });
+    else if (!isTold) {
+      const kind = event.type === 'setup' ? 'setup' : 'outcome';
+      rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, voiceAt(at)) });
+    }
+  }
+  steps.sort((a, b) => a.record - b.record);
+  for (const action of new Set(steps.map((step) => step.action)))
+    rows.push(
+      ...actionRow(world, askedIn(steps.filter((step) => step.action === action)), voiceAt),
+    );
+  return rows.toSorted(
+    (a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records),
+  );
+}
+
+function actionRow(world: World, steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
+  const [first] = steps;
+  if (first === undefined) return [];
+  const { at, record, op } = first;
+  const voice = voiceAt(at);
+  const own = voice.actor === 'you' ? steps.map(({ command }) => command) : [];
+  return [{ kind: 'action', at, record, op, own, text: actionText(world, steps, voice) }];
+}
+
+/** A longer action is summed up. */
+const STEPS_TOLD = 2;
+
+function actionText(world: World, steps: readonly Step[], voice: Voice): string {
+  const actor = actorSubject(voice.actor);
+  const requests = steps.flatMap(({ command }) =>
+    command.type === 'request' ? [command.request] : [],
+  );
+  if (requests.length > 1 && requests.every(({ type }) => type === 'move'))
+    return t('{actor} sent {count} transfers at once.', { actor, count: requests.length });
+  const [only] = steps.length === 1 ? requests : [];
+  if (only?.type === 'move') {
+    const { amount, from, to } = only;
+    return t('{actor} sent {amount} from {from} to {to}.', {
+      actor,
+      amount,
+      from: shown(from),
+      to: shown(to),
+    });
+  }
+  const items = steps.flatMap(({ item }) => item ?? []);
+  if (items.length > STEPS_TOLD && !steps.some(({ command }) => givesAway(command, voice))) {
+    const commands = firstFew(steps, STEPS_TOLD, ({ command }) => commandMark(command, world).text);
+    return t('{actor} gave {count} commands: {commands}.', {
+      actor,
+      count: steps.length,
+      commands,
+    });
+  }
+  const operation = firstFew(requests, STEPS_TOLD, requestWords);
+  return paragraph([
+    ...items.map((item) => itemText(item, voice)),
+    requests.length === 0 ? null : t('{actor} asked to {operation}.', { actor, operation }),
+  ]);
+}

@@ -1,0 +1,127 @@
+// What the visitor did and what came of it, newest first. A row leads to its moment, and then offers its Why.
+
+import { useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Claim } from '../../../projections/explanations/narrator/told.ts';
+import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import { leadTo } from '../../actions/lead-to.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { canUndo, undoAction } from '../../actions/undo.ts';
+import { Button } from '../../components/button.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { withCommandKey } from '../../navigation/keys.ts';
+import { useIsPast, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import type { Selection } from '../../state/selection/viewer-store.ts';
+import { useBrokenInvariants } from '../../state/view/use-violations.ts';
+
+const NO_CLAIMS: readonly Claim[] = [];
+
+function useStory(told = NO_CLAIMS): StoryRow[] {
+  const broken = useBrokenInvariants();
+  const scene = useScene();
+  return useLiveModel(
+    (world) => storyOf(world, { broken, told, voiceAt: (at) => voiceAt(scene, at) }),
+    [broken, scene, told],
+  );
+}
+
+const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
+  rows.find(({ own }) => own.length > 0);
+
+/** `told` is what the headline above the list says. */
+export function StoryList({ told }: { readonly told?: readonly Claim[] }): ReactNode {
+  const live = useLive();
+  // In the past, the row that was just chosen must not disappear because the headline now tells it.
+  const rows = useStory(useIsPast() ? undefined : told);
+  const shownAt = useLooking()?.at;
+  const [chosen, choose] = useState<number | null>(null);
+  const current =
+    rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
+    rows.find(({ at }) => shownAt !== undefined && at <= shownAt);
+  const newest = newestOwn(rows);
+  if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
+  return (
+    <ol className="story" aria-label={t('Story')}>
+      {rows.map((row, i) => (
+        <Row
+          key={rows.length - i}
+          row={row}
+          isCurrent={row === current}
+          isNewest={row === newest}
+          onChoose={() => choose(row.record)}
+        />
+      ))}
+    </ol>
+  );
+}
+
+/** Where something else has the story's room, this row keeps Undo and What if within reach. */
+export function NewestAction(): ReactNode {
+  const row = newestOwn(useStory());
+  return (
+    <ol className="story newest-action" aria-label={t('Story')}>
+      {row !== undefined && <Row row={row} isCurrent={false} isNewest />}
+    </ol>
+  );
+}
+
+interface RowProps {
+  readonly row: StoryRow;
+  /** The picture shows its moment. */
+  readonly isCurrent: boolean;
+  /** It is the visitor's newest action. */
+  readonly isNewest: boolean;
+  readonly onChoose?: () => void;
+}
+
+function subjectOf({ op, record }: StoryRow): Selection | null {
+  if (op !== null) return { type: 'operation', op };
+  return record === null ? null : { type: 'event', key: `${record}` };
+}
+
+function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
+  const live = useLive();
+  const { kind, at, text, own } = row;
+  const first = own[0] && { at, command: own[0] };
+  const subject = isCurrent ? subjectOf(row) : null;
+  const lead = (): void => {
+    onChoose?.();
+    leadTo(live, at);
+  };
+  return (
+    <li data-kind={kind} aria-current={isCurrent || undefined}>
+      <time>{shortClock(at)}</time>
+      <div>
+        <button type="button" className="story-moment" aria-label={text} onClick={lead} />
+        <span className="story-words" aria-hidden="true">
+          {kind === 'setup' && !isCurrent ? t('setup') : unbroken(text)}
+        </span>
+        <span className="story-links">
+          {subject !== null && (
+            <Button look="text" onClick={() => askWhy(live, subject)}>
+              {t('Why?')}
+            </Button>
+          )}
+          {first && isNewest && canUndo(live, own) && (
+            <Button
+              look="text"
+              title={withCommandKey('Z')}
+              onClick={({ detail }) => detail < 2 && void undoAction(live.session, first)}
+            >
+              {t('Undo')}
+            </Button>
+          )}
+          {first && (isNewest || isCurrent) && (
+            <Button look="text" onClick={() => openWhatIf(live.session, first)}>
+              {t('What if')}
+            </Button>
+          )}
+        </span>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,110 @@
+// The side panel while nothing is selected: the headline, the next step, and the story.
+
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Loading } from '../../components/loading.tsx';
+import { Phrased } from '../../components/phrased.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { closeSide, showSide } from '../../state/selection/panels.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useNarration } from '../../state/view/use-narration.ts';
+import { useView } from '../../state/view/use-view.ts';
+import { VIEW_PARTS } from '../../views/view-components.tsx';
+import { NextStep } from './next-step.tsx';
+import { NewestAction, StoryList } from './story-list.tsx';
+import { WatchedNote } from './watched-note.tsx';
+
+export function StoryPanel(): ReactNode {
+  const { what, then, claims } = useNarration();
+  const [isHeld, setHeld] = useState(false);
+  const head = useRef<HTMLDivElement>(null);
+  const note = useScene(({ watched }) => watched?.note ?? null);
+  const { Panel, EventPanel } = VIEW_PARTS[useView()];
+  const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
+  const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
+  return (
+    <section className="job story-panel" aria-label={t('Now')}>
+      <WholeLines className="job-body">
+        {note !== null && <WatchedNote note={note} />}
+        <div ref={head}>
+          <Words what={what} then={then} isHeld={isHeld} />
+          {ViewPanel === undefined && (
+            <div
+              className="next-step"
+              onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
+              onPointerLeave={() => setHeld(false)}
+              // On a phone, the sheet gives way to what the step does.
+              onClick={() => closeSide('now')}
+            >
+              {note === null && <NextStep />}
+            </div>
+          )}
+        </div>
+        {ViewPanel === undefined ? (
+          <div
+            className="story-rows"
+            // A row leads to a moment with another headline, which must not pull that row from under the pointer.
+            onPointerDown={() =>
+              head.current?.style.setProperty('min-height', `${head.current.offsetHeight}px`)
+            }
+            onPointerLeave={() => head.current?.removeAttribute('style')}
+          >
+            <StoryList told={claims} />
+          </div>
+        ) : (
+          <div className="view-panel">
+            <Loading>
+              <ViewPanel />
+            </Loading>
+          </div>
+        )}
+      </WholeLines>
+      {ViewPanel === undefined ? (
+        <Button look="text" className="all-events" onClick={() => showSide('events')}>
+          {t('All events')}
+        </Button>
+      ) : (
+        <NewestAction />
+      )}
+    </section>
+  );
+}
+
+interface WordsProps {
+  readonly what: string;
+  readonly then: string | null;
+  /** The pointer is on a button below, so the words keep their height. */
+  readonly isHeld: boolean;
+}
+
+/** Longer words are set smaller while their height is held. The last size keeps the smallest type at 12 px. */
+const SIZES = [1, 0.93, 0.86, 0.8];
+
+function Words({ what, then, isHeld }: WordsProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const box = ref.current;
+    if (box === null || !isHeld) return undefined;
+    box.style.height = `${box.offsetHeight}px`;
+    return () => box.removeAttribute('style');
+  }, [isHeld]);
+  useLayoutEffect(() => {
+    const box = ref.current;
+    if (box === null || !isHeld) return;
+    for (const size of SIZES) {
+      box.style.setProperty('--fit', String(size));
+      if (box.scrollHeight <= box.clientHeight) return;
+    }
+  });
+  return (
+    <div className="headline-words" ref={ref}>
+      <h2 className="job-headline">
+        <Phrased text={unbroken(what)} />
+      </h2>
+      {then !== null && <p className="job-text">{unbroken(then)}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+// The count of faults beside the safety checks. Its menu repairs them one by one.
+
+import { DropdownMenu } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import { mendAll } from '../../../projections/topics/network/broken.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { actionById } from '../../actions/table/table.ts';
+import { actAll } from '../../actions/tools.ts';
+import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { faultsOf } from './fault-list.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+
+const canHeal = (world: World): boolean => mendAll(world).length > 0;
+
+export function FaultMenu() {
+  const live = useLive();
+  const isRuleSecret = useScene(isCaseOpen);
+  const faults = useModel((world) => faultsOf(world, isRuleSecret), [isRuleSecret]);
+  const isHealable = useModel(canHeal);
+  // Why has moved the picture to the past, where a repair would start another history.
+  const isExplaining = useWhyMarks(({ marks }) => marks !== null);
+  if (faults.length === 0 || isExplaining) return null;
+  return (
+    <Menu
+      align="end"
+      className="menu floating fault-menu"
+      opener={
+        <button type="button" className="count-button" data-faults>
+          <span>
+            {t('{count, plural, one {# fault} other {# faults}}', { count: faults.length })}
+          </span>
+        </button>
+      }
+    >
+      {faults.map(({ key, words, mending, mend }) => (
+        <DropdownMenu.Item
+          key={key}
+          className="menu-item"
+          disabled={mend.length === 0}
+          onSelect={() => void actAll(live.session, mend)}
+        >
+          {words}
+          <span className="menu-aside">{mending}</span>
+        </DropdownMenu.Item>
+      ))}
+      {isHealable && (
+        <>
+          <MenuLine />
+          <MenuItem icon="heal" onSelect={() => actionById(live, 'heal-all')?.run(live)}>
+            {t('Heal everything')}
+          </MenuItem>
+        </>
+      )}
+    </Menu>
+  );
+}
