@@ -6,7 +6,7 @@ import { kindOfKey, newKeyKind } from '../../projections/explanations/actions/ke
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
 import { valueIn } from '../../projections/topics/clients/unseen.ts';
 import { keySpacesOf } from '../../projections/pictures/cluster/replica-keys.ts';
-import { keysNamed } from '../../projections/pictures/cluster/txn-stages.ts';
+import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { isRaw, isRawOnly, type ClientRequest } from '../../tikv/client/request.ts';

@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
+import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
 import { conflictKind } from '../topics/transactions/refusal-words.ts';
@@ -38,6 +38,8 @@ function ownTxn(world: World, startTs: number | 'max'): Own<Transaction> | undef
 
 /** What a client tells of its transactions. */
 export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
+  if (event.type === 'client/op-started' || event.type === 'client/op-ended')
+    takeTurn(world, node, event.request);
   if (event.type === 'client/op-ended') return foldAnswered(world, at, node, event.request);
   if (!('startTs' in event)) return;
   if (event.type === 'client/txn-begun') return begin(world, at, node, event);
@@ -45,6 +47,25 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
     meet(world, at, node, event);
   const txn = ownTxn(world, event.startTs);
   if (txn !== undefined) goOn(txn, at, event);
+}
+
+/** Such a request belongs to its client's transaction, if one is open when its turn comes. */
+const isStatement = (request: ClientRequest): boolean =>
+  request.type === 'read'
+    ? request.at === null && request.read?.type !== 'stale'
+    : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
+
+/** A client runs statements in order, so the oldest one that is open is the one that runs. */
+function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
+  if (request.type !== 'begin' && !isStatement(request)) return;
+  const place = world.transactions.list.findLastIndex((each) => each.client === client);
+  const txn = world.transactions.list[place];
+  if (txn?.endedAt !== null || txn.move !== null) return;
+  const next = world.clients[client]?.open.find(
+    (each) => each.op >= txn.lastOp && isStatement(each.request),
+  );
+  const owned = next && ownEntry(world, ownList(world), place);
+  if (owned !== undefined && next !== undefined) owned.lastOp = next.op;
 }
 
 type Met = Extract<ClientEvent, { type: 'client/lock-met' | 'client/lock-settled' }>;
@@ -64,13 +85,16 @@ function meet(world: World, at: Micros, client: NodeId, event: Met): void {
 }
 
 function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
-  const { name, startTs, mode } = event;
+  const { op, name, startTs, mode } = event;
+  const request = world.clients[client]?.open.find((each) => each.op === op)?.request;
   const list = ownList(world);
   list.push({
     name,
     client,
     startTs,
     begunAt: at,
+    lastOp: op,
+    move: request?.type === 'move' ? request : null,
     phase: 'open',
     buffer: [],
     reads: [],
@@ -223,6 +247,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
         endedAt: before?.endedAt ?? at,
         end,
         ...kept,
+        ...(before?.isPrewritten && { isPrewritten: true }),
         ...(before?.earlier && { earlier: before.earlier }),
       });
       if (end === 'rolled-back') return;
@@ -292,7 +317,10 @@ function lockKey(
   const { key, region } = event;
   const expiresAt = expiryOf(world, event);
   const before = keyOf(txn, key);
-  const kind = event.useAsyncCommit && ({ isAsync: true, minCommitTs: event.minCommitTs } as const);
+  const kind: Partial<TxnKey> = {
+    ...(event.lockType !== 'Pessimistic' && { isPrewritten: true }),
+    ...(event.useAsyncCommit && { isAsync: true, minCommitTs: event.minCommitTs }),
+  };
   if (before !== undefined && before.lockedAt !== null && before.endedAt === null) {
     // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
     put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });

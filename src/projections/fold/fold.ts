@@ -294,6 +294,7 @@ const FOLDS: {
   'client/trap-set': inClient,
   'client/op-started': (world, at, { node }, event) => {
     foldClient(world, at, node, event);
+    foldTransactions(world, at, node, event);
     foldTwins(world, event.request);
   },
   'client/stale-ts-chosen': inClient,

@@ -7,7 +7,7 @@ import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientTxnEvent } from '../../tikv/client/event.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
-import type { CommitPath } from '../../tikv/client/request.ts';
+import type { CommitPath, MoveRequest } from '../../tikv/client/request.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
 
@@ -86,6 +86,10 @@ export interface Transaction {
   readonly client: NodeId;
   readonly startTs: number;
   readonly begunAt: Micros;
+  /** The operation that runs in it, or ran last. All attempts of a move have the same one. */
+  readonly lastOp: number;
+  /** The move that it carries out. Null if it is run statement by statement. */
+  readonly move: MoveRequest | null;
   readonly phase: TxnPhase;
   /** What it will write, by key; null is a delete. */
   readonly buffer: readonly (readonly [key: Bytes, value: Bytes | null])[];
@@ -155,6 +159,8 @@ export interface TxnKey {
   readonly endedAt: Micros | null;
   /** The locks that the transaction had released before it took this one, oldest first. */
   readonly earlier?: readonly LockSpan[];
+  /** It has had the lock of a commit, and not only a pessimistic one. */
+  readonly isPrewritten?: true;
   /** It was prewritten for an async commit. */
   readonly isAsync?: true;
   /** The min_commit_ts of that prewrite. */

@@ -3,7 +3,8 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { letterOf, movesMoney, primaryOf, stateFor } from '../../topics/bank/account-words.ts';
-import { moveOf } from '../../topics/bank/transfer.ts';
+import { operation } from '../../topics/cluster/questions.ts';
+import { currentStage, isIdle, type Stage } from '../../topics/transactions/stages.ts';
 import type { Operation } from '../../state/clients.ts';
 import { nodeNames, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
@@ -41,16 +42,13 @@ interface Begun extends Work {
 const CLEANUP: Micros = 20_000_000;
 
 export function txnStory(world: World, at: Micros, txn: Transaction): Story {
-  const { client, startTs, begunAt, endedAt } = txn;
-  const { open = [], ended = [] } = world.clients[client] ?? {};
-  const move = moveOf(world, txn);
+  const { client, startTs, begunAt, endedAt, move } = txn;
+  const last = operation(world, txn.lastOp);
   const keys = move
     ? [move.from, move.to]
     : [...new Set([...txn.buffer.map(([key]) => key), ...txn.keys.map(({ key }) => key)])];
-  const asked = open.findLast(({ request }) =>
-    move === null ? endedAt === null : request === move,
-  );
-  const since = [...ended, ...open].find(({ request }) => request === move)?.startedAt ?? begunAt;
+  const asked = last?.endedAt === null ? last : undefined;
+  const since = (move && last?.startedAt) ?? begunAt;
   const work: Begun = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
   const isCleaning =
     endedAt !== null &&
@@ -80,7 +78,7 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
   );
   const idleSince = isDead
     ? (world.nodes[client]?.since ?? 0) + 1
-    : (overAt(txn) ?? ended.at(-1)?.endedAt ?? begunAt);
+    : (overAt(txn) ?? last?.endedAt ?? begunAt);
   return { told: claiming({ ...told, ...words }, claims), until: isBusy ? Infinity : idleSince };
 }
 
@@ -94,13 +92,13 @@ export function beginning(world: World, { client, request, startedAt }: Operatio
     isTransfer,
     txn: null,
   };
-  return hindered(world, work, reading(work));
+  return hindered(world, work, opening(work, isTransfer && request.pessimistic === true));
 }
 
-const reading = ({ client, keys, isTransfer }: Work): Told =>
+const opening = ({ client, keys, isTransfer }: Work, locksFirst: boolean): Told =>
   isTransfer
     ? telling('reading', 'watch')(
-        t('First, {client} reads both balances.', { client }),
+locksFirst ? t('First, {client} locks both accounts.', { client }) : t('First, {client} reads both balances.', { client }),
         t('A transfer is one transaction: {keys} must change together or not at all.', {
           keys: keysWord(keys),
         }),
@@ -162,21 +160,14 @@ function step(world: World, work: Begun): Told {
   const ifAsync = txn.path === 'async' ? asyncReason() : null;
   switch (stateFor(txn)) {
     case 'open':
-      return moveOf(world, txn) === null ? opened(world, txn) : reading(work);
     case 'locking':
-      return locking(work);
     case 'locked':
-    case 'committing':
-      return telling('locked', 'watch')(
-        count === 2
-          ? t('Both keys are locked.')
-          : t('{keys} {count, plural, one {is} other {are}} locked.', { keys, count }),
-        ifAsync ??
-          t(
-            '{count, plural, one {The new value waits behind the lock. The} other {The new values wait behind the locks. Each}} lock is saved beside its key, through its Region’s log, on most stores.',
-            { count },
-          ),
-      );
+    case 'committing': {
+      // Another client has rolled it back, and its own has yet to find out.
+      if (keysEnded(txn, 'rolled-back').length > 0) return undone({ ...work, asked: undefined });
+      const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
+      return stage === undefined ? opened(world, txn) : inStage(world, work, stage);
+    }
     case 'waiting':
       return waiting(world, txn);
     case 'committed':
@@ -230,8 +221,12 @@ function opened(world: World, txn: Transaction): Told {
       t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
       t('Other writers have to wait until it ends.'),
     );
-  const read = [...new Set(txn.reads.map(({ key }) => key))];
-  return tell(
+  return snapshot(world, txn, [...new Set(txn.reads.map(({ key }) => key))]);
+}
+
+function snapshot(world: World, txn: Transaction, read: Stage['keys']): Told {
+  const name = letterOf(txn);
+  return telling('open', 'watch')(
     read.length > 0
       ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
       : t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
@@ -242,25 +237,52 @@ function opened(world: World, txn: Transaction): Told {
   );
 }
 
-function locking({ txn, client, keys: written, isTransfer }: Begun): Told {
+/** The stage comes before the commit point. */
+function inStage(world: World, work: Begun, stage: Stage): Told {
+  const { txn, client, isTransfer } = work;
   const tell = telling('locking', 'watch');
-  const keys = keysWord(written);
-  if (txn.path === '1pc')
-    return tell(
-      t('{txn} writes and commits {keys} in one request.', { txn: letterOf(txn), keys }),
-      t('All its keys are in one Region, so one log entry can commit them together.'),
-    );
-  const what = t('{client} locks {keys}.', { client, keys });
-  if (txn.path === 'async') return tell(what, asyncReason());
-  return tell(
-    what,
-    written.length === 1
-      ? t('A transaction writes in two steps: it locks the key, and then it commits.')
-      : t(
-          'A lock keeps other writers out. Each one points to {primary}, the primary, whose commit will decide the whole {isTransfer, select, true {transfer} other {transaction}}.',
-          { primary: primaryOf(txn), isTransfer },
-        ),
-  );
+  const keys = keysWord(stage.keys);
+  const locks = t('{client} locks {keys}.', { client, keys });
+  switch (stage.kind) {
+    case 'read':
+      return txn.move ? opening(work, false) : snapshot(world, txn, stage.keys);
+    case 'lock':
+      return txn.move ? opening(work, true) : tell(locks, t('Other writers have to wait until it ends.'));
+    case 'rollback':
+      return undone({ ...work, asked: undefined });
+    case 'one-phase':
+      return tell(
+        t('{client} commits {keys} in one phase.', { client, keys }),
+        t('All its keys are in one Region, so one log entry can commit them together.'),
+      );
+    case 'prewrite':
+      if (txn.pessimistic)
+        return tell(
+          t('{client} prewrites {keys}.', { client, keys }),
+          t('Until now, its locks only kept other writers out. The prewrite adds the new values to them.'),
+        );
+      if (stage.decides) return tell(locks, asyncReason());
+      return tell(
+        locks,
+        stage.keys.length === 1
+          ? t('A transaction writes in two steps: it locks the key, and then it commits.')
+          : t(
+              'A lock keeps other writers out. Each points to {primary}, the primary, whose commit will decide the {isTransfer, select, true {transfer} other {transaction}}.',
+              { primary: primaryOf(txn), isTransfer },
+            ),
+      );
+    case 'commit':
+    case 'finish': {
+      const locked = lockedKeys(txn).toSorted();
+      const count = locked.length;
+      return telling('locked', 'watch')(
+        count === 2
+          ? t('Both keys are locked.')
+          : t('{keys} {count, plural, one {is} other {are}} locked.', { keys: keysWord(locked), count }),
+        t('{count, plural, one {The lock is} other {Each lock is}} saved on most stores, with the new value behind it. Next, {client} commits {keys}.', { count, client, keys }),
+      );
+    }
+  }
 }
 
 function waiting(world: World, txn: Transaction): Told {
@@ -298,7 +320,7 @@ function undone({ txn, client, asked }: Begun): Told {
   const why =
     conflict &&
     t(
-      'Another transaction got to {key} after {txn} began, and {txn} must not overwrite a change that it has not seen (WriteConflict).',
+      'Another transaction got to {key} after {txn} began. Overwriting it would lose that change (WriteConflict).',
       { key: shown(conflict.key), txn: name },
     );
   if (asked !== undefined)
@@ -357,7 +379,7 @@ function finished(world: World, work: Begun): Told {
       orphans.flatMap(({ claims }) => claims),
     );
   const then = t(
-    'The change took effect at one moment, timestamp {commitTs}. Earlier reads get only old values, and later reads only new ones.',
+    'It took effect at one moment, timestamp {commitTs}. Earlier reads get only old values, and later reads only new ones.',
     { commitTs: tsWord(world, commitTs) },
   );
   return unhindered(world, since, tell(what, isSound(world) ? then : null));

@@ -6,7 +6,6 @@ import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { LOAD_TXN } from '../../../tikv/client/load.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { moveOf } from '../../topics/bank/transfer.ts';
 import { backOffShort } from '../../topics/clients/failure-words.ts';
 import { operationStatus } from '../../topics/clients/operation-status.ts';
 import { answerWords } from '../../topics/clients/outcome-words.ts';
@@ -25,8 +24,8 @@ import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
 import { brief } from './entry-label.ts';
 import type { ClientCard, Step } from './parts.ts';
-import { fewKeys, keysNamed } from './txn-stages.ts';
-import { failureNote, stepOf, txnWork, type Work } from './txn-work.ts';
+import { keysNamed } from '../../topics/transactions/stages.ts';
+import { failureNote, fewKeys, startingWork, stepOf, txnWork, type Work } from './txn-work.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
@@ -79,11 +78,11 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
   if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
   if (isOutdated(world, operation)) return null;
   if (isStaleRead(operation.request)) return staleWork(world, operation);
-  if (txn !== undefined && belongsTo(world, operation, txn))
-    return withoutSetup(txnWork(world, operation, txn), txn);
-  const isStarting =
-    operation.request.type === 'move' && operation.to === null && endedAt === Infinity;
-  return isStarting ? txnWork(world, operation, null) : requestWork(world, operation);
+  if (txn !== undefined && belongsTo(operation, txn))
+    return withoutSetup(txnWork(world, txn), txn);
+  return operation.request.type === 'move' && operation.to === null && endedAt === Infinity
+    ? startingWork(world, operation, operation.request)
+    : requestWork(world, operation);
 }
 
 /** The answer of a read would be taken for the present, although a later transaction writes its keys. */
@@ -108,17 +107,10 @@ function withoutSetup(work: Work, txn: Transaction): Work {
   return { ...work, doing, steps: [stepOf(t('done'), 'done')] };
 }
 
-function belongsTo(
-  world: World,
-  { request, endedAt, outcome }: Operation,
-  txn: Transaction,
-): boolean {
-  if (request.type === 'move') return moveOf(world, txn) === request;
-  if (isRaw(request) || request.type === 'gc' || (request.type === 'read' && request.at !== null))
-    return false;
+function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: Transaction): boolean {
   if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
-  if (request.type === 'begin' && outcome?.status !== 'ok') return false;
-  return txn.endedAt === null || (endedAt !== null && endedAt <= txn.endedAt);
+  // The requests that were still waiting for their turn died with the transaction.
+  return op === txn.lastOp || (abandoned && endedAt === txn.endedAt);
 }
 
 /** Loom sees only the single calls of an outside program. */

@@ -1,14 +1,17 @@
-// A client's card during a transaction: how its current stage is doing, and which lines lead away from its chips.
+// A transaction's stages as its client's card and the selection show them: how the current one is doing, and which lines
+// lead away from the card's chips.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { ClientOutcome, MoveRequest } from '../../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
-import { isAlive } from '../../topics/cluster/questions.ts';
+import { isAlive, operation as operationOf } from '../../topics/cluster/questions.ts';
 import type { Operation } from '../../state/clients.ts';
 import { capital, listed } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import {
+  attemptsOf,
   isTorn,
   keysEnded,
   lockedKeys,
@@ -21,9 +24,9 @@ import {
   silentAfterCommit,
   silentNode,
 } from './client-waits.ts';
-import { brief } from './entry-label.ts';
+import { brief, briefKeys } from './entry-label.ts';
 import type { ClientCard, Step, Wait } from './parts.ts';
-import { MOST_STEPS, txnStages, type Stage } from './txn-stages.ts';
+import { isIdle, moveStages, stageNames, txnStages, type Stage } from '../../topics/transactions/stages.ts';
 
 export type Work = Omit<ClientCard, 'node' | 'status'>;
 
@@ -32,6 +35,9 @@ export const stepOf = (words: string, state: Step['state'], shortWords = words):
   shortWords: capital(shortWords),
   state,
 });
+
+export const fewKeys = (keys: readonly Bytes[]): string =>
+  keys.length === 2 ? listed(keys.map(brief)) : briefKeys(keys);
 
 const FAILURES: Readonly<Record<string, () => string>> = {
   WriteConflict: () => t('write conflict'),
@@ -55,55 +61,72 @@ interface Progress {
   readonly note?: string;
 }
 
-export function txnWork(world: World, operation: Operation, txn: Transaction | null): Work {
-  const { request, outcome, client } = operation;
-  const planned = txnStages(
-    world,
-    txn,
-    request.type === 'move' || outcome?.status !== 'ok' ? request : null,
-  );
-  const isWithdrawn = request.type === 'rollback' && outcome?.status !== 'failed';
-  const stages = isWithdrawn ? withRollback(planned, txn, outcome !== null) : planned;
-  const steps = stages.map((each, i) => (txn && outcomeOf(world, txn, each, i)) ?? plainStep(each));
-  const step = stages.findIndex(({ state }) => state === 'to-do');
+interface Subject {
+  readonly client: NodeId;
+  readonly move: MoveRequest | null;
+  /** Null while a move waits for its timestamp. */
+  readonly txn: Transaction | null;
+  /** Null if it is too old, has gone on to another attempt, or belongs to an outside program. */
+  readonly operation: Operation | null;
+}
+
+/** It has one step for each stage. */
+export function txnWork(world: World, txn: Transaction): Work {
+  const { client, move, lastOp } = txn;
+  const last = operationOf(world, lastOp);
+  const operation = last && move && attemptsOf(world, last).at(-1) !== txn ? null : last;
+  return workOf(world, { client, move, txn, operation }, txnStages(world, txn));
+}
+
+export const startingWork = (world: World, operation: Operation, move: MoveRequest): Work =>
+  workOf(world, { client: operation.client, move, txn: null, operation }, moveStages(world, move, null));
+
+const takesLocks = ({ kind }: Stage): boolean => kind === 'lock' || kind === 'prewrite';
+
+function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work {
+  const { client, move, txn, operation } = subject;
+  const names = stages.map((each) => plainStep(subject, each, each === stages.at(-1)));
+  const steps = names.map((name, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], name)) ?? name);
+  const step = stages.findIndex(({ isDone }) => !isDone);
+  const name = names[step];
   const stage = stages[step];
   const locks = lockWaits(world);
   const waits: Wait[] = [];
-  if (stage !== undefined) {
-    const lock = locks.find((wait) => wait.client === client);
+  if (stage !== undefined && name !== undefined) {
+    const lock = txn?.endedAt === null && locks.find((wait) => wait.client === client);
     const { state, note }: Progress = lock
       ? { state: 'blocked', note: t('waits for {holder}', { holder: lock.holder.name }) }
-      : progressOf(world, operation, txn, stage);
-    steps[step] = stepOf(noted(stage.words, note), state, stage.shortWords);
+      : progressOf(world, subject, stage);
+    steps[step] = stepOf(noted(name.words, note), state, name.shortWords);
     if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
     // The wait that would have closed a circle stays in sight until its client goes on.
-    const circle = outcome?.status === 'failed' ? txn?.deadlock : null;
+    const circle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
     const refused = circle && placeOfLock(world, circle.key, circle.lockTs);
     if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
   }
-  const silent = waits.length === 0 ? silentIn(world, operation, txn) : null;
+  const silent = waits.length === 0 ? silentIn(world, subject) : null;
   if (silent !== null && stages.length > 0) {
     // A store can finish a stage although its answer never arrives.
-    const isEarlier = stage !== undefined && !stage.locks && awaitsEarlierStage(operation, txn);
+    const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
     const words = isPdNode(silent)
       ? t('no answer')
-      : noted(stages[at]?.words ?? '', t('no answer'));
+      : noted(names[at]?.words ?? '', t('no answer'));
     waits.push({ kind: 'no-answer', words, step: at, node: silent });
   }
   for (const { holder, key, place } of locks) {
-    const locking = stages.findIndex((each) => each.locks && each.keys.includes(key));
+    const locking = stages.findIndex((each) => takesLocks(each) && each.keys.includes(key));
     if (holder === txn && locking >= 0 && !waits.some(({ lock }) => lock?.key === key))
       waits.push({ kind: 'holds', words: t('holds (context: a lock)'), step: locking, ...place });
   }
   if (txn !== null && waits.length === 0 && !isAlive(world, client))
     waits.push(...leftLocks(world, txn, step));
-  const keys = [...new Set(planned.flatMap((each) => each.keys))].map(
+  const keys = [...new Set(stages.flatMap((each) => each.keys))].map(
     (key) => ({ space: 'txn', key }) as const,
   );
   const isFinishing =
     txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
-  const usual = request.type === 'move' ? moveDoing(request, operation, txn) : txnDoing(txn);
+  const usual = move === null ? txnDoing(txn) : moveDoing(move, subject);
   const known = isFinishing ? t('was told “committed”') : usual;
   const doing =
     txn?.phase === 'undetermined'
@@ -122,11 +145,22 @@ const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
       return place === null ? [] : { kind: 'left', words, step, ...place };
     });
 
-const plainStep = ({ words, shortWords, state }: Stage): Step => ({ words, shortWords, state });
+function plainStep({ move, txn }: Subject, stage: Stage, isLast: boolean): Step {
+  const { kind, keys, isDone } = stage;
+  const key = keys.length === 0 ? '' : fewKeys(keys);
+  if (stage.isRefused) return stepOf(t('deadlock at {key}', { key }), 'failed', t('deadlock'));
+  const named = move !== null && keys.length === 2 ? t('both') : key;
+  const [words, short] = stageNames(kind, (txn ?? move)?.pessimistic === true, named);
+  if (!isDone) return stepOf(words, 'to-do', short);
+  // A lesson asks which commit decides, so the step does not tell beforehand.
+  if (kind === 'commit' && keys.length === 1 && !isLast)
+    return stepOf(t('Commit {key}, the primary', { key }), 'committed', short);
+  const commits = kind === 'commit' || kind === 'one-phase' || kind === 'finish';
+  return stepOf(words, commits ? 'committed' : 'done', short);
+}
 
 /** A finished stage says what it has read, or which other client has finished it. */
-function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number): Step | null {
-  const { state, keys, words, locks } = stage;
+function outcomeOf(world: World, txn: Transaction, { kind, keys }: Stage, { state, words }: Step): Step | null {
   if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
     const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
     const client = met?.client ?? txn.client;
@@ -138,7 +172,7 @@ function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number):
     );
   }
   // More than two values would not fit on a chip.
-  if (index > 0 || state !== 'done' || locks || keys.length > 2) return null;
+  if (kind !== 'read' || state !== 'done' || keys.length > 2) return null;
   const got = [...valuesRead(world, txn)].map(
     ([key, value]) => [brief(key), brief(value)] as const,
   );
@@ -151,69 +185,56 @@ function outcomeOf(world: World, txn: Transaction, stage: Stage, index: number):
 const noted = (step: string, note?: string): string =>
   note === undefined ? step : t('{step}: {note}', { step, note });
 
-/** A deadlock stays in sight, because it is the reason for the rollback. */
-function withRollback(stages: readonly Stage[], txn: Transaction | null, isDone: boolean): Stage[] {
-  const last = [stepOf(t('roll back'), isDone ? 'done' : 'to-do')];
-  if (txn?.deadlock)
-    last.unshift(
-      stepOf(t('deadlock at {key}', { key: brief(txn.deadlock.key) }), 'failed', t('deadlock')),
-    );
-  const done = stages.filter(({ state }) => state !== 'to-do');
-  return [...done, ...last.map((step) => ({ ...step, keys: [], locks: false }))].slice(-MOST_STEPS);
-}
-
 /** The client sends no commit until it has heard about every prewrite, and then about the primary. */
-const awaitsEarlierStage = ({ endedAt }: Operation, txn: Transaction | null): boolean =>
-  endedAt === null &&
-  txn !== null &&
+const awaitsEarlierStage = (txn: Transaction | null): boolean =>
+  txn?.endedAt === null &&
   (txn.committedAt !== null ||
     (txn.path !== '1pc' &&
       txn.phase === 'prewriting' &&
       txn.calls.some((call) => !call.hasSucceeded)));
 
-const hasDiedSince = (world: World, { client, startedAt }: Operation): boolean =>
-  !isAlive(world, client) || (world.nodes[client]?.bootedAt ?? 0) > startedAt;
+const hasDied = (world: World, { client, txn }: Subject): boolean =>
+  !isAlive(world, client) || (world.nodes[client]?.bootedAt ?? 0) > (txn?.begunAt ?? Infinity);
 
-function silentIn(world: World, operation: Operation, txn: Transaction | null): NodeId | null {
-  if (operation.endedAt === null) return silentNode(world, operation);
-  const isFinishing = txn?.phase === 'committed' && !hasDiedSince(world, operation);
+function silentIn(world: World, subject: Subject): NodeId | null {
+  const { operation, txn } = subject;
+  if (operation?.endedAt === null) return silentNode(world, operation);
+  const isFinishing = txn?.phase === 'committed' && !hasDied(world, subject);
   return isFinishing ? silentAfterCommit(world, txn) : null;
 }
 
-function progressOf(
-  world: World,
-  operation: Operation,
-  txn: Transaction | null,
-  stage: Stage,
-): Progress {
-  const { outcome, client, endedAt } = operation;
+function progressOf(world: World, subject: Subject, stage: Stage): Progress {
+  const { client, operation, txn } = subject;
+  const outcome = operation?.outcome;
   const isCommitted = txn !== null && txn.committedAt !== null;
   const isUndone = txn !== null && keysEnded(txn, 'rolled-back').length > 0;
   if (outcome?.status === 'failed') return { state: 'failed', note: failureNote(outcome) };
-  if (txn?.phase === 'failed' || txn?.phase === 'rolled-back')
-    return { state: 'failed', note: t('starts over') };
+  if (txn?.phase === 'failed' || txn?.phase === 'rolled-back') {
+    const why = txn.conflict === null ? t('failed') : t('write conflict');
+    return { state: 'failed', note: operation?.endedAt === null ? t('starts over') : why };
+  }
   if (isUndone) return { state: 'failed', note: t('rolled back') };
-  const hasDied = hasDiedSince(world, operation);
-  if (hasDied || outcome?.status === 'undetermined') {
-    const note = isCommitted ? t('still locked') : hasDied ? t('interrupted') : t('unknown');
+  const isDead = hasDied(world, subject);
+  if (isDead || txn?.phase === 'undetermined') {
+    const note = isCommitted ? t('still locked') : isDead ? t('interrupted') : t('unknown');
     return { state: 'blocked', note };
   }
-  if (endedAt !== null && !isCommitted) return { state: 'to-do' };
+  if (txn !== null && isIdle(world, txn)) return { state: 'to-do' };
   if (world.nodes[client]?.status === 'paused') return { state: 'blocked' };
-  if (!stage.locks && awaitsEarlierStage(operation, txn)) return { state: 'to-do' };
+  if (!takesLocks(stage) && awaitsEarlierStage(txn)) return { state: 'to-do' };
   const keys = isCommitted ? lockedKeys(txn) : stage.keys;
-  const isStuck = silentIn(world, operation, txn) !== null || lacksLeader(world, keys);
+  const isStuck = silentIn(world, subject) !== null || lacksLeader(world, keys);
   if (isStuck) return { state: 'running', note: t('waiting') };
-  return { state: 'running', ...(endedAt !== null && { note: t('in the background') }) };
+  return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
-function moveDoing(move: MoveRequest, { endedAt }: Operation, txn: Transaction | null): string {
+function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
   const amount = move.amount;
   const from = brief(move.from);
   const to = brief(move.to);
   if (txn !== null && txn.committedAt !== null && !isTorn(txn))
     return t('moved {amount} from {from} to {to}', { amount, from, to });
-  return endedAt === null
+  return operation?.endedAt === null
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
     : t('tried to move {amount} from {from} to {to}', { amount, from, to });
 }

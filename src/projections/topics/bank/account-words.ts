@@ -2,14 +2,13 @@
 
 import { transferOf } from './accounts.ts';
 import type { Bank } from './bank.ts';
-import { moveOf } from './transfer.ts';
 import { lockedKeys, txnState, type TxnState } from '../transactions/transaction.ts';
 import { shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 
 /** A transfer that starts over keeps its letter, so `B-2` is shown as `B`. */
-export const letterOf = ({ name }: Pick<Transaction, 'name'>): string => name.replace(/-\d+$/, '');
+export const letterOf = ({ name, move }: Transaction): string => move?.name ?? name;
 
 export const primaryOf = (txn: Transaction): string =>
   shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
@@ -27,7 +26,7 @@ export function transferInFocus({ transfers }: Bank): Transaction | null {
 
 /** Only a transaction that moves money is called a transfer. */
 export const movesMoney = (world: World, txn: Transaction): boolean =>
-  (moveOf(world, txn) ?? transferOf(world, txn)) !== null;
+  (txn.move ?? transferOf(world, txn)) !== null;
 
 /** The state as the transaction's client sees it. An unknown outcome stays unknown until its locks are resolved. */
 export const stateFor = (txn: Transaction): TxnState =>

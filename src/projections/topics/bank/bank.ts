@@ -16,7 +16,7 @@ import {
   type Resolved,
 } from '../transactions/read-at.ts';
 import type { World } from '../../state/world.ts';
-import { expiryOf, isTorn, txnOf } from '../transactions/transaction.ts';
+import { expiryOf, isTorn, overAt, txnOf } from '../transactions/transaction.ts';
 
 /** `committed` and `undone`: by a transfer that is still of interest. */
 export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
@@ -166,7 +166,7 @@ function valueAt(versions: KeyVersions, ts: number, resolved: Resolved | null): 
 
 /** The newest transfer, and all that were under way beside it or have left locks. */
 function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
-  const all = world.transactions.list.filter((txn) => isTransfer(world, txn, keys));
+  const all = world.transactions.list.filter((txn) => isTransfer(txn, keys));
   const newest = all.at(-1);
   if (newest === undefined) return [];
   return all.filter((txn) => {
@@ -176,22 +176,14 @@ function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
 }
 
 /** It reads or locks accounts to change them. One that only writes counts only while it is under way, because it opens accounts. */
-function isTransfer(world: World, txn: Transaction, keys: readonly Bytes[]): boolean {
-  const { reads, buffer, phase, client } = txn;
+function isTransfer(txn: Transaction, keys: readonly Bytes[]): boolean {
+  const { reads, buffer, phase, move } = txn;
   if (txn.pessimistic && txn.keys.some(({ key }) => keys.includes(key))) return true;
   if (buffer.length > 0)
     return (reads.length > 0 || overAt(txn) === null) && buffer.some(([key]) => keys.includes(key));
   if (phase !== 'open' && phase !== 'abandoned' && phase !== 'failed') return false;
   if (reads.length > 0) return reads.some(({ key }) => keys.includes(key));
-  const { open = [], ended = [] } = world.clients[client] ?? {};
-  const asked = (phase === 'open' ? open : ended).at(-1)?.request;
-  return asked?.type === 'move' && keys.includes(asked.from);
-}
-
-/** When its client had its answer and the last lock was gone; null: not yet. */
-function overAt({ endedAt, keys }: Transaction): Micros | null {
-  const ends = [endedAt, ...keys.map((key) => key.endedAt)];
-  return ends.some((end) => end === null) ? null : Math.max(...ends.map(Number));
+  return move !== null && keys.includes(move.from);
 }
 
 /** The total that a transaction began with; null if that is no longer known. */

@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
+import { currentStage, isIdle, stageNames } from './stages.ts';
 import { isTorn, keysEnded, lockedKeys, txnState } from './transaction.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
@@ -12,29 +13,27 @@ import { tsWord, keysWord, txnName } from './txn-words.ts';
 
 /** A label for how far a transaction is: `committed, joe follows`, `waits for B`. */
 export function txnStateWords(world: World, txn: Transaction): string {
-  const { primary, commitTs, conflict, waits } = txn;
+  const { commitTs, conflict, waits } = txn;
   const locked = lockedKeys(txn);
   const written = txn.buffer.map(([key]) => key);
   if (isTorn(txn))
     return t('only {keys} committed', { keys: keysWord(keysEnded(txn, 'committed')) });
   switch (txnState(txn)) {
     case 'open':
+    case 'locking':
+    case 'locked':
+    case 'committing': {
+      const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
+      if (stage) return stageNames(stage.kind, txn.pessimistic, keysWord(stage.keys))[0];
       if (locked.length > 0) return t('holds {keys}', { keys: keysWord(locked) });
       return written.length === 0
         ? t('reading')
         : t('will write {keys}', { keys: keysWord(written) });
-    case 'locking': {
-      const keys = keysWord(written.filter((key) => !locked.includes(key)));
-      return txn.path === '1pc' ? t('writing {keys}', { keys }) : t('locking {keys}', { keys });
     }
-    case 'locked':
-      return t('all keys locked');
     case 'waiting':
       return t('waits for {holder}', { holder: txnName(world, waits?.lockTs ?? 0) });
     case 'deadlocked':
       return t('deadlock at {key}', { key: shown(txn.deadlock?.key ?? '') });
-    case 'committing':
-      return t('committing {primary}', { primary: shown(primary ?? '') });
     case 'committed':
       return t('committed, {keys} {count, plural, one {follows} other {follow}}', {
         keys: keysWord(locked),

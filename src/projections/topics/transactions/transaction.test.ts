@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { narrate } from '../../explanations/narrator/narrate.ts';
+import { clientCard } from '../../pictures/cluster/client-card.ts';
 import { heldLocks, txnOf, txnState } from './transaction.ts';
 import { txnStateWords } from './progress-words.ts';
 
@@ -40,10 +42,10 @@ test('a transfer over two Regions: locked, committed at its primary, done', asyn
   }
   expect([...seen]).toEqual(['open', 'locking', 'locked', 'committing', 'committed', 'done']);
   expect([...words]).toEqual([
-    'reading',
-    'locking ann and bob',
-    'all keys locked',
-    'committing ann',
+    'Read ann',
+    'Read bob',
+    'Lock ann and bob',
+    'Commit ann',
     'committed, bob follows',
     'committed at 7',
   ]);
@@ -76,4 +78,34 @@ test('a second transfer waits for the lock of the first, and fails at its newer 
   }
   expect(seen).toEqual(['open', 'waiting for A', 'open', 'locking', 'failed']);
   expect(['ann', 'bob']).toContain(second()?.conflict?.key);
+});
+
+/** The narrator's headline and the card's running step, each time that either changes. */
+async function told(lines: readonly string[]): Promise<string[]> {
+  const lab = await bank();
+  await runAll(lab, lines);
+  const seen = new Set<string>();
+  for (let i = 0; i < 150; i++) {
+    await lab.pass(10_000);
+    const { world } = lab;
+    const step = clientCard(world, 'c1', world.at).steps.find(({ state }) => state === 'running');
+    if (step) seen.add(`${step.shortWords}: ${narrate(world, world.at).what}`);
+  }
+  return [...seen];
+}
+
+test.each(['pay', 'pay-1'])('the card and the narrator agree about the move %s', async (name) => {
+  expect(await told([`move 30 ann bob pessimistic as ${name}`])).toEqual([
+    'Lock: First, c1 locks both accounts.',
+    'Prewrite: c1 prewrites ann and bob.',
+    'Commit: Both keys are locked.',
+    'Finish: It is committed. bob is still locked.',
+  ]);
+});
+
+test('a transaction that is named like the retry of a move is not a move', async () => {
+  const lab = await bank();
+  await runAll(lab, ['move 30 ann bob as pay &', 'begin as pay-2 &', 'wait 3s']);
+  expect(narrate(lab.world, lab.world.at).what).toBe('c1 began transaction pay-2.');
+  expect(lab.world.transactions.list.at(-1)?.move).toBeNull();
 });

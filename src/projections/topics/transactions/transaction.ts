@@ -75,19 +75,9 @@ export const isTorn = (txn: Transaction): boolean =>
 export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
   world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;
 
-/** The transactions that a transfer has begun, oldest first. Each attempt after the first has a number after its name. */
-export function attemptsOf(
-  world: World,
-  { client, request, startedAt, endedAt }: Operation,
-): Transaction[] {
-  if (request.type !== 'move') return [];
-  return world.transactions.list
-    .filter(
-      (txn) =>
-        txn.client === client && txn.begunAt >= startedAt && txn.begunAt <= (endedAt ?? Infinity),
-    )
-    .filter(({ name }) => name === request.name || name.startsWith(`${request.name}-`));
-}
+/** The transactions that a move has begun, oldest first. */
+export const attemptsOf = (world: World, { op }: Operation): Transaction[] =>
+  world.transactions.list.filter(({ move, lastOp }) => move !== null && lastOp === op);
 
 export interface HeldKey {
   readonly key: Bytes;
@@ -186,10 +176,11 @@ export function circleOf(world: World, txn: Transaction): readonly Transaction[]
 /** The values that its client was given for single keys. */
 export function valuesRead(
   world: World,
-  { client, begunAt, reads }: Transaction,
+  { client, begunAt, lastOp, reads }: Transaction,
 ): Map<Bytes, Bytes> {
   const got = new Map<Bytes, Bytes>();
-  for (const { request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+  for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+    if (op > lastOp) continue;
     if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
       continue;
     const { result } = outcome;

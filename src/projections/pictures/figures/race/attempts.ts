@@ -5,6 +5,7 @@ import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import type { ClientOutcome, ClientRequest } from '../../../../tikv/client/request.ts';
 import { isRaw } from '../../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { StageKind } from '../../../topics/transactions/stages.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 
 export type Pair = readonly [key: Bytes, value: Bytes | null];
@@ -14,20 +15,9 @@ type Of<Type extends LoomEvent['type']> = Extract<LoomEvent, { type: Type }>;
 export interface Stage {
   /**
    * `meet` is a read that ran into a lock, and `ask` is its question to that lock's primary. `request` is the part of a
-   * lock request before its `wait`. The prewrite is a `check`, or a `write` if the keys were locked first.
+   * lock request before its `wait`. No client waits for the stage `finish`.
    */
-  does:
-    | 'begin'
-    | 'read'
-    | 'meet'
-    | 'ask'
-    | 'request'
-    | 'wait'
-    | 'lock'
-    | 'check'
-    | 'write'
-    | 'commit'
-    | 'rollback';
+  does: Exclude<StageKind, 'finish'> | 'begin' | 'meet' | 'ask' | 'request' | 'wait';
   readonly from: Micros;
   to: Micros | null;
   readonly keys: readonly Bytes[];
@@ -227,12 +217,13 @@ function goOn(attempt: Attempt, at: Micros, event: LoomEvent, request: ClientReq
   else if (event.type === 'client/txn-locking' && stage === undefined)
     open(attempt, at, { does: 'lock', keys: event.keys });
   else if (event.type === 'client/txn-prewriting')
-    open(attempt, at, { does: attempt.isPessimistic ? 'write' : 'check', keys: event.keys });
+    open(attempt, at, { does: event.path === '1pc' ? 'one-phase' : 'prewrite', keys: event.keys });
   else if (event.type === 'client/txn-committing') {
     if (stage !== undefined) stage.trouble = stage.does === 'commit' ? 'late' : null;
     const { keys, commitTs } = event;
     open(attempt, at, { does: 'commit', keys, commitTs, values: attempt.writes });
   } else if (stage === undefined) return;
+  else if (event.type === 'client/txn-fell-back') stage.does = 'prewrite';
   else if (event.type === 'client/backed-off') {
     if (event.error.type === 'timed-out' || event.error.type === 'unreachable')
       stage.trouble = 'silence';

@@ -46,8 +46,8 @@ test('checking at the end wastes work, and locking first waits', async () => {
   expect(steps['twice-or-wait']).toMatchObject({
     verdict: 'Either way, ann = 40 in the end. The price is wasted work or a wait.',
     stages: [
-      ['c1 read check commit', 'c2 read check', 'c2 read check commit'],
-      ['c1 lock write commit', 'c2 request wait lock write commit'],
+      ['c1 read prewrite commit', 'c2 read prewrite', 'c2 read prewrite commit'],
+      ['c1 lock prewrite commit', 'c2 request wait lock prewrite commit'],
     ],
   });
   expect(steps['locks']?.text).toContain('Lock, read 70');

@@ -15,7 +15,7 @@ import { idText } from '../../spacetime/happens-before.ts';
 export interface RaceAttempt extends Readonly<Attempt> {
   /** The key on which it failed. `hasChanged` is false if the other transaction had only locked that key. */
   readonly conflict: { readonly key: Bytes; readonly hasChanged: boolean } | null;
-  /** A store has committed it in two phases, or its client knows that it is committed. */
+  /** A store has applied the commit that its client sent, or its client knows that it is committed. */
   readonly isCommitted: boolean;
   /** It lost to another transaction, by a conflict or a deadlock. */
   readonly isWasted: boolean;
@@ -126,7 +126,7 @@ function judged(world: World, attempt: Attempt, { show }: FigureAsk): RaceAttemp
   const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
   const found = attempt.stages.at(-1)?.trouble === 'refused' ? (txn?.conflict ?? null) : null;
   const conflict = found && { key: found.key, hasChanged: found.commitTs !== null };
-  const isDecided = attempt.stages.at(-1)?.does === 'commit' && (txn?.committedAt ?? null) !== null;
+  const isDecided = ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') && (txn?.committedAt ?? null) !== null;
   const stamps = (show.includes('timestamps') ? attempt.stages : []).flatMap((stage, i) => {
     const given = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
     const ts = given === null ? null : ordinalOf(world.transactions, given);

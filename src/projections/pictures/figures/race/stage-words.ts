@@ -3,6 +3,7 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import { listed, series, shown } from '../../../state/format.ts';
+import { stageNames } from '../../../topics/transactions/stages.ts';
 import type { Pair, Stage } from './attempts.ts';
 import type { RaceAttempt, Round } from './rounds.ts';
 
@@ -28,49 +29,44 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
     [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
   const trouble = troubleWords(stage, attempt, keys);
   if (trouble !== null) return trouble;
-  switch (stage.does) {
-    case 'begin':
-      return [t('Begin')];
+  const { does } = stage;
+  if (does === 'begin') return [t('Begin')];
+  if (does === 'meet') return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
+  if (does === 'ask') return askWords(stage);
+  if (does === 'wait') return waitWords(stage, round);
+  if (does === 'request')
+    return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
+  const [long, verb] = stageNames(does, attempt.isPessimistic, keys);
+  const of = (what: string): string => stageNames(does, attempt.isPessimistic, what)[0];
+  switch (does) {
     case 'read':
-      if (values === '') return [...named(t('Read {what}', { what: keys })), t('Read')];
+      if (values === '') return [...named(long), verb];
       return [
-        ...named(t('Read {what}', { what: pairsWords(pairs) })),
-        ...named(stack(t('Read'))),
-        round.keys.length > 1 && pairs.length === 1
-          ? pairsWords(pairs)
-          : t('Read {what}', { what: values }),
-        [t('Read'), ...pairs.map(([, value]) => valueWords(value))].join('\n'),
+        ...named(of(pairsWords(pairs))),
+        ...named(stack(verb)),
+        round.keys.length > 1 && pairs.length === 1 ? pairsWords(pairs) : of(values),
+        [verb, ...pairs.map(([, value]) => valueWords(value))].join('\n'),
         values,
       ];
-    case 'meet':
-      return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
-    case 'ask':
-      return askWords(stage);
-    case 'request':
-      return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
-    case 'wait':
-      return waitWords(stage, round);
     case 'lock':
-      if (round.keys.length > 1 && keys !== '')
-        return [t('Lock {keys}', { keys }), t('Lock (context: verb)')];
-      if (values === '') return [t('Lock (context: verb)')];
+      if (named(long).length > 0 || values === '') return [...named(long), verb];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
-    case 'check':
-      return [t('Check and lock'), t('Check')];
-    case 'write':
-      return [t('Write')];
+    case 'prewrite':
+      // This figure is about conflicts, which an optimistic transaction finds only here.
+      return attempt.isPessimistic ? [verb] : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)
-        return [t('Commit: in progress'), t('Commit\nin progress'), t('Commit')];
-      if (values === '' || !attempt.isCommitted) return [t('Commit')];
+        return [t('Commit: in progress'), t('Commit\nin progress'), verb];
+      if (values === '' || !attempt.isCommitted) return [verb];
+      if (round.keys.length === 1) return [of(values), verb];
       // The values would tell what becomes of a lock that is left.
-      if (round.keys.length > 1 && round.keys.some(({ locks }) => locks.at(-1)?.to === null))
-        return [t('Commit')];
-      if (round.keys.length > 1)
-        return [t('Commit {what}', { what: pairsWords(pairs) }), stack(t('Commit')), t('Commit')];
-      return [t('Commit {what}', { what: values }), t('Commit')];
+      return round.keys.some(({ locks }) => locks.at(-1)?.to === null)
+        ? [verb]
+        : [of(pairsWords(pairs)), stack(verb), verb];
+    case 'one-phase':
+      return [long, verb];
     case 'rollback':
-      return [t('Give up'), t('Undo (context: a transaction)')];
+      return [verb, t('Undo (context: a transaction)')];
   }
 }
 

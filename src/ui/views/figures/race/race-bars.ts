@@ -87,7 +87,7 @@ function refsOf(stage: Stage, { writes }: RaceAttempt, { attempts }: RaceRound):
     'mark:read': isNewest(isRead),
     'mark:reads': isRead(stage) && writes.length === 0,
     'mark:ask': stage.does === 'ask',
-    'mark:prewrite': isNewest(({ does }) => does === 'check' || does === 'write'),
+    'mark:prewrite': isNewest(({ does }) => does === 'prewrite' || does === 'one-phase'),
     'mark:commit': isNewest(({ does }) => does === 'commit'),
     'mark:refused': stage.trouble !== null && stage.trouble !== 'silence',
   };
@@ -101,7 +101,7 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
   if (trouble !== null) return { hue: 'fault', look: 'soft' };
   if (does === 'wait') return { hue: 'lock', look: 'wash' };
   if (does === 'meet' || does === 'ask') return { hue: 'lock', look: 'soft' };
-  if (does === 'commit') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
+  if (does === 'commit' || does === 'one-phase') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
   return isMarked && isRead(stage)
     ? { hue: 'replication', look: 'soft' }
     : { hue: 'cloth', look: 'solid' };

@@ -1,0 +1,158 @@
+// The one account of a transaction: at most five stages, which finish in order. A statement is done once its client has the
+// answer. A stage of the commit is done once a store has applied it, because that counts even if the client dies.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { ClientRequest, CommitPath, MoveRequest } from '../../../tikv/client/request.ts';
+import { capital } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { operation } from '../cluster/questions.ts';
+import { regionOfKey } from './key-home.ts';
+
+/** `lock` takes pessimistic locks. `finish` commits the keys that are still locked after the commit point. */
+export type StageKind = 'read' | 'lock' | 'prewrite' | 'commit' | 'one-phase' | 'finish' | 'rollback';
+
+export interface Stage {
+  readonly kind: StageKind;
+  readonly keys: readonly Bytes[];
+  readonly isDone: boolean;
+  /** The commit point is at its end. */
+  readonly decides?: true;
+  /** It ended in a deadlock, which is the reason for the rollback after it. */
+  readonly isRefused?: true;
+}
+
+const MOST_STAGES = 5;
+
+const NAMES: Readonly<Record<StageKind, (keys: string) => readonly [string, string]>> = {
+  read: (keys) => [t('read {keys}', { keys }), t('Read')],
+  lock: (keys) => [t('lock {keys}', { keys }), t('Lock (context: verb)')],
+  prewrite: (keys) => [t('prewrite {keys}', { keys }), t('prewrite')],
+  commit: (keys) => [t('commit {keys}', { keys }), t('commit')],
+  'one-phase': (keys) => [t('Commit {keys} in one phase', { keys }), t('commit')],
+  finish: (keys) => [t('commit {keys}', { keys }), t('Finish (context: a transaction)')],
+  rollback: () => [t('roll back'), t('roll back')],
+};
+
+/** An optimistic transaction gets its locks from its prewrite, which is therefore called Lock. */
+export function stageNames(
+  kind: StageKind,
+  isPessimistic: boolean,
+  keys: string,
+): [long: string, short: string] {
+  const [long, short] = NAMES[kind === 'prewrite' && !isPessimistic ? 'lock' : kind](keys);
+  return [capital(keys === '' ? short : long), capital(short)];
+}
+
+export function keysNamed(request: ClientRequest): readonly Bytes[] {
+  if (request.type === 'move') return [request.from, request.to];
+  if ('pairs' in request) return request.pairs.map(([key]) => key);
+  return 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
+}
+
+const distinct = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys)];
+
+const hasBegunCommit = (txn: Transaction): boolean =>
+  txn.phase === 'prewriting' || txn.calls.length > 0;
+
+/** It is open, and waits for its next statement. */
+export const isIdle = (world: World, { phase, lastOp }: Transaction): boolean =>
+  phase === 'open' && operation(world, lastOp)?.endedAt !== null;
+
+/** The first stage that is not done. */
+export const currentStage = (world: World, txn: Transaction): Stage | undefined =>
+  txnStages(world, txn).find(({ isDone }) => !isDone);
+
+export function txnStages(world: World, txn: Transaction): Stage[] {
+  if (txn.move !== null) return moveStages(world, txn.move, txn);
+  const last = operation(world, txn.lastOp);
+  const pending = last?.outcome?.status === 'ok' ? undefined : last?.request;
+  const written = txn.buffer.map(([key]) => key);
+  // A commit also prewrites the keys that were only locked.
+  const locked = hasBegunCommit(txn) ? (txn.asked.at(-1)?.keys ?? []) : [];
+  const isWithdrawn =
+    txn.phase === 'rolled-back' || (pending?.type === 'rollback' && last?.outcome === null);
+  const ending = isWithdrawn
+    ? rollbackStages(txn)
+    : commitStages(world, distinct([...locked, ...written]), txn.path, txn);
+  return [...statementStages(txn, pending, MOST_STAGES - ending.length), ...ending];
+}
+
+/** A move has its stages before its transaction begins. */
+export function moveStages(world: World, move: MoveRequest, txn: Transaction | null): Stage[] {
+  const keys = keysNamed(move);
+  const usual = move.asyncCommit ? 'async' : '2pc';
+  const isTogether = regionOfKey(world, move.from) === regionOfKey(world, move.to);
+  const planned = move.onePc && isTogether ? '1pc' : usual;
+  return [
+    { kind: move.pessimistic ? 'lock' : 'read', keys, isDone: (txn?.buffer.length ?? 0) > 0 },
+    ...commitStages(world, keys.toSorted(), txn?.calls.length ? txn.path : planned, txn),
+  ];
+}
+
+/** All reads share a stage. Each statement that locks has its own while there is room, and after that the oldest share one. */
+function statementStages(txn: Transaction, pending: ClientRequest | undefined, room: number): Stage[] {
+  const type = pending?.type;
+  const named = pending === undefined ? [] : keysNamed(pending);
+  const isReading = type === 'read' || type === 'txn-get' || type === 'txn-scan';
+  const isLocking = txn.pessimistic && (type === 'lock' || type === 'insert');
+  const read = distinct(txn.reads.map(({ key }) => key));
+  const reads: Stage[] =
+    isReading || read.length === 0 ? [] : [{ kind: 'read', keys: read, isDone: true }];
+  const open: Stage[] =
+    isReading || isLocking ? [{ kind: isReading ? 'read' : 'lock', keys: named, isDone: false }] : [];
+  const unlisted = new Set(txn.keys.flatMap(({ key, lockedAt }) => (lockedAt === null ? [] : key)));
+  if (isLocking) for (const key of named) unlisted.delete(key);
+  const asked = txn.pessimistic ? txn.asked.slice(0, hasBegunCommit(txn) ? -1 : undefined) : [];
+  const held = asked
+    .map(({ at, keys }) => ({ at, keys: keys.filter((key) => unlisted.delete(key)) }))
+    .filter(({ keys }) => keys.length > 0);
+  const shared = held.splice(0, held.length - Math.max(1, room - reads.length - open.length) + 1);
+  if (shared[0]) held.unshift({ at: shared[0].at, keys: shared.flatMap(({ keys }) => keys) });
+  const locks = held.map(({ keys }): Stage => ({ kind: 'lock', keys, isDone: true }));
+  const beforeRead = held.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
+  return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-room);
+}
+
+function rollbackStages({ deadlock, phase }: Transaction): Stage[] {
+  const rollback: Stage = { kind: 'rollback', keys: [], isDone: phase === 'rolled-back' };
+  if (deadlock === null) return [rollback];
+  return [{ kind: 'lock', keys: [deadlock.key], isDone: true, isRefused: true }, rollback];
+}
+
+function commitStages(
+  world: World,
+  keys: readonly Bytes[],
+  path: CommitPath,
+  txn: Transaction | null,
+): Stage[] {
+  if (keys.length === 0) return [];
+  const primary = txn?.primary ?? keys[0] ?? '';
+  // The keys in the primary's Region are committed with it. The call still knows them after a split or a merge.
+  const home = regionOfKey(world, primary);
+  const first =
+    txn?.calls.findLast((call) => call.keys.includes(primary))?.keys ??
+    distinct([primary, ...keys]).filter((key) => regionOfKey(world, key) === home);
+  const rest = keys.filter((key) => !first.includes(key));
+  // A key that is only checked for its absence gets no lock, and needs no commit.
+  const isCommitted = txn !== null && (txn.committedAt !== null || txn.phase === 'committed');
+  const rows = new Map(txn?.keys.map((row) => [row.key, row]));
+  const isOver = (key: Bytes): boolean =>
+    rows.has(key) ? rows.get(key)?.end === 'committed' : isCommitted;
+  const finish = (left: readonly Bytes[]): Stage[] =>
+    left.length === 0 ? [] : [{ kind: 'finish', keys: left, isDone: left.every(isOver) }];
+  const decision = { isDone: isCommitted, decides: true } as const;
+  if (path === '1pc' && (rest.length === 0 || isCommitted))
+    return [{ kind: 'one-phase', keys, ...decision }];
+  if (path === 'async') return [{ kind: 'prewrite', keys, ...decision }, ...finish(keys)];
+  const isPrewritten =
+    isCommitted ||
+    (txn?.committingAt ?? null) !== null ||
+    keys.every((key) => rows.get(key)?.isPrewritten);
+  return [
+    { kind: 'prewrite', keys, isDone: isPrewritten },
+    { kind: 'commit', keys: rest.length === 0 ? keys : first, ...decision },
+    ...finish(rest),
+  ];
+}
