@@ -98,7 +98,9 @@ export function beginning(world: World, { client, request, startedAt }: Operatio
 const opening = ({ client, keys, isTransfer }: Work, locksFirst: boolean): Told =>
   isTransfer
     ? telling('reading', 'watch')(
-locksFirst ? t('First, {client} locks both accounts.', { client }) : t('First, {client} reads both balances.', { client }),
+        locksFirst
+          ? t('First, {client} locks both accounts.', { client })
+          : t('First, {client} reads both balances.', { client }),
         t('A transfer is one transaction: {keys} must change together or not at all.', {
           keys: keysWord(keys),
         }),
@@ -247,7 +249,9 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
     case 'read':
       return txn.move ? opening(work, false) : snapshot(world, txn, stage.keys);
     case 'lock':
-      return txn.move ? opening(work, true) : tell(locks, t('Other writers have to wait until it ends.'));
+      return txn.move
+        ? opening(work, true)
+        : tell(locks, t('Other writers have to wait until it ends.'));
     case 'rollback':
       return undone({ ...work, asked: undefined });
     case 'one-phase':
@@ -259,7 +263,9 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
       if (txn.pessimistic)
         return tell(
           t('{client} prewrites {keys}.', { client, keys }),
-          t('Until now, its locks only kept other writers out. The prewrite adds the new values to them.'),
+          t(
+            'Until now, its locks only kept other writers out. The prewrite adds the new values to them.',
+          ),
         );
       if (stage.decides) return tell(locks, asyncReason());
       return tell(
@@ -278,8 +284,14 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
       return telling('locked', 'watch')(
         count === 2
           ? t('Both keys are locked.')
-          : t('{keys} {count, plural, one {is} other {are}} locked.', { keys: keysWord(locked), count }),
-        t('{count, plural, one {The lock is} other {Each lock is}} saved on most stores, with the new value behind it. Next, {client} commits {keys}.', { count, client, keys }),
+          : t('{keys} {count, plural, one {is} other {are}} locked.', {
+              keys: keysWord(locked),
+              count,
+            }),
+        t(
+          '{count, plural, one {The lock is} other {Each lock is}} saved on most stores, with the new value behind it. Next, {client} commits {keys}.',
+          { count, client, keys },
+        ),
       );
     }
   }

@@ -78,8 +78,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
   if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
   if (isOutdated(world, operation)) return null;
   if (isStaleRead(operation.request)) return staleWork(world, operation);
-  if (txn !== undefined && belongsTo(operation, txn))
-    return withoutSetup(txnWork(world, txn), txn);
+  if (txn !== undefined && belongsTo(operation, txn)) return withoutSetup(txnWork(world, txn), txn);
   return operation.request.type === 'move' && operation.to === null && endedAt === Infinity
     ? startingWork(world, operation, operation.request)
     : requestWork(world, operation);

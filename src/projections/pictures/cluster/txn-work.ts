@@ -26,7 +26,13 @@ import {
 } from './client-waits.ts';
 import { brief, briefKeys } from './entry-label.ts';
 import type { ClientCard, Step, Wait } from './parts.ts';
-import { isIdle, moveStages, stageNames, txnStages, type Stage } from '../../topics/transactions/stages.ts';
+import {
+  isIdle,
+  moveStages,
+  stageNames,
+  txnStages,
+  type Stage,
+} from '../../topics/transactions/stages.ts';
 
 export type Work = Omit<ClientCard, 'node' | 'status'>;
 
@@ -79,14 +85,20 @@ export function txnWork(world: World, txn: Transaction): Work {
 }
 
 export const startingWork = (world: World, operation: Operation, move: MoveRequest): Work =>
-  workOf(world, { client: operation.client, move, txn: null, operation }, moveStages(world, move, null));
+  workOf(
+    world,
+    { client: operation.client, move, txn: null, operation },
+    moveStages(world, move, null),
+  );
 
 const takesLocks = ({ kind }: Stage): boolean => kind === 'lock' || kind === 'prewrite';
 
 function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work {
   const { client, move, txn, operation } = subject;
   const names = stages.map((each) => plainStep(subject, each, each === stages.at(-1)));
-  const steps = names.map((name, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], name)) ?? name);
+  const steps = names.map(
+    (name, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], name)) ?? name,
+  );
   const step = stages.findIndex(({ isDone }) => !isDone);
   const name = names[step];
   const stage = stages[step];
@@ -109,9 +121,7 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
     // A store can finish a stage although its answer never arrives.
     const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
-    const words = isPdNode(silent)
-      ? t('no answer')
-      : noted(names[at]?.words ?? '', t('no answer'));
+    const words = isPdNode(silent) ? t('no answer') : noted(names[at]?.words ?? '', t('no answer'));
     waits.push({ kind: 'no-answer', words, step: at, node: silent });
   }
   for (const { holder, key, place } of locks) {
@@ -160,7 +170,12 @@ function plainStep({ move, txn }: Subject, stage: Stage, isLast: boolean): Step 
 }
 
 /** A finished stage says what it has read, or which other client has finished it. */
-function outcomeOf(world: World, txn: Transaction, { kind, keys }: Stage, { state, words }: Step): Step | null {
+function outcomeOf(
+  world: World,
+  txn: Transaction,
+  { kind, keys }: Stage,
+  { state, words }: Step,
+): Step | null {
   if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
     const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
     const client = met?.client ?? txn.client;

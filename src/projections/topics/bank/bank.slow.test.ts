@@ -8,17 +8,17 @@ import { invitation, narrateKeys } from '../../explanations/narrator/accounts.ts
 import { narrate } from '../../explanations/narrator/narrate.ts';
 import { meetingWords } from './meeting-words.ts';
 import { textOfParts } from '../wording/line.ts';
-import { stepUnder, stepWords, transferWords } from './transfer-words.ts';
 import { explain } from '../../explanations/events/all.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { newWorld } from '../../state/world.ts';
 import { clientCard } from '../../pictures/cluster/client-card.ts';
 import { txnNotes } from '../../pictures/cluster/txn-notes.ts';
+import { txnWork } from '../../pictures/cluster/txn-work.ts';
 import { heldKey } from '../../pictures/cluster/replica-keys.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { regionOfKey } from '../transactions/key-home.ts';
 import { bankOf } from './bank.ts';
-import { transferSteps } from './transfer.ts';
+import { txnStages } from '../transactions/stages.ts';
 
 type Lab = Awaited<ReturnType<typeof labOf>>;
 
@@ -30,6 +30,12 @@ const reason = ({ world, conductor }: Lab): string | null =>
 
 const lastChip = ({ world }: Lab, client: string): string | undefined =>
   clientCard(world, client, world.at).steps.at(-1)?.words;
+
+/** The newest transaction's stages, with `!` at the commit point. */
+const stages = ({ world }: Lab): string[] =>
+  txnStages(world, world.transactions.list.at(-1)!).map(
+    ({ kind, keys, decides }) => `${kind} ${keys.join(' ')}${decides ? '!' : ''}`,
+  );
 
 /** The longest words on the leader's tile of a key. */
 function onTile({ world }: Lab, key: string): string {
@@ -89,20 +95,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
     'Committing ann decided it all. A read that finds bob locked asks ann, and gets the new value.',
   );
   expect(onTile(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
-  const txn = transferInFocus(now());
-  const of = { txn, client: 'c1', primary: 'ann' };
-  const steps = transferSteps(lab.world, KEYS, txn);
-  expect(txn && transferWords(lab.world, txn)).toBe('c1 moves 30 from ann to bob');
-  expect(steps.map((step) => stepWords(lab.world, step, of))).toEqual([
-    'Reads ann and bob',
-    'Locks ann, the primary',
-    'Locks bob',
-    expect.stringMatching(/^Commits ann at timestamp \d+$/),
-    'c1 gets its answer: committed',
-    'Commits bob',
-  ]);
-  for (const step of steps.filter(({ kind }) => kind !== 'read' && kind !== 'answer'))
-    expect(stepUnder(lab.world, step, of)).toMatch(/^\d\.\d{3} · entry \d+ of R1(001)?$/);
+  expect(stages(lab)).toEqual(['read ann bob', 'prewrite ann bob', 'commit ann!', 'finish bob']);
   await runAll(lab, ['c2: read ann bob', 'wait 1s']);
   expect(lastChip(lab, 'c2')).toBe('ann = 70, bob = 130');
 });
@@ -118,28 +111,18 @@ test('a reader’s card has the values that it got, and the writer’s says who 
 
 test('a transaction that is run by hand has only the steps that it takes', async () => {
   const { lab } = await bank(false);
-  const steps = (): string[] =>
-    transferSteps(lab.world, [], lab.world.transactions.list.at(-1) ?? null).map(({ kind, keys }) =>
-      [kind, ...keys].join(' '),
-    );
   await runAll(lab, ['begin', 'put ann 1', 'wait 1s']);
-  expect(steps()).toEqual(['lock ann', 'commit ann', 'answer']);
+  expect(stages(lab)).toEqual(['prewrite ann', 'commit ann!']);
   await runAll(lab, ['c2: begin', 'c2: get bob', 'c2: put ann 2', 'wait 1s']);
   await runAll(lab, ['commit', 'wait 1s', 'c2: commit', 'wait 1s']);
-  expect(steps()).toEqual(['read bob', 'meet ann']);
+  expect(stages(lab)).toEqual(['read bob', 'prewrite ann', 'commit ann!']);
 });
 
 test('in one Region both keys are locked by one entry, and committed by one', async () => {
-  const { lab, now, watch } = await bank(false);
+  const { lab, watch } = await bank(false);
   await runAll(lab, ['move 30 ann bob']);
   expect(await watch(1200)).not.toContain('It is committed. bob is still locked.');
-  const steps = transferSteps(lab.world, KEYS, transferInFocus(now()));
-  expect(steps.map(({ kind, keys }) => `${kind} ${keys.join(' ')}`)).toEqual([
-    'read ann bob',
-    'lock ann bob',
-    'commit ann bob',
-    'answer ',
-  ]);
+  expect(stages(lab)).toEqual(['read ann bob', 'prewrite ann bob', 'commit ann bob!']);
 });
 
 test('two at once: the second waits for the first, starts over, and no money is lost', async () => {
@@ -211,14 +194,10 @@ function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
     then,
     ...keys.map((key) => onTile(lab, key)),
     ...shown.transfers.flatMap((txn) => {
-      const of = { txn, client: txn.client, primary: keys[0] ?? '' };
+      const { doing, steps } = txnWork(world, txn);
       return [
-        transferWords(world, txn),
-        ...meetingWords(txn).map(({ words }) => words),
-        ...transferSteps(world, keys, txn).flatMap((step) => [
-          stepWords(world, step, of),
-          stepUnder(world, step, of),
-        ]),
+        `${txn.client} ${doing}`,
+        ...[...steps, ...meetingWords(txn)].map(({ words }) => words),
       ];
     }),
   ].join('\n');
@@ -260,10 +239,7 @@ test.each(['async', 'pessimistic async'])('%s: the last lock is the commit point
   await runAll(lab, ['kill c1 at before-answer', `move 30 ann bob ${mode}`, 'wait 1500ms']);
   const txn = transferInFocus(now());
   expect(txn?.committedAt).not.toBeNull();
-  const steps = transferSteps(lab.world, KEYS, txn);
-  expect(steps.map(({ kind, decides }) => `${kind}${decides ? '!' : ''}`).join(' ')).toBe(
-    'read lock lock! answer follow follow',
-  );
+  expect(stages(lab).slice(1)).toEqual(['prewrite ann bob!', 'finish ann bob']);
 });
 
 test('a one-phase commit has no locks and no primary', async () => {

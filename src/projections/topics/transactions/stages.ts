@@ -11,7 +11,14 @@ import { operation } from '../cluster/questions.ts';
 import { regionOfKey } from './key-home.ts';
 
 /** `lock` takes pessimistic locks. `finish` commits the keys that are still locked after the commit point. */
-export type StageKind = 'read' | 'lock' | 'prewrite' | 'commit' | 'one-phase' | 'finish' | 'rollback';
+export type StageKind =
+  | 'read'
+  | 'lock'
+  | 'prewrite'
+  | 'commit'
+  | 'one-phase'
+  | 'finish'
+  | 'rollback';
 
 export interface Stage {
   readonly kind: StageKind;
@@ -92,7 +99,11 @@ export function moveStages(world: World, move: MoveRequest, txn: Transaction | n
 }
 
 /** All reads share a stage. Each statement that locks has its own while there is room, and after that the oldest share one. */
-function statementStages(txn: Transaction, pending: ClientRequest | undefined, room: number): Stage[] {
+function statementStages(
+  txn: Transaction,
+  pending: ClientRequest | undefined,
+  room: number,
+): Stage[] {
   const type = pending?.type;
   const named = pending === undefined ? [] : keysNamed(pending);
   const isReading = type === 'read' || type === 'txn-get' || type === 'txn-scan';
@@ -101,7 +112,9 @@ function statementStages(txn: Transaction, pending: ClientRequest | undefined, r
   const reads: Stage[] =
     isReading || read.length === 0 ? [] : [{ kind: 'read', keys: read, isDone: true }];
   const open: Stage[] =
-    isReading || isLocking ? [{ kind: isReading ? 'read' : 'lock', keys: named, isDone: false }] : [];
+    isReading || isLocking
+      ? [{ kind: isReading ? 'read' : 'lock', keys: named, isDone: false }]
+      : [];
   const unlisted = new Set(txn.keys.flatMap(({ key, lockedAt }) => (lockedAt === null ? [] : key)));
   if (isLocking) for (const key of named) unlisted.delete(key);
   const asked = txn.pessimistic ? txn.asked.slice(0, hasBegunCommit(txn) ? -1 : undefined) : [];

@@ -120,27 +120,6 @@ test('a call and its answer link to the client’s operation; a request to PD li
   expect(led.size).toBe(2 + answers.length);
 });
 
-test('a transaction: its timestamps, what it read, and what becomes of its keys', async () => {
-  const lab = await labOf(7);
-  const write = (...pairs: string[]) => ['begin', ...pairs.map((pair) => `put ${pair}`), 'commit'];
-  await runAll(lab, ['wait 3s', ...write('ann 100', 'bob 100'), 'wait 1s', 'begin', 'get ann']);
-  await runAll(lab, ['put ann 70', 'put bob 130', 'wait 300ms']);
-  const look = () => {
-    const startTs = lab.world.transactions.list.at(-1)?.startTs ?? 0;
-    return inspect(lab.world, 1, { type: 'transaction', startTs }, lab.world.at);
-  };
-  const rows = () => look()?.tables.map((table) => table.rows.map(({ cells }) => cells.join(' ')));
-  expect(look()?.under).toBe('Client c1, will write ann and bob');
-  expect(rows()).toEqual([
-    ['ann 70 in the client', 'bob 130 in the client'],
-    ['ann committed at 3'],
-  ]);
-  await runAll(lab, ['commit', 'wait 1s']);
-  expect(look()).toMatchObject({ title: 'Transaction B', under: 'Client c1, committed at 5' });
-  expect(values(look())).toEqual({ start_ts: '4', commit_ts: '5', primary: 'ann', path: '2pc' });
-  expect(rows()?.[0]).toEqual(['ann 70 committed', 'bob 130 committed']);
-});
-
 test('PD shows its orders with their reasons, and the rule by which a store rejected one', async () => {
   const lab = await labOf(7);
   await runAll(lab, ["wait until {leader('r1')}", 'transfer-leader r1 s1', 'wait 2s']);

@@ -39,7 +39,7 @@ import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts
 import { isCut } from '../../state/cluster/readings.ts';
 import type { KeyThing, Selection } from '../../state/selection/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
-import { inspectTxn } from './inspect-txn.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import {
   inspectClient,
   inspectLink,
@@ -83,8 +83,10 @@ export function inspect(
       return inspectRegion(world, selection.region);
     case 'link':
       return inspectLink(world, selection.from, selection.to);
-    case 'transaction':
-      return inspectTxn(world, selection.startTs);
+    case 'transaction': {
+      const txn = txnOf(world, selection.startTs);
+      return txn && { ...NOTHING, title: t('Transaction {name}', { name: txn.name }), under: '' };
+    }
     case 'key':
       return inspectKey(world, selection);
     // A dying client has a panel of its own, and an event has none.

@@ -4,11 +4,11 @@ import { useState, type ReactNode } from 'react';
 import { paragraph, perLanguage, t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { DyingPanel, TransactionSteps } from '../transfer/transfer-panel.tsx';
+import { DyingPanel } from '../selection/dying.tsx';
+import { TransactionFacts } from '../selection/transaction.tsx';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { WhyButton } from '../why/why-button.tsx';
-import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
 import { quorumModel } from '../../views/logs/quorum-model.ts';
 import { QuorumRow } from '../../views/logs/quorum-row.tsx';
 import { lookAtRows, lookInside } from '../../actions/open-inside.ts';
@@ -92,13 +92,12 @@ function ThingInspector({ selection, buttons }: InspectorProps) {
       {inspected.remark !== null && <p className="inspector-remark">{inspected.remark}</p>}
       {inspected.entry !== null && <Quorum index={inspected.entry} />}
       {buttons}
-      {selection.type === 'transaction' && <TransactionSteps startTs={selection.startTs} />}
+      {selection.type === 'transaction' && <TransactionFacts startTs={selection.startTs} />}
       {selection.type === 'region' && <RegionParts region={selection.region} />}
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
       {inspected.tables.map((table) => (
         <Table key={table.title} table={table} />
       ))}
-      {selection.type === 'transaction' && <CompareButton startTs={selection.startTs} />}
       {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
     </section>
   );

@@ -1,14 +1,88 @@
-// The facts of a selected transaction, below its title and actions.
+// The facts of a selected transaction: first its stages with the commit point, and what is stored right now.
 
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
+import { Button } from '../../components/button.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+import { Totals } from '../../views/cluster/totals.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
-import { TransactionSteps } from '../transfer/transfer-panel.tsx';
+import { transactionModel, type TransactionModel } from './transaction-model.ts';
 
-export { DyingPanel } from '../transfer/transfer-panel.tsx';
+export function TransactionFacts({ startTs }: { readonly startTs: number }): ReactNode {
+  const model = useModel((world, now) => transactionModel(world, now, startTs), [startTs]);
+  if (model === null) return null;
+  const { client, doing, steps, deciding, accounts, reason, keys, fields } = model;
+  return (
+    <div className="txn-facts">
+      <p>
+        <Button look="text" onClick={() => select({ type: 'node', node: client })}>
+          {client}
+        </Button>{' '}
+        {doing}
+      </p>
+      <ol className="txn-stages">
+        {steps.map(({ words, state }, i) => (
+          <Fragment key={i}>
+            <li
+              data-state={state}
+              data-tone={state === 'running' ? 'lock' : undefined}
+              aria-current={state === 'running' || state === 'blocked' ? 'step' : undefined}
+            >
+              {words}
+            </li>
+            {i === deciding && <li className="commit-point">{t('commit point')}</li>}
+          </Fragment>
+        ))}
+      </ol>
+      <Totals keys={accounts} hasBoth />
+      {keys.length > 0 && <Keys keys={keys} />}
+      {reason !== null && <p>{reason}</p>}
+      <div className="txn-line">
+        {deciding >= 0 && (
+          <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
+            {t('Kill {client} at a step', { client })}
+          </Button>
+        )}
+        <CompareButton startTs={startTs} />
+      </div>
+      <p className="txn-line">
+        {fields.map(([name, value]) => (
+          <code key={name}>
+            {name} <b>{value}</b>
+          </code>
+        ))}
+      </p>
+    </div>
+  );
+}
 
-export const TransactionFacts = ({ startTs }: { readonly startTs: number }): ReactNode => (
-  <>
-    <TransactionSteps startTs={startTs} />
-    <CompareButton startTs={startTs} />
-  </>
+const Keys = ({ keys }: Pick<TransactionModel, 'keys'>): ReactNode => (
+  <table className="inspector-table">
+    <thead>
+      <tr>
+        {[t('Key'), t('version read'), t('writes (context: a column)'), t('state')].map((head) => (
+          <th key={head} scope="col">
+            {head}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {keys.map(({ key, cells }) => (
+        <tr key={key}>
+          <td>
+            <Button look="text" className="row-way" onClick={() => select({ type: 'key', key })}>
+              {shown(key)}
+            </Button>
+          </td>
+          {cells.map((cell, i) => (
+            <td key={i}>{cell}</td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
 );

@@ -1,9 +1,10 @@
-// The row above the picture while keys are pinned: a transfer for each client, and the choice of accounts.
+// The row above the picture while keys are pinned: a transfer for each client, a way to kill one, and the choice of accounts.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { moveWords, startTransfer, tellersOf } from '../../actions/move-money.ts';
+import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { useOpening } from '../../actions/open-bank.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
@@ -19,6 +20,7 @@ export function BankHead({ keys, phone }: Props): ReactNode {
   const live = useLive();
   const tellers = useModel((world) => tellersOf(world, keys), [keys]);
   const isOpening = useOpening((state) => state.isOpening);
+  const [first] = tellers;
   return (
     <PictureHead title={phone ? undefined : t('The bank')}>
       {tellers.map(
@@ -33,6 +35,16 @@ export function BankHead({ keys, phone }: Props): ReactNode {
               {client}: {moveWords(move)}
             </Button>
           ),
+      )}
+      {first?.move && !phone && (
+        <Button
+          look="small"
+          icon="kill"
+          disabled={isOpening}
+          onClick={() => offerKillSteps(first.client)}
+        >
+          {t('Kill {client} at a step', { client: first.client })}
+        </Button>
       )}
       <AccountsMenu />
     </PictureHead>

@@ -12,7 +12,6 @@ import { useModel } from '../../state/cluster/live.ts';
 import { versionsShape } from './versions-model.ts';
 import { readingOf } from './versions-layout.ts';
 import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
-import { TxnList } from '../transactions/txn-list.tsx';
 import { worthALook, type Finding } from './worth-a-look.ts';
 
 function panelModel(world: World, chosen: number | null) {
@@ -44,14 +43,7 @@ function totalWords(world: World, total: Total): { sum: string; why: string } {
   };
 }
 
-export const VersionsPanel = (): ReactNode => (
-  <>
-    <Findings />
-    <TxnList withEnded />
-  </>
-);
-
-function Findings() {
+export function VersionsPanel(): ReactNode {
   const chosen = useVersions(({ read }) => read);
   const { isEmpty, read, total, findings } = useModel(
     (world) => panelModel(world, chosen),

@@ -126,7 +126,9 @@ function judged(world: World, attempt: Attempt, { show }: FigureAsk): RaceAttemp
   const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
   const found = attempt.stages.at(-1)?.trouble === 'refused' ? (txn?.conflict ?? null) : null;
   const conflict = found && { key: found.key, hasChanged: found.commitTs !== null };
-  const isDecided = ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') && (txn?.committedAt ?? null) !== null;
+  const isDecided =
+    ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') &&
+    (txn?.committedAt ?? null) !== null;
   const stamps = (show.includes('timestamps') ? attempt.stages : []).flatMap((stage, i) => {
     const given = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
     const ts = given === null ? null : ordinalOf(world.transactions, given);

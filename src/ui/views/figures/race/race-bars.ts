@@ -101,7 +101,8 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
   if (trouble !== null) return { hue: 'fault', look: 'soft' };
   if (does === 'wait') return { hue: 'lock', look: 'wash' };
   if (does === 'meet' || does === 'ask') return { hue: 'lock', look: 'soft' };
-  if (does === 'commit' || does === 'one-phase') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
+  if (does === 'commit' || does === 'one-phase')
+    return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
   return isMarked && isRead(stage)
     ? { hue: 'replication', look: 'soft' }
     : { hue: 'cloth', look: 'solid' };

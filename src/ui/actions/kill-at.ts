@@ -1,23 +1,22 @@
 // A click on a place where a client can die. Loom runs a transfer and kills the client there.
 // What an earlier death has left is cleaned up first.
 
-import type { Bytes } from '../../../base/bytes.ts';
-import type { RunAnswer } from '../../../lab/verbs/answers.ts';
-import { t } from '../../../language/translate.ts';
-import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
-import type { CommitStep } from '../../../tikv/client/commit-step.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
-import { bankOf } from '../../../projections/topics/bank/bank.ts';
-import { moveOf } from '../../../projections/topics/bank/transfer.ts';
-import type { World } from '../../../projections/state/world.ts';
-import { isAlive } from '../../../projections/topics/cluster/questions.ts';
-import { wordOf } from '../../../projections/topics/wording/line-word.ts';
-import type { Live } from '../../state/cluster/live.ts';
-import { runLine } from '../../actions/tools.ts';
-import { pinsNow } from '../../state/view/use-view.ts';
-import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
-import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
-import { startTransfer } from '../../actions/move-money.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { t } from '../../language/translate.ts';
+import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { bankOf } from '../../projections/topics/bank/bank.ts';
+import type { World } from '../../projections/state/world.ts';
+import { isAlive } from '../../projections/topics/cluster/questions.ts';
+import { wordOf } from '../../projections/topics/wording/line-word.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { runLine } from './tools.ts';
+import { pinsNow } from '../state/view/use-view.ts';
+import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
+import { isChallengeOpen, useScene } from '../state/lesson/scene-store.ts';
+import { startTransfer } from './move-money.ts';
 
 /** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
 export function accountsFor(
@@ -28,7 +27,7 @@ export function accountsFor(
   const last = world.transactions.list.findLast((txn) => txn.client === client);
   if (isInTransaction(world, client) && last?.buffer.length) return [];
   if (pinned.length > 1) return pinned;
-  const move = last && moveOf(world, last);
+  const move = last?.move;
   return move ? [move.from, move.to] : [];
 }
 
@@ -41,9 +40,10 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   const line = `kill ${client} at ${step}`;
   const keys = accountsFor(world, client, pinsNow());
   const { transfers } = bankOf(world, source.shownAt(), keys);
+  // The headline tells what comes of it, so the list makes way.
+  setViewer({ selection: null, panelOpen: false });
   if (isChallengeOpen(useScene.getState())) {
     // Every command costs the learner an action, so nothing is cleaned up unasked.
-    setViewer({ selection: null, panelOpen: false });
     if (!isAlive(world, client))
       return showStatus(line, t('{client} is dead. Restart it first.', { client }), true);
   } else if (transfers.some((txn) => txn.client === client)) {

@@ -1,0 +1,104 @@
+// The places in a commit at which a client can be killed, each with what would become of its transaction.
+
+import { Fragment, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { regionOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { keysWord } from '../../../projections/topics/transactions/txn-words.ts';
+import type { CommitStep } from '../../../tikv/client/commit-step.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { accountsFor, killAt } from '../../actions/kill-at.ts';
+import { focusByArrows } from '../../components/arrow-focus.ts';
+import { CloseButton } from '../../components/close-button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+import { usePinned } from '../../state/view/pins.ts';
+
+type Place = readonly [step: CommitStep, ends: 'dropped' | 'undone' | 'finished', when: string];
+
+/** Which places a commit has depends on its path, and on whether its keys share a Region. */
+function placesOf(world: World, client: NodeId, accounts: readonly Bytes[]): Place[] {
+  const last = world.transactions.list.findLast(
+    (txn) => txn.client === client && (txn.buffer.length > 0 || txn.primary !== null),
+  );
+  const open = last?.endedAt === null ? last : undefined;
+  const keys =
+    accounts.length > 0 ? accounts.slice(0, 2) : (last?.buffer.map(([key]) => key) ?? []);
+  const primary = open?.primary ?? keys.toSorted()[0] ?? last?.primary ?? '';
+  const far = keys.filter((key) => regionOfKey(world, key) !== regionOfKey(world, primary));
+  const path = open?.path ?? '2pc';
+  const late = path === 'async' ? keys : far;
+  const before = (other: string): string => t('before {other}’s commit', { other });
+  const places: (Place | false)[] = [
+    ['before-locks', 'dropped', t('before the locks')],
+    far.length > 0 && ['between-locks', 'undone', t('between the locks')],
+    path === '2pc' && ['before-primary-commit', 'undone', before(shown(primary))],
+    ['before-answer', 'finished', t('before {client} finds out', { client })],
+    late.length > 0 && ['before-secondary-commit', 'finished', before(keysWord(late))],
+  ];
+  return places.filter((place) => place !== false);
+}
+
+export function DyingPanel({ client }: { readonly client: NodeId }): ReactNode {
+  const live = useLive();
+  const pinned = usePinned();
+  const { places, runsTransfer, trap, isRuleOff } = useModel(
+    (world) => {
+      const accounts = accountsFor(world, client, pinned);
+      return {
+        places: placesOf(world, client, accounts),
+        runsTransfer: accounts.length > 0,
+        trap: world.clients[client]?.trap,
+        isRuleOff: world.broken.length > 0,
+      };
+    },
+    [client, pinned],
+  );
+  const title = t('Kill {client} at a step', { client });
+  return (
+    <section className="txn-facts" aria-label={title} onKeyDown={focusByArrows('.dying-place')}>
+      <header className="inspector-head">
+        <h2 className="inspector-title">{title}</h2>
+        <CloseButton closes={t('Close')} onClose={() => select(null)} />
+      </header>
+      <p>
+        {runsTransfer
+          ? t('Choose a place. Loom runs a transfer and kills {client} there.', { client })
+          : t('Choose a place. {client} dies there during its next commit.', { client })}
+      </p>
+      <div>
+        {places.map(([step, ends, when]) => {
+          const outcome = t(
+            '{ends, select, dropped {would do nothing} undone {would roll back} other {would commit}}',
+            { ends },
+          );
+          return (
+            <Fragment key={step}>
+              {step === 'before-answer' && <p className="commit-point">{t('commit point')}</p>}
+              <button
+                type="button"
+                className="dying-place"
+                data-ends={ends}
+                aria-label={t('Kill {client} {when}: the transaction {outcome}', {
+                  client,
+                  when,
+                  outcome,
+                })}
+                aria-pressed={trap === step}
+                onClick={() => void killAt(live, client, step)}
+              >
+                <Icon name={trap === step ? 'close' : 'kill'} size={14} />
+                <span>{when}</span>
+                <span data-tone={ends === 'finished' ? 'commit' : 'fault'}>{outcome}</span>
+              </button>
+            </Fragment>
+          );
+        })}
+      </div>
+      {isRuleOff && <p>{t('These are the outcomes with every rule on. Yours may differ.')}</p>}
+    </section>
+  );
+}
