@@ -1,4 +1,4 @@
-// The lasting notices of a cluster, each for as long as it holds. They render nothing here, because the status line shows them.
+// The lasting notices of a cluster, each for as long as it holds. They render nothing here, because the bar shows them.
 
 import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
@@ -27,7 +27,7 @@ import { tellInNotice, Loading } from '../../components/loading.tsx';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
-/** Of those that come at once, the line shows the last, so the most urgent ones are last. */
+/** Of those that come at once, the bar shows the last, so the most urgent ones are last. */
 export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();

@@ -1,4 +1,4 @@
-// Keeps a notice in the status line for as long as a component renders it.
+// Keeps a notice on the screen for as long as a component renders it.
 
 import { useEffect, useEffectEvent } from 'react';
 import { closeNotice, showCondition, updateNotice, type Notice } from '../../platform/notices.ts';

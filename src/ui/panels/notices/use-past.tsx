@@ -1,4 +1,4 @@
-// What the status line says while the picture shows the past.
+// The notice while the picture shows the past.
 
 import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -14,7 +14,7 @@ interface Shown {
   readonly more: ReactNode;
 }
 
-/** The past takes the line. A notice that comes later takes it back, and the way to the present stays beside it. */
+/** The past takes the bar. A notice that comes later takes it back, and the way to the present stays beside it. */
 export function usePastOr(newest: Notice | undefined): Shown {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);

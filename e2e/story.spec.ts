@@ -1,0 +1,58 @@
+// The headline and the story on a laptop.
+
+import { sidePanel, statusLine, story } from './support/bench.ts';
+import { openStopped } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test } from './support/test.ts';
+
+const LAPTOPS = [
+  { width: 1440, height: 800 },
+  { width: 1280, height: 720 },
+  { width: 1366, height: 660 },
+];
+
+test('the headline, its action and five rows are whole, and a row leads to its moment and its Why', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=5&host=one');
+  const run = (...lines: string[]) =>
+    page.evaluate(async (all) => {
+      for (const line of all) await window.lab.run(line);
+    }, lines);
+  const side = sidePanel(page);
+  const rows = story(page).getByRole('listitem');
+  await run('wait 3s', 'try write', 'wait 1s', 'try split', 'wait 2s');
+  for (const lines of [
+    ['try move', 'wait 350ms', 'try kill'],
+    ['wait 10s', 'try conflict', 'wait 4s'],
+    ['try kill', 'wait 2s'],
+  ]) {
+    await run(...lines);
+    for (const size of LAPTOPS) {
+      await page.setViewportSize(size);
+      await settled(page);
+      for (const part of [side.getByRole('heading'), side.locator('.try-next'), rows.nth(4)])
+        await expect(part).toBeInViewport({ ratio: 1 });
+    }
+  }
+  await expect(story(page).getByRole('button', { name: 'Undo' })).toHaveCount(1);
+  await expect(statusLine(page)).toHaveText('');
+
+  const picture = await page.getByRole('main').boundingBox();
+  const split = rows.filter({ hasText: /Region \d+ split/ });
+  await split.getByRole('button').click();
+  await expect(page.getByTestId('clock')).toContainText(await split.locator('time').innerText());
+  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  expect(await page.getByRole('main').boundingBox()).toEqual(picture);
+  await split.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText(/You asked PD to split/i);
+  await page.keyboard.press('Escape');
+
+  // A refusal stays until the next action.
+  await page.getByRole('button', { name: 'Move money' }).click();
+  await expect(statusLine(page)).toContainText('Not possible');
+  await side.locator('.try-next').click();
+  await expect(statusLine(page)).toHaveText('');
+  await side.getByRole('button', { name: 'All events' }).click();
+  await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
+});

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../../../testing/harness/drivers/visitor.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { narrate } from '../narrator/narrate.ts';
+import { storyOf } from './story.ts';
+
+test('each click is one action, and no setup is among them', async () => {
+  const lab = await firstVisit(5);
+  const clicks = ['write', 'split', 'move', 'conflict', 'read ann --stale 1s', 'write', 'kill'];
+  for (const click of clicks) await runAll(lab, [`try ${click}`, 'wait 3s']);
+  await runAll(lab, ['load uniform']);
+  const rows = storyOf(lab.world).toReversed();
+  const actions = rows.filter(({ kind }) => kind === 'action');
+  expect(actions.map(({ text }) => text)).toMatchInlineSnapshot(`
+    [
+      "You asked to write zoe = 100.",
+      "You asked PD to split the Region at joe.",
+      "You sent 30 from ann to zoe.",
+      "You sent 2 transfers at once.",
+      "You set resolved-ts.enable to true. You asked to read ann as of 1.0 s ago.",
+      "You asked to write eve = 100.",
+      "You killed S2.",
+      "You started a load.",
+    ]
+  `);
+  expect(rows.filter(({ own }) => own.length > 0)).toEqual(actions);
+  expect(rows.some(({ kind }) => kind === 'setup')).toBe(true);
+  const staged = storyOf(lab.world, { voiceAt: () => ({ actor: 'lesson', isRuleSecret: false }) });
+  expect(staged.filter(({ own, text }) => own.length > 0 || text.includes('You'))).toEqual([]);
+});
+
+test('a row names its own record, and an outcome waits until the headline has moved on', async () => {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(7, {}, (more) => void records.push(...more));
+  const shown = () =>
+    storyOf(lab.world, { told: narrate(lab.world, lab.conductor.now).claims }).map(
+      ({ record }) => records[record ?? -1]?.event.type,
+    );
+  await runAll(lab, ['wait 3s', 'get a', 'wait 1s']);
+  expect(shown().slice(0, -1)).toEqual(['command/given']);
+  await runAll(lab, ['kill leader']);
+  expect(shown().slice(0, -1)).toEqual(['command/given', 'client/op-ended', 'command/given']);
+});
