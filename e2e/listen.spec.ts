@@ -48,8 +48,9 @@ test('the headline is heard once, and the cluster can be read thing by thing', a
 test('looking back is heard, and the log is read row by row', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await page.keyboard.press('Shift+ArrowLeft');
   const status = page.getByRole('status', { name: 'Latest events' });
+  await expect(status).not.toBeEmpty();
+  await page.keyboard.press('Shift+ArrowLeft');
   await expect(statusLine(page)).toContainText('You are looking at the past.');
   await settled(page);
   await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());

@@ -39,7 +39,7 @@ test('the headline, its action and five rows are whole, and a row leads to its m
   await expect(statusLine(page)).toHaveText('');
 
   const picture = await page.getByRole('main').boundingBox();
-  const split = rows.filter({ hasText: /Region \d+ split/ });
+  const split = rows.filter({ hasText: /Region\s\d+ split/ });
   await split.getByRole('button').click();
   await expect(page.getByTestId('clock')).toContainText(await split.locator('time').innerText());
   await expect(statusLine(page)).toContainText('You are looking at the past.');
