@@ -342,9 +342,10 @@ function lockKey(
     if (txn.waits?.key === key) endWait(txn, at);
   }
   // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
-  const isReady = ([each]: Transaction['buffer'][number]) => keyOf(txn, each)?.isAsync === true;
-  if (event.useAsyncCommit && txn.committedAt === null && txn.buffer.every(isReady))
-    txn.committedAt = at;
+  if (!event.useAsyncCommit || txn.committedAt !== null) return;
+  // That includes the keys that it has only locked.
+  const keys = [...txn.buffer.map(([each]) => each), ...(txn.asked.at(-1)?.keys ?? [])];
+  if (keys.every((each) => keyOf(txn, each)?.isAsync)) txn.committedAt = at;
 }
 
 /**

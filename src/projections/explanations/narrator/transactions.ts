@@ -257,7 +257,9 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
     case 'one-phase':
       return tell(
         t('{client} commits {keys} in one phase.', { client, keys }),
-        t('All its keys are in one Region, so one log entry can commit them together.'),
+        t(
+          'That works if all its keys are in one Region, because one log entry can then commit them together.',
+        ),
       );
     case 'prewrite':
       if (txn.pessimistic)

@@ -89,12 +89,10 @@ export function txnStages(world: World, txn: Transaction): Stage[] {
 /** A move has its stages before its transaction begins. */
 export function moveStages(world: World, move: MoveRequest, txn: Transaction | null): Stage[] {
   const keys = keysNamed(move);
-  const usual = move.asyncCommit ? 'async' : '2pc';
-  const isTogether = regionOfKey(world, move.from) === regionOfKey(world, move.to);
-  const planned = move.onePc && isTogether ? '1pc' : usual;
+  const planned = move.onePc ? '1pc' : move.asyncCommit ? 'async' : '2pc';
   return [
     { kind: move.pessimistic ? 'lock' : 'read', keys, isDone: (txn?.buffer.length ?? 0) > 0 },
-    ...commitStages(world, keys.toSorted(), txn?.calls.length ? txn.path : planned, txn),
+    ...commitStages(world, keys.toSorted(), txn?.path ?? planned, txn),
   ];
 }
 
@@ -156,8 +154,8 @@ function commitStages(
   const finish = (left: readonly Bytes[]): Stage[] =>
     left.length === 0 ? [] : [{ kind: 'finish', keys: left, isDone: left.every(isOver) }];
   const decision = { isDone: isCommitted, decides: true } as const;
-  if (path === '1pc' && (rest.length === 0 || isCommitted))
-    return [{ kind: 'one-phase', keys, ...decision }];
+  // The path changes when the client finds out that one phase is not possible.
+  if (path === '1pc') return [{ kind: 'one-phase', keys, ...decision }];
   if (path === 'async') return [{ kind: 'prewrite', keys, ...decision }, ...finish(keys)];
   const isPrewritten =
     isCommitted ||
