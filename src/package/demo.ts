@@ -14,6 +14,9 @@ const POLL_MS = 60;
 /** How long a lesson's question stays before the answer is played, unless the demo is exact. */
 const QUESTION_SECONDS = 3;
 
+/** A film stands still for at least this long at each new headline. */
+const HEADLINE_SECONDS = 1.5;
+
 export interface OpenOptions {
   /** Only the script moves time, so every take is the same run. */
   readonly exact?: boolean;
@@ -32,9 +35,9 @@ interface Setup {
 }
 
 /** Chinese has no spaces, and about two characters to a word. */
-function secondsToRead(text: string): number {
+function secondsToRead(text: string, least = 2.5): number {
   const words = text.split(/\s/).length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2;
-  return Math.max(2.5, words / 2.5);
+  return Math.max(least, words / 2.5);
 }
 
 export class Demo {
@@ -52,6 +55,7 @@ export class Demo {
   #isUnseen = false;
   #isPointing = false;
   #hasHeadlines = false;
+  #lastGist = '';
 
   constructor(page: Page, address: string, pace: number, setup: Setup = {}) {
     this.page = page;
@@ -143,7 +147,10 @@ export class Demo {
     if (this.#hasHeadlines && (await this.loom.locator('.present-words').count()) === 0)
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
+    this.#lastGist = '';
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
+    // Such a caption stays on while the cluster and its words move on.
+    if (!this.#isExact) await this.#stage.voice('all');
   }
 
   /** Shows a title over the whole picture. In a film it starts a chapter. */
@@ -198,7 +205,7 @@ export class Demo {
   async still(file: string, { of }: { of?: Locator } = {}): Promise<void> {
     await this.#stage.remote('settle');
     if (this.#isExact) await this.#take.finishMotion(this.#stage);
-    const style = 'body { opacity: 1 !important }';
+    const style = 'body, .present-words { opacity: 1 !important }';
     await (of ?? this.page.locator('iframe')).screenshot({ path: file, style });
   }
 
@@ -269,8 +276,26 @@ export class Demo {
   async #play(): Promise<void> {
     const stage = this.#stage;
     if (this.#isHurried) await stage.remote('hurry');
+    else if (this.#setup.take !== undefined) await this.#playHeadlines();
     else while (await stage.remote('advance')) await this.#take.frame(stage);
     await stage.remote('settle');
+  }
+
+  /** Plays for a film, which stops at each new headline for as long as it takes to read. A test has no time for that. */
+  async #playHeadlines(): Promise<void> {
+    const stage = this.#stage;
+    await stage.voice('headline');
+    while (await stage.remote('advance')) {
+      await stage.remote('settle');
+      await this.#take.frame(stage);
+      const headline = await stage.headline();
+      // A number that counts on makes no new headline.
+      const gist = headline.replaceAll(/\b\d[\d.,]*/g, '');
+      if (gist !== '' && gist !== this.#lastGist)
+        await this.rest(secondsToRead(headline, HEADLINE_SECONDS));
+      this.#lastGist = gist;
+    }
+    await stage.voice('all');
   }
 
   /** Watches for so many real milliseconds while the page plays by itself. */
@@ -289,7 +314,8 @@ export class Demo {
     await this.#write(words);
   }
 
-  #write(words: string): Promise<void> {
+  async #write(words: string): Promise<void> {
+    if (this.#stage.look.captions) await this.#stage.voice(words === '' ? 'all' : 'none');
     return this.#hasHeadlines
       ? this.#stage.remote('headline', words)
       : this.#stage.write('p', words);

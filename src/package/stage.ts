@@ -31,7 +31,7 @@ const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype 
   html, body { height: 100%; margin: 0; background: var(--paper); color: var(--ink) }
   iframe { display: block; width: 100%; height: calc(100% - ${captions ? BAND : 0}px); border: 0 }
   p { display: ${captions ? 'grid' : 'none'}; align-items: center; height: ${BAND}px; margin: 0; padding: 0 48px;
-      background: #1b1f24; color: #fbfaf7; font: 500 26px/32px 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
+      background: #1b1f24; color: #fbfaf7; font: 500 26px/1.2 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
   h1 { position: fixed; inset: 0; display: grid; place-items: center; margin: 0; background: var(--paper);
       font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center }
   h1:empty, svg:not([style]) { display: none }
@@ -52,6 +52,16 @@ const UNSEEN =
 
 /** In an exact demo, the script says when time is stopped, and a step's words go once the next step changes the picture. */
 const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
+
+/** How much of Loom's own words viewers see. A caption silences them, and a moving picture leaves time only for a headline. */
+type Voice = 'all' | 'headline' | 'none';
+
+/** They are only transparent, so that a script can still read and test them. */
+const SILENT =
+  '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
+
+/** A caption gets the first of these sizes that fits the band. They begin at that of Loom's largest headline. */
+const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
 /** Releases before the package have no remote, and later ones may lack a call. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
@@ -85,7 +95,9 @@ export class Stage {
     await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
     await loom.locator('.present-words, .bench, .learn').first().waitFor();
     const unseen = look.exact ? `${UNSEEN}, ${OUTDATED}` : UNSEEN;
-    await loom.addStyleTag({ content: `${unseen} { display: none !important }` });
+    await loom.addStyleTag({
+      content: `${unseen} { display: none !important } ${SILENT} { opacity: 0 }`,
+    });
     await page.evaluate(borrowStyles);
     return new Stage(page, loom, look);
   }
@@ -106,10 +118,29 @@ export class Stage {
 
   /** `p` is the caption, and `h1` the title. */
   async write(tag: 'p' | 'h1', words: string): Promise<void> {
-    await this.page.locator(tag).evaluate(async (element, text) => {
-      await document.fonts.load('1em "Inter Variable"', text);
-      element.textContent = text;
-    }, words);
+    await this.page.locator(tag).evaluate(
+      async (element, { text, sizes }) => {
+        await document.fonts.load('1em "Inter Variable"', text);
+        element.textContent = text;
+        for (const size of sizes) {
+          element.style.fontSize = `${size}px`;
+          if (element.scrollHeight <= element.clientHeight) break;
+        }
+      },
+      { text: words, sizes: tag === 'p' ? CAPTION_SIZES : [] },
+    );
+  }
+
+  async voice(voice: Voice): Promise<void> {
+    await this.loom.evaluate((it) => void (document.documentElement.dataset['voice'] = it), voice);
+  }
+
+  /** The narrator's headline in large type. It is empty in a lesson, whose words wait for their reader anyway. */
+  headline(): Promise<string> {
+    return this.loom.evaluate(
+      () =>
+        document.querySelector('.present:not([data-phase]) .present-words h1')?.textContent ?? '',
+    );
   }
 
   /** Null hides the cursor. As `press` goes from 0 to 1, a disk grows under it. */

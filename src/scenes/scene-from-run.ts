@@ -6,7 +6,6 @@ import { newEventList, listRecord } from '../projections/explanations/events/eve
 import { asSentence, lineText } from '../projections/topics/wording/line.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
-import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { Command } from '../sim/command.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording, TimedCommand } from '../sim/recording.ts';
@@ -21,6 +20,7 @@ import { statements } from '../projections/topics/clients/failure-words.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { readScene, STEPS_MAX } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
+import { askedWords } from '../projections/topics/commands/all.ts';
 
 /** A step's text is cut here, which leaves its author room to add to it. */
 const LONGEST_DRAFT = 300;
@@ -146,12 +146,3 @@ async function sentencesOf(recording: Recording): Promise<string[]> {
   });
   return told;
 }
-
-/** The event list shows only a request's results, so the request itself is worded here. */
-const askedWords = (command: Command): string =>
-  command.type === 'request'
-    ? t('{client} asks to {operation}', {
-        client: command.client,
-        operation: requestWords(command.request),
-      })
-    : '';

@@ -3,10 +3,11 @@
 import { isSetup, type Mark } from '../../sim/mark.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { votingReplicas } from '../topics/cluster/questions.ts';
-import type { Own } from '../state/copy-on-write.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
 import { DEEDS_KEPT, type Deed } from '../state/deeds.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { World } from '../state/world.ts';
+import { isSetupOp, SETUP_OPS_KEPT } from '../state/samples.ts';
 
 export function foldDeed(world: Own<World>, deed: Omit<Deed, 'action'>, mark?: Mark): void {
   const { actions, list } = world.deeds;
@@ -28,6 +29,12 @@ export function foldProposed(
   { client, request, region, index, term }: Extract<RaftstoreEvent, { type: 'raftstore/proposed' }>,
 ): void {
   const asked = world.clients[client]?.open.find(({ calls }) => calls.includes(request));
+  if (asked !== undefined && isSetupOp(world, asked.op)) {
+    const samples = own(world, world, 'samples');
+    samples.setupEntries = [...samples.setupEntries, { region, index, term }].slice(
+      -SETUP_OPS_KEPT,
+    );
+  }
   const deed = world.deeds.list.find(({ op }) => op === asked?.op);
   if (deed !== undefined) amend(world, deed, { entry: { region, index, term } });
 }

@@ -1,6 +1,7 @@
 // The page's own sample keys, and the operations that Loom ran for the visitor. Both come from the marks of commands.
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { RegionId } from '../../tikv/ids.ts';
 
 export interface Samples {
   /** These are still raw keys. */
@@ -9,6 +10,14 @@ export interface Samples {
   readonly converted: readonly Bytes[];
   /** The newest comes last. */
   readonly setupOps: readonly number[];
+  /** The log entries that those operations became. */
+  readonly setupEntries: readonly EntryPlace[];
+}
+
+interface EntryPlace {
+  readonly region: RegionId;
+  readonly index: number;
+  readonly term: number;
 }
 
 export const SETUP_OPS_KEPT = 500;

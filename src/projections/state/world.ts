@@ -106,7 +106,7 @@ export function newWorld(): World {
     losses: [],
     holds: [],
     transactions: newTransactions(),
-    samples: { raw: [], converted: [], setupOps: [] },
+    samples: { raw: [], converted: [], setupOps: [], setupEntries: [] },
     deeds: { actions: 0, list: [] },
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },

@@ -10,15 +10,21 @@ interface Props {
   readonly title?: ReactNode;
   /** A few quiet words after the title. */
   readonly about?: string | undefined;
+  /** The picture keeps its top left corner free, so the title needs no row. */
+  readonly isInCorner?: boolean;
   readonly children?: ReactNode;
 }
 
-export function PictureHead({ title, about, children }: Props) {
+export function PictureHead({ title, about, isInCorner, children }: Props) {
   const slot = useContext(PictureHeadSlot);
   if (slot === null) return null;
   return createPortal(
     <>
-      {title !== undefined && <h2 className="picture-title">{title}</h2>}
+      {title !== undefined && (
+        <h2 className="picture-title" data-corner={isInCorner || undefined}>
+          {title}
+        </h2>
+      )}
       {about !== undefined && <p className="picture-about ellipsis">{about}</p>}
       {children !== undefined && <div className="picture-controls">{children}</div>}
     </>,

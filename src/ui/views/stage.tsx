@@ -1,4 +1,4 @@
-// The stage: the view that is chosen, below the row with its title and controls.
+// The stage: the view that is chosen, with its title and controls in a row above it or in its corner.
 
 import { memo, useState, type ReactNode } from 'react';
 import { typeScale, useSize } from '../components/use-size.ts';
@@ -11,7 +11,7 @@ import { View } from './view-components.tsx';
 
 interface StageProps {
   readonly phone: boolean;
-  /** What stands at the end of the row above the picture. */
+  /** This follows the title and the view's own controls. */
   readonly tools?: ReactNode;
 }
 

@@ -19,7 +19,7 @@ import {
   termSpans,
 } from '../../topics/cluster/questions.ts';
 import { cutFrom } from '../../topics/cluster/reach.ts';
-import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry.ts';
+import { lastIndexOf } from '../../topics/raft/entry.ts';
 import {
   asksForVotes,
   lagOf,
@@ -29,20 +29,20 @@ import {
 } from '../../topics/raft/replica-status.ts';
 import { standingWord } from '../../topics/raft/replica-words.ts';
 import { nodeName } from '../../state/format.ts';
-import { entryAt } from '../../state/log-window.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { LAG_THAT_ALARMS } from '../../topics/status/alarms.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
-import { type Fate, fateOf, overrules } from './fate.ts';
+import { type Fate, fateOf } from './fate.ts';
 import type { HeldKey, KeyName, ListedKey, Remark, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
 import { FRESH_FOR } from './store-keys.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
+import { cardLog, type LogCell } from './card-log.ts';
 
 export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly bound: Bytes;
@@ -60,14 +60,6 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
-}
-
-export interface LogCell {
-  readonly index: number;
-  readonly state: EntryState;
-  readonly label: string;
-  /** A newer term has committed without it, so it will be overwritten. */
-  readonly isDoomed: boolean;
 }
 
 /** Its bounds are those of the neighboring open rows that it covers. */
@@ -284,7 +276,7 @@ function faceOf(
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
-  const whole = initialized ? logOf(world, replica, group, cells) : [];
+  const whole = initialized ? cardLog(world, replica, group, cells, detail === 'usual') : [];
   const log = hidesDoom ? whole.map((cell) => ({ ...cell, isDoomed: false })) : whole;
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
   const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];
@@ -405,28 +397,6 @@ function votesMissing({ votes, majorities }: Campaign): number {
     ({ voters, needed }) => needed - won.filter(({ peer }) => voters.includes(peer)).length,
   );
   return Math.max(0, ...missing);
-}
-
-/** All replicas of a Region show the same indexes, so that an entry has the same place on each. */
-function logOf(
-  world: World,
-  replica: Replica,
-  group: readonly Replica[],
-  cells: number,
-): LogCell[] {
-  const last = Math.max(...group.map((each) => lastIndexOf(world, each)));
-  const oldest = Math.min(
-    ...group.flatMap((each) => (each.initialized ? each.log.firstIndex : [])),
-  );
-  const first = Math.max(oldest, last - cells + 1);
-  return Array.from({ length: last - first + 1 }, (_, i) => {
-    const index = first + i;
-    const state = entryState(world, replica, index);
-    const entry = state === 'missing' ? null : entryAt(replica.log, index);
-    if (entry === null) return { index, state, label: '', isDoomed: false };
-    const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
-    return { index, state, label: entryLabel(entry.content), isDoomed };
-  });
 }
 
 export interface TimeLeft {

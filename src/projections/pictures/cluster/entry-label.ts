@@ -6,6 +6,10 @@ import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { shown } from '../../state/format.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import type { LogEntry } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
 const LONGEST_KEY = 9;
 
@@ -61,3 +65,22 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
 /** `ann = 5`, `lock ann`, `split`, `no-op`. A raw key and its value each keep `most` letters. */
 export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
   byType(LABELS, content, most);
+
+export const setupLabel = (): string => t('setup');
+
+export interface EntryFace {
+  readonly label: string;
+  /** Its cell is gray. */
+  readonly isSetup?: true;
+}
+
+/** In a log, Loom's own preparations must not read as something that the visitor did. */
+export const entryFace = (
+  world: World,
+  region: RegionId,
+  entry: Omit<LogEntry, 'digest'>,
+  most?: number,
+): EntryFace =>
+  isSetupEntry(world, region, entry)
+    ? { label: setupLabel(), isSetup: true }
+    : { label: entryLabel(entry.content, most) };

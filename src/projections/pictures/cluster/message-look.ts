@@ -13,8 +13,10 @@ import { entryAt } from '../../state/log-window.ts';
 import type { Flight } from '../../state/messages.ts';
 import type { World } from '../../state/world.ts';
 import { requestAction, type ActionTone } from '../../topics/transactions/txn-request-words.ts';
-import { brief, briefKeys, entryLabel } from './entry-label.ts';
+import { brief, briefKeys, entryLabel, setupLabel } from './entry-label.ts';
 import type { MessageLook, Tone } from './parts.ts';
+import { termSpans } from '../../topics/cluster/questions.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
 /** Heartbeats, appends without entries, regular calls to PD, CheckLeader and their answers get no words. */
 export function isRoutine({ message }: Flight): boolean {
@@ -71,7 +73,7 @@ function plainLook(world: World, flight: Flight): MessageLook | null {
       return txnLook(message.request);
     case 'kv-response':
     case 'txn-response':
-      return answerLook(message);
+      return leaderlessLook(world, flight, message) ?? answerLook(message);
     default:
       return pdLook(message);
   }
@@ -110,6 +112,7 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
       t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
       'replication',
     );
+  if (isSetupEntry(world, flight.region ?? 0, entry)) return look(setupLabel());
   const { content } = entry;
   if (content.type === 'put') return pairLook(content);
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
@@ -151,6 +154,20 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
   WriteConflict: () => t('write conflict'),
   Deadlock: () => t('deadlock'),
 };
+
+/** A NotLeader that names no leader also comes from a leader that takes no writes, and in answer to a replica read. */
+function leaderlessLook(
+  world: World,
+  { from, sentAt }: Flight,
+  { result }: KvResponse | TxnKvResponse,
+): MessageLook | null {
+  if (result.ok || result.error.type !== 'NotLeader' || result.error.leader !== null) return null;
+  const wasLeading = termSpans(world, result.error.regionId).some(
+    ({ leader, leaderFrom, leaderTo }) =>
+      leader === from && (leaderFrom ?? Infinity) < sentAt && sentAt < (leaderTo ?? Infinity),
+  );
+  return look(wasLeading ? t('can’t write now') : t('I know no leader'), 'fault');
+}
 
 function answerLook(message: KvResponse | TxnKvResponse): MessageLook | null {
   const error = refusalOf(message);

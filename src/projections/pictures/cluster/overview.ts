@@ -12,11 +12,9 @@ import { rowAt, tableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
 import { zoneColumns } from './zone-columns.ts';
 import { pdMembers } from '../../topics/cluster/pd-group.ts';
+import type { Cast } from './cast.ts';
 
-export type { Overview };
-
-/** Who is drawn beside the stores. With `clients`, PD appears only as a group or while it is not running. */
-export type Cast = 'all' | 'clients' | 'stores';
+export type { Cast, Overview };
 
 /** A finished move stays for a moment, so that the old replica does not just vanish. */
 function movesAt({ pd }: World, now: Micros): Move[] {

@@ -13,7 +13,7 @@ import { storeStatus } from '../../topics/cluster/store-status.ts';
 import { rowNames } from '../cluster/rows.ts';
 import { STATE_WORDS } from '../../topics/raft/entry-state-words.ts';
 import type { EntryState } from '../../topics/raft/entry.ts';
-import { entryLabel } from '../cluster/entry-label.ts';
+import { entryFace, type EntryFace } from '../cluster/entry-label.ts';
 import { roleOf } from '../../topics/raft/replica-status.ts';
 import { standingWord } from '../../topics/raft/replica-words.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
@@ -23,8 +23,7 @@ import { regionOfKey } from '../../topics/transactions/key-home.ts';
 import { insideRow, type InsideRow } from './inside-rows.ts';
 import type { DiskEntry, DiskRow, ReplicaDisk } from './replica-disk.ts';
 
-export interface InsideEntry extends Omit<DiskEntry, 'content'> {
-  readonly label: string;
+export interface InsideEntry extends Omit<DiskEntry, 'content'>, EntryFace {
   readonly state: EntryState | 'undone';
   readonly stateWord: string;
 }
@@ -118,10 +117,10 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
         ? null
         : { index: before, label: disk.earlier > 0 ? t('not listed') : STATE_WORDS.compacted() },
     log: log.map((entry) => {
-      const { content, ...rest } = entry;
+      const { index, term, durability } = entry;
       const state = stateOf(entry);
       const stateWord = state === 'undone' ? t('removed') : STATE_WORDS[state]();
-      return { ...rest, label: entryLabel(content), state, stateWord };
+      return { index, term, durability, ...entryFace(world, region, entry), state, stateWord };
     }),
     families: FAMILIES.map(([cf, about]) => {
       const { rows, unlisted, logged } = disk.families[cf];

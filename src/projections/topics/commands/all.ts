@@ -13,6 +13,8 @@ import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { settings } from './settings.ts';
 import type { CommandMark, CommandWords, WordsTable } from './table.ts';
+import { t } from '../../../language/translate.ts';
+import { requestWords } from '../clients/request-words.ts';
 
 const COMMANDS: WordsTable<Command['type']> = {
   ...nodes,
@@ -46,3 +48,12 @@ export function commandText(given: GivenCommand, voice = OWN_VOICE): string | nu
   const line = commandLine(given, voice);
   return line === null ? null : textOfParts(line.parts);
 }
+
+/** The event list shows only a request's results, so the request itself is worded here. */
+export const askedWords = (command: Command): string =>
+  command.type === 'request'
+    ? t('{client} asks to {operation}', {
+        client: command.client,
+        operation: requestWords(command.request),
+      })
+    : '';

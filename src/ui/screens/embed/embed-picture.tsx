@@ -23,6 +23,7 @@ import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { View } from '../../views/view-components.tsx';
 import { isFree, killOrRestart } from './embed-store.ts';
 import { useFittingScale } from './use-fitting-scale.ts';
+import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 const PHONE_WIDTH = 700;
 /** Below this scale a figure gets its phone layout, which is lower and so keeps larger type. */
@@ -96,25 +97,28 @@ function Invitation({ hidesStores }: { readonly hidesStores: boolean }): ReactNo
   );
 }
 
-function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
+function Cluster({ name, width, height }: ViewProps): ReactNode {
   const live = useLive();
   const state = useScene();
+  const isPast = useIsPast();
   const region = useRegionShown();
   const accounts = usePinned();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const lesson = useLessonOptions();
-  const about = useTopicOptions(phone);
+  const about = useTopicOptions();
   const tried = tryShown(state) && about.topic;
   const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
   const isBank = accounts.length > 0 && about.topic === undefined;
   // A lesson's tags belong to its own moment, and its stores are answers only while the question is on the screen.
-  const isTagged =
-    !useIsPast() && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
+  const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
     const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
     if (!isTaken) void killOrRestart(live, node);
     return true;
   };
+  const cast = useModel(castOf);
+  // Away from a step's own moment the narrator speaks, and may name whoever has a part.
+  const isNarrated = state.scene === null || isFree(state) || isPast;
   const foot = isBank || verdict ? FOOT : 0;
   return (
     <>
@@ -123,12 +127,12 @@ function Cluster({ name, width, height, phone }: ViewProps): ReactNode {
         height={height - foot}
         region={name === 'weave' ? null : region}
         detail={name === 'weave' ? 'usual' : 'plain'}
-        cast={name === 'weave' ? 'clients' : 'stores'}
         keys={keys}
         favorsLeaders={isBank}
         {...lesson}
         {...about}
         {...(!isTagged && UNTAGGED)}
+        {...(isNarrated && { cast })}
         onNode={onNode}
       />
       <div className="embed-foot" data-narrow style={{ height: foot }}>

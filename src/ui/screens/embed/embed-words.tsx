@@ -12,10 +12,12 @@ import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { Chip } from '../../views/highlights/chip.tsx';
 import { isFree, useEmbed } from './embed-store.ts';
+import { useDoing } from '../../state/lesson/step-doing.ts';
 
 export function EmbedWords(): ReactNode {
   const state = useScene();
   const isPast = useIsPast();
+  const doing = useDoing();
   const { refusal } = useEmbed();
   const { scene, steps, moves, asking, note } = state;
   if (scene === null || isFree(state) || isPast) return <Narrated />;
@@ -41,10 +43,11 @@ export function EmbedWords(): ReactNode {
     );
   const asked = scene.script[steps.length - 1]?.ask;
   const tried = tryShown(state);
-  // After a move, the step's words keep their room, so that the handle stays under the pointer.
+  const instead = doing ?? (tried && say(tried.say));
+  // Words that have left keep their room, so that the picture and its handles stay under the pointer.
   return (
     <Words>
-      <div className="embed-step" data-moved={moves.length > 0 || undefined}>
+      <div className="embed-step" data-moved={moves.length > 0 || doing !== null || undefined}>
         {asked && <p>{say(asked.question)}</p>}
         {head !== null && <h1>{head}</h1>}
         <p className="embed-reason">
@@ -53,7 +56,7 @@ export function EmbedWords(): ReactNode {
         {note !== null && steps.length <= note.until && <p>{note.text}</p>}
         {refusal !== null && <p>{refusal}</p>}
       </div>
-      {tried !== null && <p className="embed-try">{say(tried.say)}</p>}
+      {instead !== null && <p className="embed-try">{instead}</p>}
     </Words>
   );
 }

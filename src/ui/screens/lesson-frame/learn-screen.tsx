@@ -3,7 +3,6 @@
 
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
-import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
@@ -21,7 +20,7 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { named, isTall } from '../../../projections/pictures/views/names.ts';
-import { useStageModel } from '../../state/cluster/live.ts';
+import { useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
@@ -32,6 +31,7 @@ import { LearnBar } from '../bars/learn-bar.tsx';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { leaveOut, Loading } from '../../components/loading.tsx';
+import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
@@ -231,10 +231,6 @@ export function SceneColumn() {
   );
 }
 
-/** PD and the clients appear once the visitor has given them a part. */
-const castOf = (world: World): Cast =>
-  hasManyRegions(world) || world.samples.converted.length > 0 ? 'all' : 'stores';
-
 /** The tour has four keys, and none may give its tile to another. */
 const leastTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
@@ -245,6 +241,8 @@ const hasWritten = (world: World): boolean =>
 function PlainPicture() {
   const region = useRegionShown();
   const { phone } = useScreenKind();
+  const hasClock = useViewer((viewer) => viewer.timelineOpen);
+  const isStopped = !useSessionState().playing && !hasClock && !phone;
   const leastTiles = useStageModel(leastTilesOf);
   const marksNews = useStageModel(hasWritten);
   const cast = useStageModel(castOf);
@@ -257,8 +255,9 @@ function PlainPicture() {
         detail="plain"
         leastTiles={leastTiles}
         marksNews={marksNews}
-        cast={phone && cast === 'all' ? 'clients' : cast}
+        cast={cast}
       />
+      {isStopped && <p className="learn-stopped">{t('Time is stopped.')}</p>}
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The words of a lesson: what happens, the question before it is shown, the answer with its reason, and the world in which
 // another answer is right. One black button is always the next thing to do.
 
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
@@ -26,6 +26,7 @@ import { StoryTools } from './story-tools.tsx';
 import { Marked } from './marked.tsx';
 import { Terms } from '../../panels/glossary/terms.tsx';
 import { TryIt } from './try-it.tsx';
+import { useDoing } from '../../state/lesson/step-doing.ts';
 
 export function LessonColumn() {
   const state = useScene();
@@ -42,12 +43,27 @@ export function LessonColumn() {
     >
       <Count {...state} />
       <LinkNote />
-      <div className="lesson-words" role="status" aria-live="polite">
-        <Words {...state} />
-      </div>
+      <Said {...state} />
       <CloseTools />
       <LessonTurns state={state} isQuiet={worldOfOwnAnswer(state) !== undefined} />
     </section>
+  );
+}
+
+/** While a step plays, its few words keep the room of the old ones, so that neither the picture nor the buttons jump. */
+function Said(state: SceneState): ReactNode {
+  const doing = useDoing();
+  const ref = useRef<HTMLDivElement>(null);
+  const height = useRef(0);
+  useLayoutEffect(() => {
+    if (ref.current === null) return;
+    ref.current.style.height = doing === null || height.current === 0 ? '' : `${height.current}px`;
+    if (doing === null) height.current = ref.current.offsetHeight;
+  });
+  return (
+    <div className="lesson-words" role="status" aria-live="polite" ref={ref}>
+      {doing === null ? <Words {...state} /> : <p className="lesson-say">{doing}</p>}
+    </div>
   );
 }
 

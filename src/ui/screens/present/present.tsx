@@ -20,7 +20,12 @@ import { Chip } from '../../views/highlights/chip.tsx';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
-import { pictureShown, useInScene, useScene } from '../../state/lesson/scene-store.ts';
+import {
+  isQuestionOpen,
+  pictureShown,
+  useInScene,
+  useScene,
+} from '../../state/lesson/scene-store.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { WallPicture } from './wall-picture.tsx';
 import {
@@ -41,6 +46,7 @@ import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
+import { useDoing } from '../../state/lesson/step-doing.ts';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;
@@ -81,8 +87,9 @@ function Wall({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarrator();
   const live = { head: what, lines: then === null ? [] : [then] };
-  const saying: Saying =
-    scene.headline === null ? sayingOf(scene, chosen, live) : { head: scene.headline, lines: [] };
+  const doing = useDoing();
+  const own = doing === null ? sayingOf(scene, chosen, live) : { head: null, lines: [doing] };
+  const saying: Saying = scene.headline === null ? own : { head: scene.headline, lines: [] };
   const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);
   const name = isChosen ? view : named(pictureShown(scene)).view;
@@ -105,12 +112,13 @@ function Wall({ size }: { size: Size }) {
 }
 
 function Foot() {
-  const { scene, phase } = useScene();
+  const state = useScene();
+  const { scene, phase } = state;
   // A lesson stops at every step, so only a free cluster says that time stands still.
   const isStopped = !useSessionState().playing && scene === null;
   return (
     <p className="present-foot">
-      {scene !== null && phase === 'running' && (
+      {phase === 'running' && isQuestionOpen(state) && (
         <span className="present-runs">{t('Running …')}</span>
       )}
       {isStopped && t('Time is stopped.')}

@@ -2,7 +2,6 @@
 
 import { useMemo, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { clientCard } from '../../../projections/pictures/cluster/client-card.ts';
 import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
 import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -18,6 +17,7 @@ import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { placeOnWall } from './wall-scale.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
+import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 interface Props {
   readonly wall: Size;
@@ -37,12 +37,12 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   const pointed = useScene((scene) => scene.pointed);
   const own: PictureOptions = {
     region: isWhole ? null : shown,
-    cast: keys.length > 0 ? 'clients' : hasMany ? 'all' : 'stores',
+    cast: useModel(castOf),
     detail: hasMany ? 'usual' : 'plain',
     keys,
     favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
-    ...useTopicOptions(true),
+    ...useTopicOptions(),
   };
   const options = withPointed(own, pointed);
   const { region, cast, topic } = options;
@@ -77,10 +77,11 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
           placing={{ left: x, scale }}
         />
       </div>
-      <div className="present-state" data-across={isAcross || undefined}>
-        {topic === undefined && accounts.length > 0 && <Totals keys={accounts} />}
-        {cast === 'stores' && topic === undefined && <ClientLine />}
-      </div>
+      {topic === undefined && accounts.length > 0 && (
+        <div className="present-state" data-across={isAcross || undefined}>
+          <Totals keys={accounts} />
+        </div>
+      )}
     </>
   );
 }
@@ -92,21 +93,4 @@ function withPointed(options: PictureOptions, pointed: readonly string[]): Pictu
   return pointsAt('client') && options.cast === 'stores'
     ? { ...options, cast: 'clients' }
     : options;
-}
-
-/** The stores get the whole wall, so the first client that has a request gets only a line. */
-function ClientLine(): ReactNode {
-  const client = useModel((world, now) => {
-    const busy = Object.keys(world.clients)
-      .map((node) => clientCard(world, node, now))
-      .filter(({ steps }) => steps.length > 0);
-    return busy.find(({ node }) => world.clients[node]?.open.length) ?? busy[0];
-  }, []);
-  return (
-    client && (
-      <p>
-        {client.node} {client.doing}
-      </p>
-    )
-  );
 }

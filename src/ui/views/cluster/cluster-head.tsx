@@ -13,16 +13,24 @@ import { ActionButton } from '../controls/action-button.tsx';
 
 const countRegions = (world: World): number => mapRegions(world).length;
 
-export function ClusterHead({ phone }: { readonly phone: boolean }): ReactNode {
+interface Props {
+  readonly phone: boolean;
+  readonly isInCorner: boolean;
+}
+
+export function ClusterHead({ phone, isInCorner }: Props): ReactNode {
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
   // Beside a lesson's words, a phone needs the title's height for the picture.
   if (useInScene() && phone && unfocus === null) return null;
   return (
-    <PictureHead title={t('{count, plural, one {# Region} other {# Regions}}', { count })}>
+    <PictureHead
+      isInCorner={isInCorner}
+      title={t('{count, plural, one {# Region} other {# Regions}}', { count })}
+    >
       {unfocus === null ? undefined : (
-        <ActionButton look="plain" hint={unfocus.title} action={unfocus} />
+        <ActionButton look="plain small" hint={unfocus.title} action={unfocus} />
       )}
     </PictureHead>
   );

@@ -35,7 +35,7 @@ const IN_ROWS = '.replica-card, .row-name';
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, height, region, cast, topic, favorsLeaders, detail = 'usual' } = props;
+  const { width, height, region, cast, topic, favorsLeaders, hasCorner, detail = 'usual' } = props;
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
   const isCalm = useModel(isLarge);
@@ -80,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const spreadZones = extras?.spreadZones;
   const room = Math.min(
-    rowsThatFit(overview, { width, height, spreadZones }),
+    rowsThatFit(overview, { width, height, spreadZones, hasCorner }),
     isFocused || prefersStripes ? new Set(chosen).size : Infinity,
   );
   const open = useOpenRows({
@@ -91,13 +91,13 @@ export const ClusterPicture = memo(function ClusterPicture(
     isHeld: isPointedAt || keys.row !== null,
   });
   const plan = useMemo(() => {
-    const size = { width, height, detail, spreadZones };
+    const size = { width, height, detail, spreadZones, hasCorner };
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
     return ring ?? planColumns(overview, size, shown, open);
-  }, [overview, width, height, detail, spreadZones, open, from, to]);
+  }, [overview, width, height, detail, spreadZones, hasCorner, open, from, to]);
   const shared = sharedRoom(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);

@@ -15,13 +15,14 @@ import { RegionHead } from './region-head.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
 import { TopicHead } from './topic-head.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
+import { isNarrow } from './layout/layout.ts';
 
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
   const region = useRegionShown();
   const pinned = usePinned();
   const hasMany = useManyRegions();
   const lesson = useLessonOptions();
-  const about = useTopicOptions(phone);
+  const about = useTopicOptions();
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
@@ -31,7 +32,12 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
   // On a phone, the workbench's next step needs a line of its own.
   const foot = !isBank ? 0 : !phone ? 72 : isInScene ? 44 : 88;
-  const wholeHead = about.topic ? <TopicHead topic={about.topic} /> : <ClusterHead phone={phone} />;
+  const hasCorner = isWhole && !isBank && !about.topic?.heading && !phone && !isNarrow(width);
+  const wholeHead = about.topic?.heading ? (
+    <TopicHead topic={about.topic} />
+  ) : (
+    <ClusterHead phone={phone} isInCorner={hasCorner} />
+  );
   const usualHead = isWhole ? wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
   // Both depths share one element, so that its cards glide from one layout to the other.
@@ -44,8 +50,8 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
         region={isWhole ? null : region}
         detail={hasNumbers ? 'numbers' : 'usual'}
         keys={keys}
+        hasCorner={hasCorner}
         favorsLeaders={isBank}
-        cast={isBank && phone ? 'clients' : 'all'}
         {...lesson}
         {...about}
       />

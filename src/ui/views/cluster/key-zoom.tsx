@@ -54,7 +54,13 @@ export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): R
           <Button look="plain small" icon="down" hint={t('Later keys')} onClick={change(1, 0.5)} />
         </>
       )}
-      <Button look="plain small" icon="zoom-out" hint={t('Zoom out')} onClick={change(0.5, 0)} />
+      <Button
+        className="key-zoom"
+        look="plain small"
+        icon="zoom-out"
+        hint={t('Zoom out')}
+        onClick={change(0.5, 0)}
+      />
       <Button look="plain small" icon="zoom-in" hint={t('Zoom in')} onClick={change(2, 0)} />
     </PictureHead>
   );

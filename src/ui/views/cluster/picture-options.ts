@@ -31,6 +31,8 @@ export interface PictureOptions {
   readonly favorsLeaders?: boolean;
   /** If the screen moves or scales the picture, its things glide from where they were. */
   readonly placing?: Placing;
+  /** The clients leave the corner above the rows' names to the picture's title. */
+  readonly hasCorner?: boolean;
   readonly hasMessages?: boolean;
   /** While time is stopped, only these messages are drawn. */
   readonly isMeant?: (flight: Flight) => boolean;

@@ -7,7 +7,6 @@ import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
-import { ClusterHead } from './cluster-head.tsx';
 
 export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
   const heading = useModel((world) => topic.heading?.(world), [topic]);
@@ -15,7 +14,6 @@ export function TopicHead({ topic }: { readonly topic: Topic }): ReactNode {
   const refused = useScene((state) => state.refused);
   const { phone } = useScreenKind();
   const hasHandles = useScene(tryShown) !== null;
-  if (!heading) return <ClusterHead phone={phone} />;
   // A phone needs the heading's height for the picture.
   return (
     <>

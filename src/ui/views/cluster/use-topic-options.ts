@@ -25,8 +25,8 @@ import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { useIsSecret } from './totals.tsx';
 
-/** Beside the workbench's tools, a lesson has no topic. On a phone or a wall, locks need the clients' room. */
-export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
+/** Beside the workbench's tools, a lesson has no topic. */
+export function useTopicOptions(): Partial<PictureOptions> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
   const picture = useScene(pictureShown);
@@ -46,7 +46,7 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
   return useMemo(() => {
     if (topic === undefined) return {};
     const hasPd = topic.name === 'zones' || (hasMany && topic.hasNoTiles);
-    const cast: Cast = hasPd ? 'all' : topic.name === 'locks' && isCramped ? 'stores' : 'clients';
+    const cast: Cast = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
       Object.fromEntries(
@@ -75,5 +75,5 @@ export function useTopicOptions(isCramped: boolean): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, isCramped, marks, majority, hasMany]);
+  }, [source, topic, tried, marks, majority, hasMany]);
 }

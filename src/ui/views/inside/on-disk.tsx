@@ -111,6 +111,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
                 }
                 caption={entryCaption(each)}
                 label={each.label}
+                data-setup={each.isSetup}
                 note={each.stateWord}
                 isSelected={each === entry && picked !== null}
                 tabIndex={each === (entry ?? log.at(-1)) ? 0 : -1}

@@ -1,7 +1,7 @@
 // What the logs show of a world: per replica which entries are where, and what the leader knows of each.
 
 import { t } from '../../../language/translate.ts';
-import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';
+import { entryFace } from '../../../projections/pictures/cluster/entry-label.ts';
 import { entryState, lastIndexOf } from '../../../projections/topics/raft/entry.ts';
 import { STATE_WORDS } from '../../../projections/topics/raft/entry-state-words.ts';
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
@@ -62,14 +62,14 @@ function cellOf(world: World, replica: Replica, index: number, hasDisk: boolean)
     return { index, state, term: null, label: state === 'missing' ? '' : stateWord, title };
   }
   const { term } = entry;
-  const label = entryLabel(entry.content, 24);
+  const { label, isSetup } = entryFace(world, replica.region, entry, 24);
   const title = t('Entry {index, number} of term {term}: {word} ({state})', {
     index,
     term,
     word: label,
     state: stateWord,
   });
-  return { index, state, term, label, title };
+  return { index, state, term, label, title, isSetup };
 }
 
 /** What the last leader knows of a follower. */

@@ -89,7 +89,7 @@ export function LogView({ size, without, onChoose }: Props): ReactNode {
               <span className="ellipsis">{under}</span>
             </StoreCard>,
             <LogStrip key={`log:${store}`} density="named" data-log={store}>
-              {cells.map(({ index, state, term, label, title }) => (
+              {cells.map(({ index, state, term, label, title, isSetup }) => (
                 <LogCell
                   key={index}
                   state={state}
@@ -101,6 +101,7 @@ export function LogView({ size, without, onChoose }: Props): ReactNode {
                   aria-label={title}
                   tabIndex={-1}
                   data-index={index}
+                  data-setup={isSetup}
                   isSelected={index === chosen}
                   onClick={() => choose(index)}
                 />

@@ -5,6 +5,7 @@ import { operationOfCall } from '../../../topics/cluster/questions.ts';
 import type { Operation } from '../../../state/clients.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { Entry } from './replica-logs.ts';
+import { isSetupOp } from '../../../state/samples.ts';
 
 export interface ClientWrite {
   readonly client: NodeId;
@@ -32,6 +33,7 @@ export function clientWritesOf({ world, records }: FigureRun, region: RegionId):
     const { client, index, term } = event;
     const operation = operationOfCall(world, client, event.request);
     if (operation?.request.type !== 'put' || writes.has(operation.op)) continue;
+    if (isSetupOp(world, operation.op)) continue;
     const { key, value } = operation.request;
     const entry = { index, term, content: { type: 'put', key, value } } as const;
     writes.set(operation.op, { client, entry, heard: heardBy(operation) });

@@ -1,7 +1,7 @@
 // The few words that fit in the cells, cards and footers of the figure Logs.
 
 import { t } from '../../../../language/translate.ts';
-import { entryLabel } from '../../cluster/entry-label.ts';
+import { entryLabel, setupLabel } from '../../cluster/entry-label.ts';
 import { standingWord } from '../../../topics/raft/replica-words.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { ClientWrite } from './client-writes.ts';
@@ -10,11 +10,14 @@ import type { LogsFacts, Row } from './logs-facts.ts';
 import type { Entry } from './replica-logs.ts';
 
 /** The figure's cells are large, so they show more of a long key or value. */
-export const contentLabel = ({ content }: Entry): string => entryLabel(content, 40);
+export const contentLabel = ({ content, isSetup }: Entry): string =>
+  isSetup ? setupLabel() : entryLabel(content, 40);
 
 /** In a sentence a put goes by what it writes, and any other entry by its index. */
 export const entryName = (entry: Entry): string =>
-  entry.content.type === 'put' ? contentLabel(entry) : t('entry {index}', { index: entry.index });
+  entry.content.type === 'put' && !entry.isSetup
+    ? contentLabel(entry)
+    : t('entry {index}', { index: entry.index });
 
 export function statusLabel({ status }: Row): string {
   if (status === 'destroyed') return t('no disk');

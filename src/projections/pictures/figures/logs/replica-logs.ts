@@ -6,13 +6,15 @@ import { lastIndexOf } from '../../../topics/raft/entry.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
 
 /** An index and a term name one entry. */
-export type Entry = Pick<LogEntry, 'index' | 'term' | 'content'>;
+export type Entry = Pick<LogEntry, 'index' | 'term' | 'content'> & { readonly isSetup?: true };
 
 export interface ReplicaLog {
   readonly store: NodeId;
   readonly replica: Replica;
+  readonly isSetup: (entry: LogEntry) => boolean;
   readonly isVoter: boolean;
   readonly isDestroyed: boolean;
   /** The entries before this one are compacted, or came as a snapshot. */
@@ -46,6 +48,7 @@ function logOf(run: FigureRun, replica: Replica, isVoter: boolean, start: number
   return {
     store,
     replica,
+    isSetup: (entry) => isSetupEntry(world, replica.region, entry),
     isVoter,
     isDestroyed,
     first: hasLog ? log.firstIndex : 0,
@@ -66,9 +69,16 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
 }
 
 /** The world remembers an entry even after a power cut or a destroyed disk has taken it. */
-export function rememberedAt({ replica }: ReplicaLog, index: number): Entry | null {
+export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): Entry | null {
   const entry = entryAt(replica.log, index);
-  return entry && { index, term: entry.term, content: entry.content };
+  return (
+    entry && {
+      index,
+      term: entry.term,
+      content: entry.content,
+      ...(isSetup(entry) && { isSetup: true }),
+    }
+  );
 }
 
 export const isSame = (a: Entry | null, b: Entry | null): boolean =>

@@ -53,10 +53,11 @@ export const isAboutRequests = ({ clients }: Overview): boolean =>
   clients.some(({ name }) => name !== undefined);
 
 /** The clients and PD stand above all columns, which begin at `left`. */
-export function actorsAbove(overview: Overview, size: Size, left: number): ActorsPlan {
+export function actorsAbove(overview: Overview, size: Room, left: number): ActorsPlan {
   const margin = marginOf(size.width);
-  const x = overview.clients.length + Number(overview.pd !== null) > 2 ? margin : left;
-  const y = size.height > 660 && overview.rows.length <= 2 ? 16 : 4;
+  const isCrowded = overview.clients.length + Number(overview.pd !== null) > 2;
+  const x = isCrowded && !size.hasCorner ? margin : left;
+  const y = size.height > 660 && overview.rows.length <= 2 ? 16 : size.hasCorner ? 12 : 4;
   return planActors(overview, { ...size, x, y, width: size.width - x - margin });
 }
 

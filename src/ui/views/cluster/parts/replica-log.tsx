@@ -28,7 +28,7 @@ export function ReplicaLog({ store, cells, height }: Props): ReactNode {
       data-names={`log:${store}`}
     >
       <span>{t('log')}</span>
-      {cells.map(({ index, state, label, isDoomed }) => (
+      {cells.map(({ index, state, label, isDoomed, isSetup }) => (
         <LogCell
           key={index}
           title={series(
@@ -39,6 +39,7 @@ export function ReplicaLog({ store, cells, height }: Props): ReactNode {
             ].filter(Boolean),
           )}
           state={isDoomed ? 'undone' : state}
+          data-setup={isSetup}
           data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
           // A long label such as “compact the log” takes room from the short ones.
           style={isNamed ? { flexGrow: Math.max(7, lengthInLetters(label)) } : undefined}

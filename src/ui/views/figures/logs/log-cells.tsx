@@ -114,10 +114,11 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   const key = content.type === 'put' ? [`key:${content.key}`] : [];
   const refs = [`entry:${store}/${index}`, `entry:${index}`, `term:${term}`, ...key];
   if (cell.kind !== 'disk') {
-    const [state, tone, why, mark = `log:${store}`] = OFF_DISK[cell.kind]();
-    return { state, tone, main: [main], note: why, refs: [mark, ...refs] };
+    const [state, hue, why, mark = `log:${store}`] = OFF_DISK[cell.kind]();
+    return { state, tone: hue, main: [main], note: why, refs: [mark, ...refs] };
   }
-  const face = { state: 'disk', tone: termHue(facts, term), main: [main], refs } as const;
+  const tone = cell.entry.isSetup ? 'cloth' : termHue(facts, term);
+  const face = { state: 'disk', tone, main: [main], refs } as const;
   const own = facts.read?.stores.find((each) => each.store === store);
   if (own === undefined) return { ...face, note: [note] };
   const word =

@@ -1,0 +1,67 @@
+// The few entries at the end of a log that a replica's card has room for.
+
+import { entryAt } from '../../state/log-window.ts';
+import type { LogEntry, Replica } from '../../state/raft.ts';
+import type { World } from '../../state/world.ts';
+import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
+import { entryFace, type EntryFace } from './entry-label.ts';
+import { overrules } from './fate.ts';
+
+export interface LogCell extends EntryFace {
+  readonly index: number;
+  readonly state: EntryState;
+  /** A newer term has committed without it, so it will be overwritten. */
+  readonly isDoomed: boolean;
+}
+
+const HOUSEKEEPING: readonly string[] = ['compact-log', 'compute-hash', 'verify-hash'];
+
+const isHousekeeping = ({ content }: LogEntry): boolean =>
+  content.type === 'admin' && HOUSEKEEPING.includes(content.command);
+
+/** All replicas of a Region show the same indexes, so that an entry has the same place on each. */
+function indexesShown(
+  world: World,
+  group: readonly Replica[],
+  cells: number,
+  isBrief: boolean,
+): number[] {
+  const last = Math.max(...group.map((each) => lastIndexOf(world, each)));
+  const oldest = Math.min(
+    ...group.flatMap((each) => (each.initialized ? each.log.firstIndex : [])),
+  );
+  const region = group[0]?.region ?? 0;
+  const main: number[] = [];
+  const spare: number[] = [];
+  let wasSetup = false;
+  for (let index = last; index >= oldest && main.length < cells; index--) {
+    const entries = isBrief ? group.flatMap(({ log }) => entryAt(log, index) ?? []) : [];
+    const areAll = (test: (entry: LogEntry) => boolean): boolean =>
+      entries.length > 0 && entries.every(test);
+    if (areAll(isHousekeeping)) spare.push(index);
+    else {
+      const isSetup = areAll((entry) => isSetupEntry(world, region, entry));
+      if (!isSetup || !wasSetup) main.push(index);
+      wasSetup = isSetup;
+    }
+  }
+  return [...main, ...spare].slice(0, cells).toSorted((a, b) => a - b);
+}
+
+/** In a brief log, a run of setup is one cell, and housekeeping gets only the cells that are left. */
+export function cardLog(
+  world: World,
+  replica: Replica,
+  group: readonly Replica[],
+  cells: number,
+  isBrief: boolean,
+): LogCell[] {
+  return indexesShown(world, group, cells, isBrief).map((index) => {
+    const state = entryState(world, replica, index);
+    const entry = state === 'missing' ? null : entryAt(replica.log, index);
+    if (entry === null) return { index, state, label: '', isDoomed: false };
+    const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
+    return { index, state, ...entryFace(world, replica.region, entry), isDoomed };
+  });
+}

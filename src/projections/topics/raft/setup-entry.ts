@@ -1,0 +1,19 @@
+// Tells the log entries that only prepared the cluster from those that the visitor asked for.
+
+import type { RegionId } from '../../../tikv/ids.ts';
+import type { LogEntry } from '../../state/raft.ts';
+import { SETUP_TXN } from '../../state/samples.ts';
+import type { World } from '../../state/world.ts';
+import { txnOf } from '../transactions/transaction.ts';
+
+export function isSetupEntry(
+  world: World,
+  region: RegionId,
+  { index, term, content }: Omit<LogEntry, 'digest'>,
+): boolean {
+  // A transaction's other keys are committed after its operation has ended.
+  if (content.type === 'txn') return txnOf(world, content.startTs)?.name === SETUP_TXN;
+  return world.samples.setupEntries.some(
+    (it) => it.index === index && it.term === term && it.region === region,
+  );
+}
