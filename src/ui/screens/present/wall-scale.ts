@@ -67,6 +67,8 @@ function scaleOf(
     const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
     // A leader's tile needs three lines for its value and what a transaction has done to it.
     const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
+    // A lock's small print is what its lesson is about.
+    if (overview.topic === 'locks' && plan.card.height < 96) continue;
     if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
       return scale;
   }

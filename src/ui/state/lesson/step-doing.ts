@@ -26,7 +26,7 @@ export function doingOf(state: SceneState, world: World): string | null {
     deed &&
     (commandText(givenAlone(deed.command, world), voiceAt(state, deed.at)) ??
       askedWords(deed.command));
-  return words ? withStop(words) : t('Time passes …');
+  return words ? withStop(words) : t('Watch what happens.');
 }
 
 export function useDoing(): string | null {
