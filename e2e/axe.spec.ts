@@ -23,7 +23,7 @@ const STATES: readonly State[] = [
     name: 'a store selected, with its details and a cost',
     part: 'aside, main',
     open: async (page) => {
-      await nodeOf(page, 's3').dblclick();
+      await nodeOf(page, 's3').click();
       await thingBar(page).getByRole('button', { name: 'Kill' }).hover();
     },
   },

@@ -20,7 +20,6 @@ const view = (name: string): State => ({ name, open: (page) => showView(page, na
 const STATES: readonly State[] = [
   { name: 'nothing selected', open: async () => {} },
   { name: 'a store selected', open: (page) => nodeOf(page, 's3').click(), shows: '[role=toolbar]' },
-  panel('Details of the selection'),
   ...['Messages in flight', 'PD’s stores and moves'].map(panel),
   { name: 'Legend', open: (page) => page.getByRole('button', { name: 'Legend' }).click() },
   { name: 'Rules', open: (page) => page.locator('.invariants-chip').click() },

@@ -413,19 +413,7 @@ test('what is typed is recorded as the table has it', async ({ page }) => {
   }
 });
 
-/** The nodes that the bar lies on. */
-const covered = (page: Page): Promise<string[]> =>
-  thingBar(page).evaluate((bar) => {
-    const a = bar.getBoundingClientRect();
-    return [...document.querySelectorAll('main :is([data-node], [data-cell], [data-key])')]
-      .filter((thing) => {
-        const b = thing.getBoundingClientRect();
-        return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-      })
-      .map((thing) => thing.outerHTML.slice(0, 80));
-  });
-
-test('the bar covers nothing, shows the cost, and holds the shortcuts only while it is visible', async ({
+test('the bar shows the cost, and holds the shortcuts only while it is visible', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -436,10 +424,9 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
     await expect(thingBar(page)).toHaveAccessibleName(
       RegExp(`for ${node.replace('pd1', 'pd')}`, 'i'),
     );
-    expect(await covered(page), node).toEqual([]);
   }
   await onBar(page, 'Kill').hover();
-  await expect(page.locator('main')).toContainText(
+  await expect(sidePanel(page)).toContainText(
     'If you kill S3, Region 1 stops: 1 of 3 is not a majority.',
   );
   await onBar(page, 'More').click();
@@ -447,10 +434,9 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   await expect(page.getByRole('tooltip')).toContainText('Add a store first.');
   expect(await axeFindings(page, page.getByRole('menu'))).toEqual([]);
   await page.keyboard.press('Escape');
-  expect(await axeFindings(page, page.locator('.thing-bar'))).toEqual([]);
+  expect(await axeFindings(page, sidePanel(page))).toEqual([]);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(thingBar(page)).toBeInViewport({ ratio: 1 });
-  await expect.poll(() => covered(page)).toEqual([]);
 
   await page.locator('.stage').click({ position: { x: 4, y: 200 } });
   await expect(thingBar(page)).toBeHidden();
@@ -478,7 +464,6 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   await fromBar(region, 'Merge into…');
   // The bar finds its final place once the halves have stopped gliding.
   await settled(page);
-  await expect.poll(() => covered(page)).toEqual([]);
   await menuEntry(page, 'Merge into Region').click();
   expect(await linesSince(page, before, 2)).toEqual([
     expect.stringMatching(/split.* bob/),
@@ -528,7 +513,7 @@ test('a key’s bar writes it as the kind that it is, even if it is long and bin
     await page.keyboard.press('Escape');
     await run(page, 'wait 2s');
   }
-  await fromMore(row('raw'), 'Details');
+  await row('raw').click();
   await expect(sidePanel(page)).toContainText('Raw key');
   await onBar(page, 'Why?').click();
   await expect(sidePanel(page)).toContainText('have this value?');

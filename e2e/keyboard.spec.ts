@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { printCommand } from '../src/lab/commands/print-command.ts';
-import { fromPanels, statusLine, thingBar } from './support/bench.ts';
+import { fromPanels, selection, statusLine, thingBar } from './support/bench.ts';
 import { card, commands, pressWhileComposing, promptOf } from './support/gestures.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
 
@@ -53,7 +53,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await expect(thingBar(page)).toHaveAccessibleName('Actions for S2');
   await page.keyboard.press('Tab');
   await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
-  await expect(page.locator('main')).toContainText('If you kill S2');
+  await expect(selection(page)).toContainText('If you kill S2');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await page.keyboard.press('r');

@@ -30,9 +30,6 @@ test('a click merges a Region, and its cards join store by store', async ({ page
   await until(page, "count('raftstore/region-merged') == 1");
   await expect(page.locator('.replica-card[aria-rowspan="2"]')).toHaveCount(1);
   await expect(page.getByRole('gridcell', { name: /Region 1005, .*frozen/ })).toHaveCount(2);
-  await expect(page.getByRole('list', { name: 'Phases of the merge' })).toContainText(
-    '1 of 3 stores',
-  );
   await shoot(page, 'merge-panel');
   await until(page, "count('raftstore/region-merged') == 3");
   await expect(page.getByRole('rowheader')).toHaveCount(2);

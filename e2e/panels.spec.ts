@@ -1,7 +1,7 @@
 // The side panel's jobs and the drawer, by mouse and keyboard, and what the browser remembers of them.
 
 import type { Locator, Page } from 'playwright/test';
-import { fromPanels, nodeOf, showView, sidePanel, story } from './support/bench.ts';
+import { fromPanels, showView, sidePanel, story } from './support/bench.ts';
 import { linesSince, commands, square } from './support/gestures.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -36,17 +36,11 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   await reload(page);
   await expect(write).toHaveText(line ?? '');
 
-  await fromPanels(page, 'Details');
-  await expect(side).toContainText('Nothing is selected.');
-  await nodeOf(page, 's1').click();
-  await expect(headline).toHaveText('Store 1, Region 1');
-  await expect(side.getByRole('button', { name: /^(Kill|Restart|Why)/ })).toHaveCount(0);
-  await page.keyboard.press('Escape');
-
   await fromPanels(page, 'PD’s stores and moves');
-  await expect(side.getByRole('table').getByRole('row').nth(3)).toContainText('S3');
+  await expect(side.getByRole('table').first().getByRole('row').nth(3)).toContainText('S3');
   await side.getByRole('button', { name: 'Evict slow stores' }).click();
   await run(page, 'wait 3s');
+  await fromPanels(page, 'PD’s stores and moves');
   await expect(side).toContainText('evict-slow-store-scheduler');
 
   await fromPanels(page, 'Events');

@@ -52,7 +52,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await kill.tap();
   await expect(page.getByText(/^If you kill S\d/)).toBeVisible();
   await expect(down).toBeHidden();
-  await expect(kill).toHaveText('Tap again');
+  await expect(kill).toHaveAccessibleName('Tap again: Kill');
   expect.soft(await smallTargets(page), 'the bar').toEqual([]);
   await kill.tap();
   await expect(down).toBeVisible();

@@ -228,8 +228,8 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await run("wait until {messages().some(m => m.kind == 'append')}");
   await page.keyboard.press('v');
   await page.locator('.message-row', { hasText: 'entry' }).first().click();
-  await fromPanels(page, 'Details');
-  const inspector = page.getByRole('region', { name: 'Inspector' });
+  await sidePanel(page).getByRole('button', { name: 'Details' }).click();
+  const inspector = page.getByRole('region', { name: 'Selection' });
   await expect(inspector).toContainText('region_epoch.conf_ver');
   const panel = await sidePanel(page).boundingBox();
   const reach = await inspector.evaluate((box) => box.getBoundingClientRect().x + box.scrollWidth);

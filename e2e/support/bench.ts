@@ -14,7 +14,10 @@ export const statusLine = (page: Page): Locator =>
 /** The rows of the story, or the newest action where only that has room. */
 export const story = (page: Page): Locator => page.getByRole('list', { name: 'Story' });
 
-/** The bar on the selected thing. */
+export const selection = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Selection', exact: true });
+
+/** The selected thing's buttons. */
 export const thingBar = (page: Page): Locator =>
   page.getByRole('toolbar', { name: /^Actions/ }).first();
 

@@ -25,12 +25,7 @@ export function layoutFaults(): Fault[] {
     // Inside an SVG group that is not displayed, Chromium still calls an element visible.
     element.closest('.unseen, defs, title, g[style*="display: none"]') === null &&
     !styleOf(element).clipPath.startsWith('inset(50%') &&
-    !isTransparent(element);
-  /** The row above the picture hides a title, with all that is in it, while a bar of actions takes its place. */
-  const isTransparent = (element: Element | null): boolean =>
-    element !== null &&
-    (styleOf(element).opacity === '0' ||
-      (element.closest('.stage-head') !== null && isTransparent(element.parentElement)));
+    styleOf(element).opacity !== '0';
   const styleOf = (element: Element) => getComputedStyle(element);
   const boxOf = (element: Element): Rect => element.getBoundingClientRect();
   const width = (box: Rect) => box.right - box.left;
@@ -240,9 +235,7 @@ export function layoutFaults(): Fault[] {
       (box.left + box.right) / 2,
       (box.top + box.bottom) / 2,
     );
-    // A ring's middle is empty, so the bar of actions may be there. It still must not cover a card.
-    if (middle !== null && !stage.contains(middle) && middle.closest('.thing-bar') === null)
-      return [`${nameOf(middle)} covers the picture`];
+    if (middle !== null && !stage.contains(middle)) return [`${nameOf(middle)} covers the picture`];
     return all(CARDS).flatMap((card) => {
       if (cutBy(boxOf(card), card.parentElement)) return `${nameOf(card)} is cut off`;
       const cover = coverAfterScrolling(card);

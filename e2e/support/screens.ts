@@ -260,7 +260,7 @@ const dialog = (name: string, open?: State['open']): State => ({
 const PANELS: readonly State[] = [
   bench(SLOW_WRITE),
   { name: 'a store selected', open: ({ page }) => nodeOf(page, 's3').click(), shows: STAGE },
-  ...['Details of the selection', 'Messages in flight', 'PD’s stores and moves'].map(panel),
+  ...['Messages in flight', 'PD’s stores and moves'].map(panel),
   { name: 'Legend', open: click('Legend'), shows: STAGE },
   { name: 'Rules', open: ({ page }) => page.locator('.invariants-chip').click(), shows: STAGE },
   {

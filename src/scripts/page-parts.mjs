@@ -44,7 +44,7 @@ const PARTS = {
   ),
   explain: /\/lab\/explain\.ts$/,
   second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
-  tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,
+  tools: /\/(?:bench|link-editor)\.tsx$/,
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
   kit: /\/ui\/views\/figures\/(?:kit\/.*|figure-view)\.tsx$/,

@@ -16,6 +16,7 @@ import { showSnapshot } from '../state/selection/versions-store.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
 import { openTrace } from './open-trace.ts';
 import { lookAtRows, lookInside } from './open-inside.ts';
+import { selectionCloser } from './close-selection.ts';
 import { logGiven, logLine } from './command-log.ts';
 import {
   setViewer,
@@ -37,7 +38,9 @@ const lineOf = (command: Command): string =>
 
 /** Gives a command, and lists it among the visitor's last commands. */
 export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
+  const closeSelection = selectionCloser();
   const given = await session.give(command, mark);
+  if (given.ok) closeSelection(command);
   logGiven(session, lineOf(command), given);
   return given;
 }
@@ -65,11 +68,14 @@ export async function actAll(
 export async function runLine(
   session: Session,
   line: string,
+  { keepsSelection = false }: { readonly keepsSelection?: boolean } = {},
 ): Promise<{ readonly said: SaidLine; readonly answer: RunAnswer }> {
+  const closeSelection = selectionCloser();
   const answered = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
   const said = saidOf(line, answer);
   answered(answer, said.answer);
+  if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
   setViewer({ said });
   if (needsNotice(answer, said)) showAnswer(said.answer, said.refused);
@@ -154,7 +160,7 @@ function paceWords(pace: Pace): string {
   return asSentence(secondWords(pace.speed));
 }
 
-/** A key's versions open in Details, and a snapshot opens in Versions. The rest is said as it is. */
+/** A key's versions open in Inside, and a snapshot opens in Versions. The rest is said as it is. */
 const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');
 

@@ -5,7 +5,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { aimAt, useAim } from '../state/selection/aim-store.ts';
-import { closeSheet, closeSide, showSide, usePanels } from '../state/selection/panels.ts';
+import { closeSheet, closeSide, usePanels } from '../state/selection/panels.ts';
 import { isSameThing, useFormWanted, type FormWanted } from '../state/selection/things.ts';
 import {
   select,
@@ -70,18 +70,9 @@ export function selectThing({ session, source }: Live, thing: Target): void {
 /** What a click on a thing does: it uses the tool in hand, or else selects the thing. */
 export function choose(live: Live, thing: Target, keep = false): void {
   if (touch(live, thing, keep)) return;
-  // A tool that stayed in hand would hide the thing's bar.
+  // A tool that stayed in hand would hide the selection.
   if (isOnBench(routeNow())) setViewer(EMPTY_HAND);
   selectThing(live, thing);
-}
-
-export const chooseMessage = (live: Live, id: string): void =>
-  selectThing(live, { type: 'message', id });
-
-/** Beside a lesson without tools, the selection's panel is already its details. */
-export function showDetails(live: Live, thing: Target): void {
-  selectThing(live, thing);
-  if (isOnBench(routeNow())) showSide('details');
 }
 
 export function openForm(

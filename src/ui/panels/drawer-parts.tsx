@@ -11,7 +11,7 @@ import { CloseButton } from '../components/close-button.tsx';
 import { Icon } from '../components/icon.tsx';
 import { Menu } from '../components/menu.tsx';
 import { useSize } from '../components/use-size.ts';
-import { showSide, toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
+import { toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
 import { logBounds } from '../views/logs/log-model.ts';
 import { LogView } from '../views/logs/log-view.tsx';
 import { useModel } from '../state/cluster/live.ts';
@@ -38,8 +38,6 @@ const Part = ({ part, title, about, closes, controls, children }: PartProps) => 
   </section>
 );
 
-const showDetails = (): void => showSide('details');
-
 export function LogsPart() {
   const [ref, size] = useSize<HTMLDivElement>();
   const [without, setWithout] = useState<readonly NodeId[]>([]);
@@ -56,7 +54,7 @@ export function LogsPart() {
       controls={<Filter without={without} onChange={setWithout} />}
     >
       <div className="drawer-logs" ref={ref}>
-        {size !== null && <LogView size={size} without={without} onChoose={showDetails} />}
+        {size !== null && <LogView size={size} without={without} />}
       </div>
     </Part>
   );

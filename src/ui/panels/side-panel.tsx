@@ -1,30 +1,37 @@
-// The side panel, which has one job at a time.
+// The side panel, which has one job at a time. A selection covers it.
 
 import type { ReactNode } from 'react';
-import { usePanels } from '../state/selection/panels.ts';
-import { DetailsJob } from './details/details-job.tsx';
+import { useCoveringSelection, usePanels, type SideJob } from '../state/selection/panels.ts';
 import { EventsJob } from './events/events-list.tsx';
 import { Legend } from './legend/legend.tsx';
 import { MessagesJob } from './messages-in-flight/messages-job.tsx';
 import { StoryPanel } from './story/story-panel.tsx';
-import { PdJob } from './pd/pd-job.tsx';
 import { RulesJob } from './rules/rules-job.tsx';
+import { SelectionPanel } from './selection/selection.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
 
 /** `now` takes the place of Now: a lesson's words, or a program's. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
   const job = usePanels(({ side }) => side);
+  const selection = useCoveringSelection();
+  // A list or a lesson stays mounted beneath the selection, so that it is unchanged afterward.
+  const hasJob = selection === null || job !== 'now' || now !== undefined;
+  return (
+    <>
+      {selection !== null && <SelectionPanel selection={selection} />}
+      {hasJob && jobOf(job, now)}
+    </>
+  );
+}
+
+function jobOf(job: SideJob, now: ReactNode): ReactNode {
   switch (job) {
     case 'now':
       return now ?? <StoryPanel />;
-    case 'details':
-      return <DetailsJob />;
     case 'events':
       return <EventsJob />;
     case 'messages':
       return <MessagesJob />;
-    case 'pd':
-      return <PdJob />;
     case 'legend':
       return <Legend />;
     case 'rules':

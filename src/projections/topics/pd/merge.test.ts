@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { mergedOn, mergesInSight } from './merge.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { activityLines } from '../../explanations/events/activity-words.ts';
-import { mergePhases, mergeSentence } from './merge-words.ts';
+import { mergeSentence } from './merge-words.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 
 const ids = (regions: readonly { readonly id: number }[]) => regions.map(({ id }) => id);
@@ -27,11 +27,6 @@ test('a merged Region leaves the world at once, and does not come back with a st
   expect([ids(mapRegions(world)), mark?.source.id]).toEqual([[1], 1001]);
   expect(world.regions[1]?.data.map(([key]) => key)).toEqual(['ann', 'zoe']);
   expect(mark && mergedOn(world, mark)).not.toContain(follower);
-  expect(mark && mergePhases(world, mark).map(({ progress }) => progress)).toEqual([
-    'done',
-    'done',
-    '2 of 3 stores',
-  ]);
   expect(activityLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
   expect(mergesInSight(lab.world)).toEqual([]);

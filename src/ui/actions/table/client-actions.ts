@@ -13,7 +13,7 @@ import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 import { openTrace } from '../open-trace.ts';
-import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
+import { byTool, inMore, ON_BAR, section, whyActions, type Entries } from './thing-action.ts';
 import { offerKillSteps } from '../offer-kill-steps.ts';
 
 export function clientEntries(world: World, client: NodeId): Entries {
@@ -82,7 +82,7 @@ export function transactionActions(world: World, startTs: number): Action[] {
         unavailable: endedAt === null ? ifCommitting : t('{name} is over.', { name }),
       },
     }),
-    ...whyAndDetails(thing, t('transaction {name}', { name })),
+    ...whyActions(thing, t('transaction {name}', { name })),
     ...section(thing, inMore(t('Show')), {
       trace: {
         label: t('Open the trace'),

@@ -25,14 +25,7 @@ import {
 import { openForm } from '../touch.ts';
 import type { Action } from './action.ts';
 import { lookAtRows } from '../open-inside.ts';
-import {
-  inMore,
-  ON_BAR,
-  section,
-  whyAndDetails,
-  type Entries,
-  type Entry,
-} from './thing-action.ts';
+import { inMore, ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
 import { thingName } from './thing-name.ts';
 import { tryEntry } from './try-actions.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
@@ -56,7 +49,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
       move: moveEntry(world, thing),
       'split-here': splitEntry(world, thing),
     }),
-    ...whyAndDetails(thing, thingName(world, thing)),
+    ...whyActions(thing, thingName(world, thing)),
     ...section(thing, inMore(t('Show')), {
       versions: {
         label: t('Versions'),
@@ -73,7 +66,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
             hidden: hidden.filter((each) => each !== key),
             sought: { at, key },
           }));
-          setViewer({ view: 'chronicle' });
+          setViewer({ view: 'chronicle', selection: null });
         },
       },
       inside: {

@@ -14,15 +14,7 @@ import { isCut } from '../../state/cluster/readings.ts';
 import { cutCommands, DELAY, slowed } from '../tool-work.ts';
 import type { Action } from './action.ts';
 import { thingName } from './thing-name.ts';
-import {
-  byTool,
-  inMore,
-  ON_BAR,
-  REPAIR,
-  section,
-  whyAndDetails,
-  type Entry,
-} from './thing-action.ts';
+import { byTool, inMore, ON_BAR, REPAIR, section, whyActions, type Entry } from './thing-action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 
 export function linkActions(world: World, thing: Extract<Target, { type: 'link' }>): Action[] {
@@ -87,7 +79,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
           : { label: t('Lossy'), title: t('Lose messages on {name}', { name }) },
       ),
     }),
-    ...whyAndDetails(thing, name),
+    ...whyActions(thing, name),
     ...section(
       thing,
       inMore(t('Direction')),
@@ -111,7 +103,7 @@ export function messageActions(world: World, id: string): Action[] {
   const name = thingName(world, thing);
   const flight = flightById(world, id);
   // A message that has arrived can still be explained.
-  if (flight === undefined) return whyAndDetails(thing, name);
+  if (flight === undefined) return whyActions(thing, name);
   const { sent: message, from, to } = flight;
   const kind = kindOf(flight.message);
   const holdKind = (ends: Pick<Hold, 'from' | 'to'>, which: string): Entry => {
@@ -145,7 +137,7 @@ export function messageActions(world: World, id: string): Action[] {
         commands: [delay],
       },
     }),
-    ...whyAndDetails(thing, name),
+    ...whyActions(thing, name),
     ...section(thing, inMore(t('Message')), {
       deliver: {
         label: t('Deliver now'),

@@ -24,7 +24,7 @@ import {
   ON_BAR,
   REPAIR,
   section,
-  whyAndDetails,
+  whyActions,
   type Entries,
   type Entry,
 } from './thing-action.ts';
@@ -66,7 +66,7 @@ export function nodeActions(world: World, node: NodeId, regions: readonly Region
         : { restart: restartEntry(subject), retire }),
       inside: isStore ? insideEntry(subject, held[0] ?? regions[0] ?? 1) : null,
     }),
-    ...whyAndDetails(thing, name),
+    ...whyActions(thing, name),
   ];
   const common = [
     ...section(thing, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(subject) }),

@@ -1,6 +1,7 @@
 // The actions that open and close the workbench's panels.
 
 import { t } from '../../../language/translate.ts';
+import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { isPhoneNow } from '../../components/use-size.ts';
 import {
@@ -14,6 +15,7 @@ import {
   type Panels,
   type SideJob,
 } from '../../state/selection/panels.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import type { Action } from './action.ts';
 
 export function panelActions(panels: Panels): Action[] {
@@ -47,7 +49,6 @@ export function panelActions(panels: Panels): Action[] {
   };
   return [
     side('now', t('Now'), 'clock', { keywords: [t('Story'), t('What happened')] }),
-    side('details', t('Details of the selection'), 'list'),
     side('events', t('Events'), 'list'),
     {
       id: 'event-columns',
@@ -68,7 +69,14 @@ export function panelActions(panels: Panels): Action[] {
         toggleSide('messages');
       },
     }),
-    side('pd', t('PD’s stores and moves'), 'map'),
+    {
+      id: 'panel-pd',
+      label: t('PD’s stores and moves'),
+      icon: 'map',
+      place: 'panels',
+      section: 'side',
+      run: ({ source }) => select({ type: 'node', node: pdLeader(source.world) ?? 'pd1' }),
+    },
     below('logs', t('Logs and Raft numbers'), 'versions'),
     below('links', t('Links'), 'link'),
     {

@@ -10,14 +10,7 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
 import type { Action } from './action.ts';
 import { showRegion } from './one-region-actions.ts';
-import {
-  inMore,
-  ON_BAR,
-  section,
-  whyAndDetails,
-  type Entries,
-  type Entry,
-} from './thing-action.ts';
+import { inMore, ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
 import { tryEntry } from './try-actions.ts';
 
 export function regionActions(world: World, region: RegionId): Action[] {
@@ -38,7 +31,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
       },
       ...mergeEntries(world, region, ifNoPd),
     }),
-    ...whyAndDetails(thing, t('Region {region}', { region })),
+    ...whyActions(thing, t('Region {region}', { region })),
     ...section(thing, inMore(t('Region')), {
       open: {
         label: t('Show its replicas'),

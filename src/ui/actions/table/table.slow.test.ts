@@ -165,7 +165,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       expect([...onBar, ...inMore]).toEqual(actions);
       expect(inMore.filter(({ choiceOf }) => choiceOf !== undefined)).toEqual([]);
       expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(5);
-      expect([onBar.at(-1)?.label, inMore[0]?.label]).toEqual(['Why?', 'Details']);
+      expect(onBar.at(-1)?.label).toBe('Why?');
       expect(inMore.filter(({ heading }) => heading === undefined)).toEqual([]);
       expect(reached(inMore)).toHaveLength(inMore.length);
       expect(reached(inOneMenu(actions))).toHaveLength(actions.length);
@@ -341,7 +341,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'Keeping the tool': 'keep-tool cancel',
   'The chips of faults': 'heal-all heal-network',
   'The client’s form': 'form-c1 form-c2 add-client move kill-at',
-  'The inspector': 'details panel-details',
+  'The inspector': 'details',
   'Data, as applied': 'view-map',
   'The logs': 'panel-logs',
   'The matrix of links': 'panel-links change',

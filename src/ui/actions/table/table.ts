@@ -31,6 +31,8 @@ import { pictureActions, rowActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
+import { detailsAction } from './thing-action.ts';
+import { thingName } from './thing-name.ts';
 import { timeActions } from './time-actions.ts';
 import { figureActions, viewActions } from './view-actions.ts';
 import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
@@ -166,6 +168,7 @@ export function allActions(live: Live, text = ''): Action[] {
   };
   return [
     ...things.flatMap(actionsListed),
+    ...things.map((thing) => detailsAction(thing, thingName(live.source.world, thing))),
     ...benchActions(live),
     ...(things.some(({ type }) => type === 'key') ? [] : anyStaleRead(world, text)),
   ];

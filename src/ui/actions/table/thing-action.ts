@@ -7,7 +7,7 @@ import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { askWhy } from '../open-why.ts';
 import { costOf } from '../tool-cost.ts';
 import { commandsOf, toolKind } from '../tool-work.ts';
-import { give, selectThing, showDetails } from '../touch.ts';
+import { give, selectThing } from '../touch.ts';
 import type { Action } from './action.ts';
 
 /** Without `run`, the action gives its commands. */
@@ -59,9 +59,9 @@ export function byTool(
 /** For a tool's entry that takes the fault away again. */
 export const REPAIR = { icon: 'heal', hint: undefined } as const;
 
-/** Why ends the bar, and Details begins More. `name` is a noun phrase, such as “the link between S1 and S2”. */
-export const whyAndDetails = (thing: Target, name: string): Action[] => [
-  ...section(
+/** Why ends the bar. `name` is a noun phrase, such as “the link between S1 and S2”. */
+export const whyActions = (thing: Target, name: string): Action[] =>
+  section(
     thing,
     { place: 'bar', section: 'ask' },
     {
@@ -76,14 +76,16 @@ export const whyAndDetails = (thing: Target, name: string): Action[] => [
         },
       },
     },
-  ),
-  ...section(thing, inMore(t('Show')), {
-    details: {
-      label: t('Details'),
-      title: t('Details of {name}', { name }),
-      icon: 'list',
-      keywords: [t('Inspector')],
-      run: (live) => showDetails(live, thing),
-    },
-  }),
-];
+  );
+
+/** The palette's way to select a thing, in place of a click. */
+export const detailsAction = (thing: Target, name: string): Action => ({
+  id: `details:${thingId(thing)}`,
+  label: t('Details of {name}', { name }),
+  icon: 'list',
+  place: 'own',
+  section: 'details',
+  thing,
+  keywords: [t('Inspector')],
+  run: (live) => selectThing(live, thing),
+});

@@ -1,19 +1,18 @@
-// In the picture: an outline around the thing that an action is aimed at, and the action's cost beside it.
+// In the picture: an outline around the thing that an action is aimed at, and the action's cost below the picture.
 
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
 import { elementOf, targetOf } from '../../actions/thing-element.ts';
 import { commandsOf } from '../../actions/tool-work.ts';
 import { wantsEnd } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';
-import { typeScale, useScreenKind } from '../../components/use-size.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { aimAt, useAim, type Aim } from '../../state/selection/aim-store.ts';
 import { isSameThing, thingId } from '../../state/selection/things.ts';
 import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
-import { isFree } from './bar-place.ts';
-import { takenIn, thingBox, useMeasuring } from './measure.ts';
+import { poll } from '../../clock/timers.ts';
 import { useCost } from './use-actions.ts';
 
 export function AimMark({ frame }: { readonly frame: Element }) {
@@ -55,64 +54,50 @@ interface MarkProps {
   readonly thing: Target;
 }
 
-interface Placed {
-  readonly box: Box | null;
-  readonly isAbove: boolean;
-  readonly isRight: boolean;
-  /** The sentence covers no data beside the thing. Otherwise it covers the status line. */
-  readonly hasRoom: boolean;
+/** A link is a line, so only its middle counts. It is null for a thing that is out of sight. */
+function boxOf(thing: Target, frame: Element): Box | null {
+  const element = elementOf(thing, frame);
+  if (element === null) return null;
+  // In a ring, a store's button is only the name on its card.
+  const store = element.matches('[data-on]') ? element.getAttribute('data-node') : null;
+  const whole = (store && frame.querySelector(`[data-menu-of=${store}]`)) || element;
+  const { left, top, width, height } = whole.getBoundingClientRect();
+  const outer = frame.getBoundingClientRect();
+  const box = { x: left - outer.left, y: top - outer.top, width, height };
+  const x = box.x + width / 2;
+  const y = box.y + height / 2;
+  if (x < 0 || y < 0 || x > outer.width || y > outer.height) return null;
+  return element.matches('[data-link]') ? { x: x - 8, y: y - 8, width: 16, height: 16 } : box;
 }
 
-/** The room that a usual sentence needs. */
-const LINE = { width: 440, height: 32 };
-
-function placeOf(frame: Element, box: Box | null, phone: boolean): Placed {
-  const nowhere = { box, isAbove: false, isRight: false, hasRoom: false };
-  if (box === null || phone) return nowhere;
-  const area = { x: 0, y: 0, width: frame.clientWidth, height: frame.clientHeight };
-  const around = { area, taken: takenIn(frame) };
-  const width = LINE.width * typeScale();
-  const height = LINE.height * typeScale();
-  const isRight = box.x + box.width / 2 > area.width * 0.6;
-  const x = isRight ? box.x + box.width - width : box.x;
-  const below = isFree({ x, y: box.y + box.height + 2, width, height }, around);
-  const above = isFree({ x, y: box.y - height - 2, width, height }, around);
-  return { box, isRight, isAbove: !below, hasRoom: below || above };
-}
+/** A thing moves without telling anyone, so it is looked for this often. */
+const LOOK_MS = 100;
 
 function Mark({ frame, aim, thing }: MarkProps) {
   const cost = useCost(aim);
   const hasTool = useViewer(({ tool }) => tool !== null);
   const asksFirst = useAim((state) => state.asksFirst);
-  const [placed, setPlaced] = useState<Placed | null>(null);
+  const [box, setBox] = useState<Box | null>(null);
   const { phone } = useScreenKind();
-  useMeasuring(frame, () => {
-    const box = thingBox(frame, elementOf(thing, frame));
-    if (placed === null || !equalPlain(placed.box, box)) setPlaced(placeOf(frame, box, phone));
-  });
-  if (placed === null) return null;
-  const { box, isAbove, isRight, hasRoom } = placed;
-  const note = cost !== null && (
-    <div className="action-note" role="status">
-      <p data-harmful={cost.isHarmful}>{cost.sentence}</p>
-      {hasTool && asksFirst && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
-    </div>
-  );
+  useLayoutEffect(() => {
+    const look = (): void => {
+      const found = boxOf(thing, frame);
+      setBox((before) => (equalPlain(before, found) ? before : found));
+    };
+    look();
+    return poll(LOOK_MS, look);
+  }, [frame, thing]);
   const place = box && { left: box.x, top: box.y, width: box.width, height: box.height };
   return (
     <>
-      <div
-        className="aim-mark"
-        data-found={box !== null}
-        data-harmful={cost?.isHarmful}
-        data-above={isAbove}
-        data-right={isRight}
-        style={place ?? undefined}
-      >
-        {hasRoom && note}
-      </div>
+      {place && <div className="aim-mark" data-harmful={cost?.isHarmful} style={place} />}
       {/* On a phone, the palette's row already says the cost. */}
-      {!hasRoom && (hasTool || !phone) && <div className="thing-note">{note}</div>}
+      {cost !== null && (hasTool || !phone) && (
+        <div className="action-note aim-note" role="status">
+          <p data-harmful={cost.isHarmful}>{cost.sentence}</p>
+          {hasTool && asksFirst && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
+        </div>
+      )}
     </>
   );
 }

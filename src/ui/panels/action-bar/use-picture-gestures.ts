@@ -1,27 +1,34 @@
-// The gestures that are the same in every view: a double-click opens Details, and a click on empty space clears the selection.
+// The gestures that are the same in every view: a click on empty space clears the selection, and nothing moves under a double tap.
 
 import { useEffect } from 'react';
+import { create } from 'zustand';
 import { STILL_PX } from '../../views/cluster/use-drag.ts';
 import { targetOf, touched } from '../../actions/thing-element.ts';
-import { showDetails } from '../../actions/touch.ts';
+import { postpone } from '../../clock/timers.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useAim } from '../../state/selection/aim-store.ts';
-import { thingOf } from '../../state/selection/things.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
-import { useLive } from '../../state/cluster/live.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 
 // Untranslated: this is a selector.
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
 
+/** A side panel that opens moves the picture, so it waits until no second tap or drag can follow. */
+export const useGesture = create<{ readonly isTapping: boolean }>()(() => ({ isTapping: false }));
+
+// Untranslated: this is a selector.
+const BESIDE_CLOSED_PANEL = '[data-side="closed"] .stage';
+const DOUBLE_TAP_MS = 300;
+
+const endTapping = (): void => useGesture.setState({ isTapping: false });
+
 /** The gestures also note which element of the picture was last pressed or focused. */
-export function usePictureGestures(frame: Element): void {
-  const live = useLive();
+export function usePictureGestures(): void {
   const { phone } = useScreenKind();
   useEffect(() => {
     let down: { x: number; y: number; selection: Selection | null } | null = null;
-    let usedTool = false;
+    let cancelEnd: (() => void) | undefined;
     const note = ({ target }: Event): void => {
       if (target instanceof Element && targetOf(target) !== null) touched.current = target;
     };
@@ -29,35 +36,35 @@ export function usePictureGestures(frame: Element): void {
       note(event);
       useAim.setState({ asksFirst: phone || event.pointerType === 'touch' });
       down = { x: event.clientX, y: event.clientY, selection: useViewer.getState().selection };
+      cancelEnd?.();
+      const isInPicture =
+        event.target instanceof Element && event.target.closest(BESIDE_CLOSED_PANEL);
+      if (isInPicture) useGesture.setState({ isTapping: true });
     };
-    const onPress = ({ detail }: MouseEvent): void => {
-      if (detail === 1) usedTool = useViewer.getState().tool !== null;
+    const onUp = (): void => {
+      if (useGesture.getState().isTapping) cancelEnd = postpone(DOUBLE_TAP_MS, endTapping);
     };
     const onClick = ({ target, clientX, clientY }: MouseEvent): void => {
       const { selection } = useViewer.getState();
-      if (down?.selection !== selection || thingOf(selection) === null) return;
+      if (down?.selection !== selection || selection === null || selection.type === 'event') return;
       if (!(target instanceof Element) || target.closest('.stage') === null) return;
       const isStill = Math.hypot(clientX - down.x, clientY - down.y) <= STILL_PX;
       if (isStill && targetOf(target) === null && target.closest(CONTROLS) === null) select(null);
-    };
-    const onDouble = ({ target }: MouseEvent): void => {
-      const [thing, element] = targetOf(target) ?? [];
-      const isInPicture = element?.closest('.stage, .stage-head');
-      if (thing !== undefined && isInPicture && !usedTool) showDetails(live, thing);
     };
     const stop = new AbortController();
     const { signal } = stop;
     const early = { signal, capture: true };
     document.addEventListener('pointerdown', onDown, early);
-    document.addEventListener('mousedown', onPress, early);
+    document.addEventListener('pointerup', onUp, early);
+    document.addEventListener('pointercancel', onUp, early);
     watchKeys(() => useAim.setState({ asksFirst: false }), signal);
-    frame.addEventListener('focusin', note, { signal });
-    // These come after the views' own handlers, which may have selected something.
+    document.addEventListener('focusin', note, { signal });
+    // This comes after the views' own handlers, which may have selected something.
     document.addEventListener('click', onClick, { signal });
-    document.addEventListener('dblclick', onDouble, { signal });
     return () => {
       stop.abort();
+      endTapping();
       useAim.setState({ asksFirst: false });
     };
-  }, [frame, live, phone]);
+  }, [phone]);
 }

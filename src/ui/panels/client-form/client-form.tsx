@@ -1,17 +1,17 @@
-// What a client asks for: an operation, its words, and Send. The answer appears on the client's card and in the status line.
+// What a client asks for: an operation, its words, and Send. The answer appears on the client's card and in the story.
 
 import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
 import { by } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
+import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
 import { valueIn } from '../../../projections/topics/clients/unseen.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
 import { useFormWanted } from '../../state/selection/things.ts';
-import { select, useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
+import { useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
@@ -51,7 +51,6 @@ const blank = (draft: Draft): Filled => ({
 
 export function ClientForm({ client }: { readonly client: NodeId }) {
   const { session, source } = useLive();
-  const { phone } = useScreenKind();
   const form = useRef<HTMLFormElement>(null);
   const own = useSessionState().cluster?.id;
   const cluster = useScene(({ scene }) => scene?.id) ?? own;
@@ -89,18 +88,20 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
-    // A stale read, or a request that began at a key, is there to be watched, and the form would cover the cards. On a phone it always does.
-    if (phone || pair !== undefined || isStale(verb) || (verb === 'move' && draft?.asks)) {
-      useFormWanted.setState({ pair: undefined });
-      select(null);
-    }
+    useFormWanted.setState({ pair: undefined });
+    // An open transaction needs further requests, so the form stays until it ends.
+    const keepsSelection =
+      verb.startsWith('begin') ||
+      (isInTransaction(source.world, client) && verb !== 'commit' && verb !== 'rollback');
     // Of two twins, `try` means the transactional one.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&
       words['key'] === fieldText(pair.key) &&
       valueIn(source.world, 'raw', pair.key) !== null;
-    return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)));
+    return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)), {
+      keepsSelection,
+    });
   };
   const choose = (chosen: Verb): void => {
     // The first key is one to write, so it has no past to read.

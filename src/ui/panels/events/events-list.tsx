@@ -18,7 +18,7 @@ import { useRowWindow } from '../../components/row-window.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
-import { showSide, toggleEventColumns, usePanels } from '../../state/selection/panels.ts';
+import { showSelection, toggleEventColumns, usePanels } from '../../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { useTempo } from '../../state/cluster/tempo.ts';
 import { useLines, useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
@@ -97,7 +97,7 @@ function ChosenLine({ line, selection }: Chosen) {
         {t('Go there')}
       </Button>
       {selection.type !== 'event' && (
-        <Button look="small" onClick={() => showSide('details')}>
+        <Button look="small" onClick={showSelection}>
           {t('Details')}
         </Button>
       )}
@@ -206,7 +206,7 @@ interface EventRowProps {
 
 const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose }: EventRowProps) {
   const choose = (): void => {
-    const selection = selectionOf(line);
+    const selection = { ...selectionOf(line), isInList: true };
     select(selection);
     onChoose({ line, selection });
   };

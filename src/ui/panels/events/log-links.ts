@@ -47,6 +47,6 @@ export function useLinks(source: WorldSource) {
 export function goTo({ lookBack }: WorldSource, line: Line): void {
   lookBack.toRecord(line.glyph === 'heartbeats' ? line.n : line.lastN);
   const [node] = line.nodes;
-  if (line.index !== null) select({ type: 'entry', index: line.index });
-  else if (node !== undefined) select({ type: 'node', node });
+  if (line.index !== null) select({ type: 'entry', index: line.index, isInList: true });
+  else if (node !== undefined) select({ type: 'node', node, isInList: true });
 }

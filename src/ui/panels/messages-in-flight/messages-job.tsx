@@ -7,9 +7,10 @@ import { isHolding } from '../../../projections/topics/network/broken.ts';
 import type { Command } from '../../../sim/command.ts';
 import { ThingButtons } from '../action-bar/thing-buttons.tsx';
 import { messageList, type MessageRow } from './message-model.ts';
-import { chooseMessage, give, touch } from '../../actions/touch.ts';
+import { give, touch } from '../../actions/touch.ts';
 import { Button } from '../../components/button.tsx';
-import { useViewer } from '../../state/selection/viewer-store.ts';
+import { showSelection } from '../../state/selection/panels.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { JobFrame } from '../job-frame/job-frame.tsx';
 
@@ -82,16 +83,21 @@ function Row({ row, first }: { row: MessageRow; first: boolean }) {
         aria-pressed={chosen}
         ref={first ? takeFocus : undefined}
         onClick={({ shiftKey }) => {
-          if (!touch(live, { type: 'message', id }, shiftKey)) chooseMessage(live, id);
+          if (touch(live, { type: 'message', id }, shiftKey)) return;
+          live.session.stop();
+          select({ type: 'message', id, isInList: true });
         }}
       >
         <strong>{name}</strong> <span className="message-row-way">{way}</span>
         <span className="message-row-label">{label}</span>
         <span className="message-row-fate">{fate}</span>
       </button>
-      {chosen && state !== 'lost' && (
+      {chosen && (
         <div className="message-row-buttons">
           <ThingButtons thing={{ type: 'message', id }} />
+          <Button look="text" onClick={showSelection}>
+            {t('Details')}
+          </Button>
         </div>
       )}
     </li>

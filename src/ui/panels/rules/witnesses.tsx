@@ -1,10 +1,9 @@
-// The records that prove that a rule broke. Each selects its entry or its node, and shows it in Details.
+// The records that prove that a rule broke. Each selects its entry or its node.
 
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { witnessOf } from '../../../projections/topics/rules/witness-words.ts';
-import { showSide } from '../../state/selection/panels.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
 export function Witnesses({ objection: { witnesses } }: { readonly objection: Objection }) {
@@ -17,7 +16,6 @@ export function Witnesses({ objection: { witnesses } }: { readonly objection: Ob
           select(
             index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
           );
-          showSide('details');
         };
         return (
           <li key={record.n}>

@@ -11,10 +11,8 @@ import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { accountsFor, killAt } from '../../actions/kill-at.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
-import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { select } from '../../state/selection/viewer-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
 
 type Place = readonly [step: CommitStep, ends: 'dropped' | 'undone' | 'finished', when: string];
@@ -60,10 +58,6 @@ export function DyingPanel({ client }: { readonly client: NodeId }): ReactNode {
   const title = t('Kill {client} at a step', { client });
   return (
     <section className="txn-facts" aria-label={title} onKeyDown={focusByArrows('.dying-place')}>
-      <header className="inspector-head">
-        <h2 className="inspector-title">{title}</h2>
-        <CloseButton closes={t('Close')} onClose={() => select(null)} />
-      </header>
       <p>
         {runsTransfer
           ? t('Choose a place. Loom runs a transfer and kills {client} there.', { client })

@@ -9,6 +9,7 @@ import { useModel } from '../../state/cluster/live.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
+import { Rows } from './fact-parts.tsx';
 import { transactionModel, type TransactionModel } from './transaction-model.ts';
 
 export function TransactionFacts({ startTs }: { readonly startTs: number }): ReactNode {
@@ -60,29 +61,8 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
 }
 
 const Keys = ({ keys }: Pick<TransactionModel, 'keys'>): ReactNode => (
-  <table className="inspector-table">
-    <thead>
-      <tr>
-        {[t('Key'), t('version read'), t('writes (context: a column)'), t('state')].map((head) => (
-          <th key={head} scope="col">
-            {head}
-          </th>
-        ))}
-      </tr>
-    </thead>
-    <tbody>
-      {keys.map(({ key, cells }) => (
-        <tr key={key}>
-          <td>
-            <Button look="text" className="row-way" onClick={() => select({ type: 'key', key })}>
-              {shown(key)}
-            </Button>
-          </td>
-          {cells.map((cell, i) => (
-            <td key={i}>{cell}</td>
-          ))}
-        </tr>
-      ))}
-    </tbody>
-  </table>
+  <Rows
+    heads={[t('Key'), t('version read'), t('writes (context: a column)'), t('state')]}
+    rows={keys.map(({ key, cells }) => [{ words: shown(key), to: { type: 'key', key } }, ...cells])}
+  />
 );

@@ -36,7 +36,10 @@ import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
 const ChallengeTools = later(() => import('../challenge/challenge-tools.tsx'), 'ChallengeTools');
-const ChosenThing = later(() => import('./chosen-thing.tsx'), 'ChosenThing');
+const SelectionPanel = later(
+  () => import('../../panels/selection/selection.tsx'),
+  'SelectionPanel',
+);
 const HandInColumn = later(() => import('../challenge/hand-in-column.tsx'), 'HandInColumn');
 const HistoriesMenu = later(
   () => import('../../panels/histories/histories-menu.tsx'),
@@ -205,7 +208,7 @@ function Events() {
           </section>
         </>
       ) : (
-        <ChosenThing selection={selection} />
+        <SelectionPanel selection={selection} isPlain />
       )}
     </div>
   );

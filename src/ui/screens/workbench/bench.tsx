@@ -5,7 +5,8 @@ import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { toolKind } from '../../actions/tool-work.ts';
-import { ThingBar } from '../../panels/action-bar/thing-bar.tsx';
+import { OnPicture } from '../../panels/action-bar/on-picture.tsx';
+import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
 import { SixActions } from './six-actions.tsx';
 import { BenchNotices } from '../../panels/notices/bench-notices.tsx';
 import { NewestAction } from '../../panels/story/story-list.tsx';
@@ -16,7 +17,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
-import { toggleSide, usePanels } from '../../state/selection/panels.ts';
+import { toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';
@@ -37,8 +38,10 @@ function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
   const isOpen = usePanels(({ side, isSheetOpen, isSideHidden }) =>
     phone ? isSheetOpen || (isInScene && side === 'now') : !isSideHidden,
   );
+  const isCovered = useCoveringSelection() !== null;
+  const isTapping = useGesture((gesture) => gesture.isTapping);
   if (isTyping) return 'palette';
-  return isOpen ? 'open' : 'closed';
+  return isOpen || (isCovered && !isTapping) ? 'open' : 'closed';
 }
 
 export function Bench({ palette }: { readonly palette: ReactNode }) {
@@ -69,7 +72,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
         <main className="bench-picture" aria-label={t('Cluster')}>
           <Stage phone={phone} tools={phone ? undefined : LEGEND} />
           <Loading isSmall>
-            <ThingBar />
+            <OnPicture />
           </Loading>
           <Drawer />
         </main>

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
 import { usePalette } from '../../state/selection/palette-store.ts';
-import { usePanels } from '../../state/selection/panels.ts';
+import { useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { Loading } from '../../components/loading.tsx';
 
 const USUAL_HEIGHT = 280;
@@ -17,7 +17,8 @@ export function Drawer() {
   const { phone } = useScreenKind();
   const parts = usePanels(({ drawer }) => drawer);
   const height = usePanels(({ drawerHeight }) => drawerHeight ?? USUAL_HEIGHT);
-  const isSheetOpen = usePanels((panels) => panels.isSheetOpen);
+  const isCovered = useCoveringSelection() !== null;
+  const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || isCovered;
   const isTyping = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
   // A phone has room for only what was opened last: the sheet, the palette, or one part.

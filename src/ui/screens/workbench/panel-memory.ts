@@ -13,19 +13,23 @@ import {
   type Panels,
   type SideJob,
 } from '../../state/selection/panels.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 /** The other jobs answer a question of the moment, so they are not stored, and stay when the view changes. */
-const LASTING_JOBS: readonly SideJob[] = ['now', 'events', 'pd', 'legend'];
+const LASTING_JOBS: readonly SideJob[] = ['now', 'events', 'legend'];
 
 type Kept = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
 
-export function keptPanels(view: string): Kept {
+function storedFor(view: string): Readonly<Record<string, unknown>> {
   const stored = recall('localStorage', 'panels')?.[view];
-  const { side, drawer, drawerHeight } = isRecord(stored) ? stored : {};
+  return isRecord(stored) ? stored : {};
+}
+
+export function keptPanels(view: string): Kept {
+  const { side, drawer, drawerHeight } = storedFor(view);
   return {
     side: LASTING_JOBS.find((job) => job === side) ?? 'now',
     drawer: DRAWER_PARTS.filter((part) => Array.isArray(drawer) && drawer.includes(part)),
@@ -64,6 +68,11 @@ export function usePanelMemory(): void {
       const isAsked = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
       const stays = isAsked || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
+      // Earlier releases had a job for what a selected PD shows.
+      if (!stays && storedFor(view)['side'] === 'pd') {
+        select({ type: 'node', node: 'pd1' });
+        keepPanels(view, usePanels.getState());
+      }
     }
     return usePanels.subscribe((panels) => keepPanels(view, panels));
   }, [isInScene, view, isChosen]);

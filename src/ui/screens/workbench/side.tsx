@@ -7,7 +7,12 @@ import { SceneColumn } from '../lesson-frame/learn-screen.tsx';
 import { SidePanel } from '../../panels/side-panel.tsx';
 import { NewestAction } from '../../panels/story/story-list.tsx';
 import { useNarration } from '../../state/view/use-narration.ts';
-import { closeSheet, showSide, usePanels } from '../../state/selection/panels.ts';
+import {
+  closeSheet,
+  showSide,
+  useCoveringSelection,
+  usePanels,
+} from '../../state/selection/panels.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { later } from '../../components/later.ts';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -34,7 +39,8 @@ const TRACE = (
 export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const { phone } = useScreenKind();
   const isInScene = useInScene();
-  const job = usePanels(({ side }) => side);
+  const beneath = usePanels(({ side }) => side);
+  const job = useCoveringSelection() === null ? beneath : 'selection';
   const view = useView();
   const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
   if (!isOpen)

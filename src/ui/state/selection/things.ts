@@ -53,7 +53,7 @@ export function thingId(thing: Target): string {
 export const isSameThing = (a: Target | null | undefined, b: Target | null | undefined): boolean =>
   a !== null && a !== undefined && b !== null && b !== undefined && thingId(a) === thingId(b);
 
-/** One entry for each bar on the screen. A message can have two: in the picture, and on its row in the list. */
+/** One entry for each toolbar: the selection's, and that of a message in a list beneath it. */
 const bars = new Set<{ readonly thing: Target }>();
 
 /** Notes that a thing's bar is on the screen, until the returned function is called. */

@@ -12,6 +12,8 @@ import { blankWhenDetached } from './detached.ts';
 /** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
+  /** It was chosen in a list of the side panel, which stays. */
+  readonly isInList?: boolean;
 };
 
 /** A raw key and a transactional key of the same name are two things. */

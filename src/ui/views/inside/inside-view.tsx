@@ -6,10 +6,15 @@ import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import { insideOf, type Inside } from '../../../projections/pictures/inside/inside.ts';
 import { timeLeft } from '../../../projections/pictures/cluster/cards.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import { heldRegions } from '../../../projections/pictures/inside/held-regions.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
 import { give } from '../../actions/touch.ts';
 import { Button } from '../../components/button.tsx';
+import { Choice } from '../../components/choice.tsx';
+import { lookInside } from '../../actions/open-inside.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { RegionName } from '../../drawing/region-name.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
@@ -65,7 +70,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
       ) : (
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
           <PictureVerdict verdict={inside.verdict} />
-          <Head inside={inside} choose={choose} />
+          <Head inside={inside} choose={choose} isLessons={isLessons} />
           {inside.nothing === null ? (
             <>
               <Memory inside={inside} />
@@ -85,22 +90,49 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
   );
 }
 
+type RegionChoice = [id: string, name: string, role: string];
+
+/** The Region that is open stays in the list after its replica has moved away. */
+function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoice[] {
+  const held = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
+    `${region}`,
+    [t('Region {region}', { region }), keys].filter(Boolean).join(' · '),
+    standingWord(standing),
+  ]);
+  if (held.some(([id]) => id === `${open}`)) return held;
+  return [[`${open}`, t('Region {region}', { region: open }), t('no replica')], ...held];
+}
+
 function Head({
   inside,
   choose,
+  isLessons,
 }: {
   readonly inside: Inside;
   readonly choose: (store: NodeId) => void;
+  readonly isLessons: boolean;
 }): ReactNode {
   const { store, region, keys, isDown, nothing } = inside;
   const stores = useModel((world) => replicasOf(world, region).map((each) => each.store), [region]);
+  const regions = useModel((world) => regionChoices(world, store, region), [store, region]);
+  const hasChoice = !isLessons && regions.length > 1;
   const live = useLive();
   const hasPower = useRoute(isOnBench) && nothing === null;
   const name = nodeName(store);
   return (
     <div className="store-card-head inside-head">
       <strong data-names={`store:${store}`}>{name}</strong>
-      {keys !== null && <RegionName keys={keys} region={region} data-names={`region:r${region}`} />}
+      {hasChoice && (
+        <Choice
+          label={t('Region')}
+          value={`${region}`}
+          options={regions}
+          onChoose={(chosen) => lookInside({ store, region: Number(chosen) })}
+        />
+      )}
+      {!hasChoice && keys !== null && (
+        <RegionName keys={keys} region={region} data-names={`region:r${region}`} />
+      )}
       {hasPower && (
         <Button
           look="small"

@@ -16,8 +16,6 @@ interface Props {
   readonly size: Size;
   /** Replicas that are left out. */
   readonly without: readonly NodeId[];
-  /** It is called after an entry has been selected. */
-  readonly onChoose: () => void;
 }
 
 /** A row of two lines needs this height. */
@@ -32,7 +30,7 @@ function widthsIn({ width, height }: Size, rows: number) {
   return { isFlat, card: card * scale, cell: cell * scale };
 }
 
-export function LogView({ size, without, onChoose }: Props): ReactNode {
+export function LogView({ size, without }: Props): ReactNode {
   const { stores, first, last } = useStageModel(logBounds);
   const shown = stores.filter((store) => !without.includes(store));
   const { isFlat, card, cell } = widthsIn(size, shown.length);
@@ -54,7 +52,6 @@ export function LogView({ size, without, onChoose }: Props): ReactNode {
     // The first column stands for everything that is compacted.
     if (index === first) return;
     select({ type: 'entry', index });
-    onChoose();
   };
   const keyed = (event: KeyboardEvent): void => {
     const index = indexAfter(event.key, chosen, first + 1, last);

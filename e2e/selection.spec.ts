@@ -1,0 +1,183 @@
+// A selection takes over the side panel, and gives it back.
+
+import type { Locator, Page } from 'playwright/test';
+import {
+  fromBar,
+  fromPanels,
+  nodeOf,
+  selection,
+  sidePanel,
+  story,
+  thingBar,
+} from './support/bench.ts';
+import { messageInList, press, rowOf, square } from './support/gestures.ts';
+import { openStopped, reload, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { shoot, shootThemes } from './support/shots.ts';
+import { expect, test } from './support/test.ts';
+
+/** S1 leads Region 1, and S2 leads Region 1001. */
+async function openTwoRegions(page: Page): Promise<void> {
+  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  const lines =
+    'wait 3s; try split; wait 2s; transfer-leader r1 s1; transfer-leader r1001 s2; wait 2s';
+  for (const line of lines.split('; ')) await run(page, line);
+  await settled(page);
+}
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  selection(page).getByRole('button', { name, exact: true }).first();
+
+const LAPTOPS = [
+  { width: 1280, height: 720 },
+  { width: 1440, height: 800 },
+  { width: 1366, height: 660 },
+];
+
+const FACTS = '.field-pair, tbody tr, .txn-stages, .dying-place, .quorum-row';
+
+async function expectWhole(page: Page, kind: string, title: string | RegExp): Promise<void> {
+  await expect(selection(page).getByRole('heading', { level: 2 })).toHaveText(title);
+  for (const size of LAPTOPS) {
+    await page.setViewportSize(size);
+    await settled(page);
+    const cut = await selection(page)
+      .locator('.job-body')
+      .evaluate((body, selector) => {
+        const facts = [...body.querySelectorAll(selector)].slice(0, 3);
+        const edge = body.getBoundingClientRect().bottom;
+        const below = [
+          ...body.querySelectorAll('form, .thing-tools, .selection-links'),
+          ...facts,
+        ].filter((part) => part.getBoundingClientRect().bottom > edge);
+        return {
+          hasFacts: facts.length > 0,
+          below: below.map((part) => part.textContent),
+          isWide: body.scrollWidth > body.clientWidth,
+        };
+      }, FACTS);
+    expect
+      .soft(cut, `${kind} at ${size.width}`)
+      .toEqual({ hasFacts: true, below: [], isWide: false });
+  }
+  await shoot(page, `selection-${kind}`);
+}
+
+test('the first facts of every kind of selection are whole on a laptop', async ({ page }) => {
+  test.slow();
+  await openTwoRegions(page);
+  await run(page, 'try move');
+  await run(page, 'wait 400ms');
+  await page.locator('main [data-txn]').first().click();
+  await expectWhole(page, 'transaction', /^Transaction/);
+  await button(page, 'ann').click();
+  await expectWhole(page, 'key', 'Key ann');
+  await button(page, 'Region 1001').click();
+  await expectWhole(page, 'region', 'Region 1001');
+  expect.soft(await axeFindings(page, selection(page))).toEqual([]);
+  await button(page, 'S2').click();
+  await expectWhole(page, 'store', 'Store 2');
+  await shootThemes(page, 'selection-store');
+  await button(page, 'Links').click();
+  await button(page, /^Entry/).click();
+  await expectWhole(page, 'entry', /^Entry/);
+  await square(page, 's1>s2').click();
+  await expectWhole(page, 'link', 'The link from S1 to S2');
+  await button(page, 'Links').click();
+  await page.locator('main [data-txn]').first().click();
+  await button(page, 'Kill c1 at a step').click();
+  await expectWhole(page, 'dying', 'Kill c1 at a step');
+  await nodeOf(page, 'pd1').click();
+  await expectWhole(page, 'pd', 'Placement driver');
+  await nodeOf(page, 'c1').click();
+  await expectWhole(page, 'client', 'Client c1');
+  await button(page, /^move/).click();
+  await expectWhole(page, 'operation', /^Operation/);
+  await rowOf(page, await messageInList(page)).click();
+  await sidePanel(page).getByRole('button', { name: 'Details' }).click();
+  await expectWhole(page, 'message', /^Heartbeat/);
+});
+
+test('a selection gives the panel back after Esc or a command, and a list keeps its place', async ({
+  page,
+}) => {
+  await openTwoRegions(page);
+  await press(page, '2 Tab');
+  await expect(button(page, 'Kill')).toBeFocused();
+  await expect(selection(page)).toContainText(/Region 1001.*leaderRegion 1.*follower/);
+  await page.keyboard.press('Escape');
+  await expect(story(page)).toBeVisible();
+  await expect(nodeOf(page, 's2')).toBeFocused();
+
+  await fromBar(nodeOf(page, 's3'), 'Kill');
+  await expect(story(page)).toContainText('You killed S3');
+
+  await nodeOf(page, 'c1').click();
+  for (const verb of ['begin', 'put', 'commit']) {
+    await selection(page).getByRole('combobox', { name: 'Operation' }).click();
+    await page.getByRole('option', { name: verb, exact: true }).click();
+    await button(page, 'Send').click();
+    await run(page, 'wait 1s');
+    await settled(page);
+    await expect(selection(page)).toBeVisible({ visible: verb !== 'commit' });
+  }
+
+  await fromPanels(page, 'Events');
+  const line = sidePanel(page).locator('.event-button').first();
+  await line.click();
+  await expect(selection(page)).toBeHidden();
+  await nodeOf(page, 's1').click();
+  await expect(line).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(line).toBeVisible();
+
+  await fromBar(nodeOf(page, 's2'), 'Look inside');
+  const inside = page.getByRole('region', { name: 'Inside S2' });
+  for (const [region, role] of [
+    [1, 'follower'],
+    [1001, 'leader'],
+  ] as const) {
+    await inside.getByRole('combobox', { name: 'Region' }).click();
+    await page.getByRole('option', { name: `Region ${region} ·` }).click();
+    await expect(inside.locator('.inside-memory')).toContainText(role, { ignoreCase: true });
+    await expect(page).toHaveURL(RegExp(`s2-r${region}\\b`));
+  }
+  await shoot(page, 'selection-inside');
+});
+
+test('PD’s panel, as an earlier release stored it, selects PD', async ({ page }) => {
+  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  await fromPanels(page, 'Events');
+  await page.evaluate(() => {
+    const stored = localStorage.getItem('loom.panels') ?? '';
+    localStorage.setItem('loom.panels', stored.replace('"events"', '"pd"'));
+  });
+  await reload(page);
+  await expect(selection(page)).toContainText('Placement driver');
+});
+
+test('on a phone, the sheet waits for a double tap, and closes after an action', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 760 });
+  await openTwoRegions(page);
+  const store = nodeOf(page, 's2');
+  const before = await store.boundingBox();
+  // The events come from one task, so a slow machine cannot turn them into two single taps.
+  await store.evaluate((element) => {
+    for (const type of ['pointerdown', 'pointerup', 'click', 'pointerdown'])
+      element.dispatchEvent(new PointerEvent(type, { bubbles: true }));
+  });
+  await settled(page);
+  expect(await store.boundingBox()).toEqual(before);
+  await store.dispatchEvent('pointerup');
+  await expect(selection(page)).toContainText('2 replicas, 1 leader');
+  await settled(page);
+  await shootThemes(page, 'selection-phone');
+  await button(page, 'Kill').click();
+  await expect(selection(page).getByText('Tap again to confirm.')).toBeInViewport();
+  await thingBar(page).getByRole('button', { name: 'Tap again: Kill' }).click();
+  await expect(selection(page)).toBeHidden();
+  await expect(page.getByText('You killed S2').first()).toBeVisible();
+});

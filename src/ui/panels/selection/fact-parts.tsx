@@ -1,0 +1,102 @@
+// Draws a selection's fields and tables.
+
+import { useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { select, setViewer } from '../../state/selection/viewer-store.ts';
+import type { Facts, FieldList, Table, Value } from './facts.ts';
+
+export function FactParts({ parts }: Pick<Facts, 'parts'>): ReactNode {
+  const [isExplained, setExplained] = useState(false);
+  const hasMeanings = parts.some((part) => 'fields' in part && part.fields.some((it) => it.means));
+  return (
+    <>
+      {parts.map((part, i) =>
+        'fields' in part ? (
+          <Fields key={i} {...part} isExplained={isExplained} />
+        ) : (
+          <Rows key={i} {...part} />
+        ),
+      )}
+      {hasMeanings && (
+        <button
+          type="button"
+          className="selection-link"
+          aria-pressed={isExplained}
+          onClick={() => setExplained(!isExplained)}
+        >
+          {t('Explain these fields')}
+        </button>
+      )}
+    </>
+  );
+}
+
+function drawn(value: Value): ReactNode {
+  if (typeof value === 'string') return value;
+  const { words, to, region } = value;
+  const follow = (): void => {
+    if (region !== undefined) setViewer({ region });
+    select(to);
+  };
+  return (
+    <button type="button" className="selection-link" onClick={follow}>
+      {words}
+    </button>
+  );
+}
+
+function Fields({
+  title,
+  fields,
+  isExplained,
+}: FieldList & { readonly isExplained: boolean }): ReactNode {
+  if (fields.length === 0) return null;
+  return (
+    <div>
+      {title !== undefined && <h3 className="job-label">{title}</h3>}
+      <dl>
+        {fields.map(({ name, value, means, real }) => (
+          <div key={name} className="field-pair" title={isExplained ? undefined : means}>
+            <dt>{name}</dt>
+            <dd>
+              {drawn(value)} {real !== undefined && <small>{t('TiKV: {real}', { real })}</small>}
+            </dd>
+            {isExplained && means !== undefined && <dd>{means}</dd>}
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}
+
+export function Rows({ title, heads, rows, more = 0 }: Table): ReactNode {
+  if (rows.length === 0) return null;
+  return (
+    <table className="fact-table">
+      {title !== undefined && <caption className="job-label">{title}</caption>}
+      <thead>
+        <tr>
+          {heads.map((head, i) => (
+            <th key={i} scope="col">
+              {drawn(head)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((cells, row) => (
+          <tr key={row}>
+            {cells.map((cell, i) => (
+              <td key={i}>{drawn(cell)}</td>
+            ))}
+          </tr>
+        ))}
+        {more > 0 && (
+          <tr>
+            <td colSpan={heads.length}>{t('and {more, number} more', { more })}</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}

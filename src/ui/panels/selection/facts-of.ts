@@ -1,0 +1,70 @@
+// The facts of any selection.
+
+import { assertNever } from '../../../base/assert.ts';
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Selection } from '../../state/selection/viewer-store.ts';
+import { clientFacts, operationFacts } from './client-facts.ts';
+import type { Facts } from './facts.ts';
+import { linkFacts, messageFacts } from './network-facts.ts';
+import { pdFacts } from './pd-facts.ts';
+import { entryFacts, keyFacts, regionFacts } from './region-facts.ts';
+import { plainStoreFacts, storeFacts } from './store-facts.ts';
+
+interface Viewpoint {
+  /** The Region in focus. */
+  readonly region: RegionId;
+  readonly now: Micros;
+  readonly isPlain?: boolean;
+}
+
+/** Null if the thing does not exist at this moment. */
+export function factsOf(world: World, selection: Selection, from: Viewpoint): Facts | null {
+  switch (selection.type) {
+    case 'node':
+      return nodeFacts(world, selection.node, from);
+    case 'region':
+      return regionFacts(world, selection.region);
+    case 'key':
+      return keyFacts(world, selection);
+    case 'entry':
+      return entryFacts(world, from.region, selection.index);
+    case 'link':
+      return linkFacts(world, selection.from, selection.to, selection.both === true);
+    case 'message':
+      return messageFacts(world, selection.id, from.now);
+    case 'operation':
+      return operationFacts(world, selection.op, from.now);
+    case 'event':
+      return { title: t('Event'), state: selection.via?.text ?? '', parts: [] };
+    // These two have components of their own below their titles.
+    case 'transaction': {
+      const txn = txnOf(world, selection.startTs);
+      return (
+        txn && {
+          title: t('Transaction {name}', { name: txn.name }),
+          state: '',
+          parts: [],
+          links: ['figure-race'],
+        }
+      );
+    }
+    case 'dying':
+      return {
+        title: t('Kill {client} at a step', { client: selection.client }),
+        state: '',
+        parts: [],
+      };
+  }
+  return assertNever(selection);
+}
+
+function nodeFacts(world: World, node: NodeId, { region, now, isPlain }: Viewpoint): Facts | null {
+  const kind = world.nodes[node]?.kind;
+  if (kind === undefined) return null;
+  if (kind === 'client') return clientFacts(world, node);
+  if (kind === 'pd') return pdFacts(world, node, now);
+  return isPlain ? plainStoreFacts(world, node, region) : storeFacts(world, node, region, now);
+}

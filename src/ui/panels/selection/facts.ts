@@ -1,0 +1,98 @@
+// What the side panel shows about a selected thing, as plain data: its name and state, and then its facts, most important first.
+
+import { t } from '../../../language/translate.ts';
+import { duration, nodeName } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
+import { SETTINGS, type SettingName } from '../../../tikv/config.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Selection } from '../../state/selection/viewer-store.ts';
+
+/** A value that names another thing leads to it, and puts its `region` in focus. */
+export type Value =
+  | string
+  | { readonly words: string; readonly to: Selection; readonly region?: RegionId };
+
+export interface Field {
+  /** TiKV's own name, if it has one. */
+  readonly name: string;
+  readonly value: Value;
+  /** Only a name that does not explain itself has this. */
+  readonly means?: string | undefined;
+  /** The value in a default TiKV, where Loom's is scaled. */
+  readonly real?: string | undefined;
+}
+
+export interface FieldList {
+  readonly title?: string | undefined;
+  readonly fields: readonly Field[];
+}
+
+export interface Table {
+  readonly title?: string;
+  readonly heads: readonly Value[];
+  readonly rows: readonly (readonly Value[])[];
+  /** How many rows are left out. */
+  readonly more?: number;
+}
+
+export interface Facts {
+  readonly title: string;
+  readonly state: string;
+  readonly remark?: string | null;
+  readonly parts: readonly (FieldList | Table)[];
+  /** The ids of the general actions that belong with the thing, such as the figures that explain it. */
+  readonly links?: readonly string[];
+}
+
+export const field = (name: string, value: Value, means?: string, real?: string): Field => ({
+  name,
+  value,
+  means,
+  real,
+});
+
+export const ROWS_SHOWN = 8;
+
+/** The rows of a list that may have hundreds of items. */
+export const firstRows = <Item>(
+  items: readonly Item[],
+  row: (item: Item) => Value[],
+): Pick<Table, 'rows' | 'more'> => ({
+  rows: items.slice(0, ROWS_SHOWN).map(row),
+  more: Math.max(0, items.length - ROWS_SHOWN),
+});
+
+export const toNode = (node: NodeId, words: string = nodeName(node)): Value => ({
+  words,
+  to: { type: 'node', node },
+});
+
+export const toRegion = (region: RegionId): Value => ({
+  words: t('Region {region}', { region }),
+  to: { type: 'region', region },
+  region,
+});
+
+export const toLink = (from: NodeId, to: NodeId): Value => ({
+  words: t('{from} to {to}', { from: nodeName(from), to: nodeName(to) }),
+  to: { type: 'link', from, to },
+});
+
+export const toEntry = (region: RegionId, index: number): Value => ({
+  words: t('Entry {index, number}', { index }),
+  to: { type: 'entry', index },
+  region,
+});
+
+export const toTransaction = (world: World, startTs: number): Value => ({
+  words: t('Transaction {name}', { name: txnLabel(world, startTs) }),
+  to: { type: 'transaction', startTs },
+});
+
+/** A setting's value in a default TiKV, if Loom's differs. */
+export function realOf(name: SettingName): string | undefined {
+  const setting = SETTINGS[name];
+  if (setting.teach === setting.tikv || typeof setting.tikv === 'boolean') return undefined;
+  return setting.unit === 'ms' ? duration(setting.tikv * 1000) : String(setting.tikv);
+}

@@ -1,0 +1,166 @@
+// A selected link, or a message with every field that it carries, under the names of TiKV's own protocols.
+
+import { printable } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
+import { flightById } from '../../../projections/state/flights.ts';
+import {
+  capital,
+  clock,
+  commas,
+  duration,
+  percent,
+  series,
+  shown,
+} from '../../../projections/state/format.ts';
+import type { Flight } from '../../../projections/state/messages.ts';
+import { linkKey, newLink, type World } from '../../../projections/state/world.ts';
+import { operationOfCall } from '../../../projections/topics/cluster/questions.ts';
+import { doomWords } from '../../../projections/topics/network/loss-words.ts';
+import { messageLabel } from '../../../projections/topics/network/message-label.ts';
+import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
+import { thingName } from '../../actions/table/thing-name.ts';
+import { field, toEntry, toLink, type Facts, type Field, type Value } from './facts.ts';
+import { protoField } from './meanings.ts';
+import type { LinkState } from '../../../projections/state/cluster.ts';
+
+/** The two directions can differ in everything, so each has a column. */
+export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): Facts {
+  const way = (a: NodeId, b: NodeId): LinkState =>
+    world.links[linkKey(a, b)] ?? newLink(world, a, b);
+  const ways = [way(from, to), way(to, from)];
+  const row = (name: string, value: (link: LinkState) => string): Value[] => [
+    name,
+    ...ways.map(value),
+  ];
+  const rows = [
+    row(t('state'), ({ cut, cutSince }) =>
+      cut ? t('cut since {time}', { time: clock(cutSince ?? 0) }) : t('connected'),
+    ),
+    row(t('latency'), ({ latency, jitter }) => `${duration(latency)} ±\u00a0${duration(jitter)}`),
+    row(t('loss (context: a rate)'), (link) => percent(link.lossPerMillion)),
+    row(t('duplicate (context: a rate)'), (link) => percent(link.duplicatePerMillion)),
+    row(t('reorder (context: a rate)'), (link) => percent(link.reorderPerMillion)),
+    row(t('sent'), (link) => commas(link.sent)),
+    row(t('delivered'), (link) => commas(link.delivered)),
+    row(t('lost'), (link) => commas(link.lost)),
+    row(t('rate'), (link) => t('{count, number} a second', { count: link.rateBefore })),
+  ];
+  return {
+    title: capital(thingName(world, { type: 'link', from, to, both })),
+    state: '',
+    parts: [{ heads: [t('Link'), toLink(from, to), toLink(to, from)], rows }],
+    links: ['panel-messages', 'panel-links'],
+  };
+}
+
+export function messageFacts(world: World, id: string, now: Micros): Facts | null {
+  const flying = flightById(world, id);
+  const loss = flying ? undefined : world.losses.find((each) => each.flight.id === id);
+  const flight = flying ?? loss?.flight;
+  if (flight === undefined) return null;
+  return {
+    title: capital(messageLabel(flight.message)),
+    state: loss ? t('Lost at {time}.', { time: clock(loss.at) }) : fateWords(flight, now),
+    parts: [
+      { fields: routeFields(world, flight) },
+      {
+        title: rpcName(flight.message),
+        fields: spread('', contentOf(flight.message), 0).slice(0, MOST),
+      },
+    ],
+    links: ['panel-messages'],
+  };
+}
+
+function fateWords(flight: Flight, now: Micros): string {
+  if (flight.heldAt !== null)
+    return t('Held since {time}. Release it to let it go on.', { time: clock(flight.heldAt) });
+  if (flight.doomed !== null) return doomWords(flight) ?? '';
+  const end = flight.arrivesAt;
+  return end === null
+    ? ''
+    : t('Arrives at {time}, in {left}.', { time: clock(end), left: duration(end - now) });
+}
+
+function routeFields(world: World, { from, to, kind, message, sentAt }: Flight): Field[] {
+  const fields = [
+    field(t('Link'), toLink(from, to)),
+    field(t('sent (context: at a time)'), clock(sentAt)),
+  ];
+  if ((kind === 'client' || kind === 'client-answer') && 'id' in message) {
+    const op = operationOfCall(world, kind === 'client' ? from : to, message.id)?.op;
+    if (op !== undefined)
+      fields.push(
+        field(t('Client'), { words: t('Operation {op}', { op }), to: { type: 'operation', op } }),
+      );
+  }
+  if (message.type === 'raft') {
+    const index = message.message.entries.at(-1)?.index;
+    if (index !== undefined) fields.push(field(t('Log'), toEntry(message.regionId, index)));
+  }
+  return fields;
+}
+
+const MOST = 30;
+const DEEPEST = 3;
+
+/** Raft's own fields come before their envelope. Of a snapshot's data, only the length is shown. */
+function contentOf(message: Message): object {
+  if (message.type === 'raft') {
+    const { message: core, type: _type, ...around } = message;
+    return { ...core, ...around };
+  }
+  if (message.type !== 'snapshot-chunk') return message;
+  const { head, chunk, of, data, bytes, regionId, stream } = message;
+  return {
+    snapshotIndex: head?.message.snapshot?.metadata.index,
+    chunk: `${chunk}/${of}`,
+    chunkBytes: data.length,
+    totalBytes: bytes,
+    regionId,
+    stream,
+  };
+}
+
+const protoName = (name: string): string =>
+  name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
+/** A field for each plain value inside, named by its path. */
+function spread(path: string, value: unknown, depth: number): Field[] {
+  if (value === undefined) return [];
+  // An id is a name, not an amount.
+  const isId = /(?:^|[._])id$/.test(path) && typeof value === 'number';
+  const plain = isId ? `${value}` : plainWords(value, depth);
+  if (plain !== null) return [protoField(path, plain)];
+  return Object.entries(value as Record<string, unknown>).flatMap(([name, inner]) =>
+    spread(path === '' ? protoName(name) : `${path}.${protoName(name)}`, inner, depth + 1),
+  );
+}
+
+/** Null: something with fields of its own. */
+function plainWords(value: unknown, depth: number): string | null {
+  if (value === null) return t('none');
+  if (typeof value === 'number') return commas(value);
+  if (typeof value === 'string') return value === '' ? t('none') : shown(value);
+  if (typeof value === 'boolean') return String(value);
+  if (Array.isArray(value)) return value.length === 0 ? t('none') : listWords(value);
+  return depth >= DEEPEST ? '…' : null;
+}
+
+function listWords(items: readonly unknown[]): string {
+  const first = items[0] as { readonly index?: unknown; readonly term?: unknown } | null;
+  if (typeof first?.index === 'number')
+    return series(
+      (items as { index: number; term: number }[])
+        .slice(0, 4)
+        .map(({ index, term }) => t('{index} (term {term})', { index, term })),
+    );
+  return items.every((item) => typeof item !== 'object')
+    ? items
+        .slice(0, 6)
+        .map((item) => printable(String(item)))
+        .join(', ')
+    : `${items.length}`;
+}

@@ -1,0 +1,134 @@
+// A selected Region, one of its keys, or an entry of its log.
+
+import { t } from '../../../language/translate.ts';
+import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';
+import { capital, commas, shown } from '../../../projections/state/format.ts';
+import { entryAt } from '../../../projections/state/log-window.ts';
+import { operatorOn } from '../../../projections/state/pd.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { valueIn } from '../../../projections/topics/clients/unseen.ts';
+import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
+import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
+import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
+import { contentWords, entryStateWords } from '../../../projections/topics/raft/entry-words.ts';
+import { newestEntry } from '../../../projections/topics/raft/entry.ts';
+import { standingOf } from '../../../projections/topics/raft/replica-status.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { statusPhrase } from '../../../projections/topics/status/status-words.ts';
+import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
+import { storeNode, type RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { thingName } from '../../actions/table/thing-name.ts';
+import type { KeyThing } from '../../state/selection/viewer-store.ts';
+import {
+  field,
+  realOf,
+  toNode,
+  toRegion,
+  toTransaction,
+  type Facts,
+  type Field,
+  type Value,
+} from './facts.ts';
+import { protoField } from './meanings.ts';
+
+const FIGURES = ['logs', 'election', 'majority', 'merge', 'freshness'];
+
+export function regionFacts(world: World, id: RegionId): Facts | null {
+  const state = world.regions[id];
+  if (state === undefined) return null;
+  const { region, applied } = state;
+  const { from, to } = mapped(region);
+  const operator = operatorOn(world.pd, id);
+  const fields = [
+    ...(operator === null ? [] : [field(operator.plan.desc, progressWords(operator))]),
+    field('start_key', from ?? '−∞'),
+    field('end_key', to ?? '+∞'),
+    protoField('conf_ver', commas(region.epoch.confVer)),
+    protoField('version', commas(region.epoch.version)),
+    field('commit', commas(commitOf(world, id))),
+    field('applied', commas(applied)),
+  ];
+  const rows = region.peers.map((peer): Value[] => {
+    const store = storeNode(peer.storeId);
+    const replica = world.replicas[store]?.[id];
+    const role = replica ? standingWord(standingOf(world, replica)) : t('no replica');
+    return [toNode(store), role, String(replica?.term ?? '–'), `${peer.id} ${peer.role}`];
+  });
+  return {
+    title: t('Region {region}', { region: id }),
+    state: statusPhrase(world, id, world.at),
+    parts: [
+      { fields },
+      { heads: [t('Store'), t('role'), t('term'), t('peer')], rows },
+      { title: t('As last reported to PD'), fields: reportedFields(world, id) },
+    ],
+    links: ['panel-logs', ...FIGURES.map((name) => `figure-${name}`)],
+  };
+}
+
+function reportedFields({ pd, settings }: World, id: RegionId): Field[] {
+  const known = pd.regions[id];
+  const flow = pd.flow[id];
+  if (known === undefined) return [];
+  const lead = [
+    field(t('leader'), toNode(storeNode(known.leader.storeId))),
+    field(t('term'), commas(known.term)),
+  ];
+  if (flow === undefined) return lead;
+  const splitSize = 'coprocessor.region-split-size';
+  return [
+    ...lead,
+    field('approximate_keys', commas(flow.approximateKeys)),
+    field('approximate_size', t('{count, number} bytes', { count: flow.approximateSize })),
+    field(
+      'region-split-size',
+      commas(settings[splitSize]),
+      t('A Region larger than this many bytes is split.'),
+      realOf(splitSize),
+    ),
+    field('written_bytes/s', commas(flow.writtenBytesRate)),
+    field('read_bytes/s', commas(flow.readBytesRate)),
+    field('is_hot', flow.hot ? t('yes') : t('no')),
+  ];
+}
+
+export function keyFacts(world: World, thing: KeyThing): Facts | null {
+  const { key, space = 'txn' } = thing;
+  const region = regionAt(mapRegions(world), boundOf(space, key));
+  if (region === null) return null;
+  const value = valueIn(world, space, key);
+  const leader = leaderOf(world, region);
+  const lock = space === 'raw' ? null : versionsOfKey(world, key)?.lock;
+  const fields = [
+    field(t('Region'), toRegion(region)),
+    field(t('leader'), leader === null ? t('none') : toNode(leader.store)),
+  ];
+  if (lock)
+    fields.unshift(
+      field(t('lock'), toTransaction(world, Number(lock.startTs))),
+      protoField('primary', shown(lock.primary)),
+    );
+  return {
+    title: capital(thingName(world, thing)),
+    // The page keeps only some of a large Region's values, so a missing one proves nothing.
+    state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
+    parts: [{ fields }],
+  };
+}
+
+export function entryFacts(world: World, region: RegionId, index: number): Facts | null {
+  const entry = newestEntry(world, region, index);
+  if (entry === null) return null;
+  const { content } = entry;
+  const rows = replicasOf(world, region).map((replica): Value[] => [
+    toNode(replica.store),
+    String(entryAt(replica.log, index)?.term ?? '–'),
+    entryStateWords(world, replica, index),
+  ]);
+  return {
+    title: t('Entry {index, number}', { index }),
+    state: content.type === 'admin' ? entryLabel(content) : contentWords(world, content),
+    parts: [{ heads: [t('Store'), t('term'), t('state')], rows }],
+  };
+}

@@ -1,0 +1,132 @@
+// The selected thing in the side panel: its name and state, its actions, and then its facts.
+
+import { useMemo, useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { perLanguage, t } from '../../../language/translate.ts';
+import { isAlive } from '../../../projections/topics/cluster/questions.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { CloseButton } from '../../components/close-button.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+import { thingOf, useFormWanted } from '../../state/selection/things.ts';
+import { select, type Selection } from '../../state/selection/viewer-store.ts';
+import { quorumModel } from '../../views/logs/quorum-model.ts';
+import { QuorumRow } from '../../views/logs/quorum-row.tsx';
+import { ThingButtons } from '../action-bar/thing-buttons.tsx';
+import { ClientForm } from '../client-form/client-form.tsx';
+import { JobHead } from '../job-frame/job-frame.tsx';
+import { TraceButton } from '../why/trace-button.tsx';
+import { WhyButton } from '../why/why-button.tsx';
+import { DyingPanel } from './dying.tsx';
+import { FactParts } from './fact-parts.tsx';
+import { factsOf } from './facts-of.ts';
+import type { Facts } from './facts.ts';
+import { Links } from './links.tsx';
+import { soleRole } from './store-facts.ts';
+import { TransactionFacts } from './transaction.tsx';
+import { usePanelFocus } from './use-panel-focus.ts';
+
+interface Props {
+  readonly selection: Selection;
+  /** It is beside a lesson or the first screen, which have no other panels or figures to link to. */
+  readonly isPlain?: boolean;
+}
+
+export function SelectionPanel({ selection, isPlain = false }: Props): ReactNode {
+  const panel = useRef<HTMLElement>(null);
+  const { title, state, remark, parts, links } = useFacts(selection, isPlain);
+  usePanelFocus(panel, selection);
+  return (
+    <section
+      ref={panel}
+      className="job selection"
+      aria-label={t('Selection')}
+      onKeyDown={closeFromField}
+    >
+      {isPlain ? (
+        <header className="panel-head">
+          <h2 className="job-title">{title}</h2>
+          <CloseButton closes={t('Close')} onClose={() => select(null)} />
+        </header>
+      ) : (
+        <JobHead title={title} />
+      )}
+      <WholeLines key={JSON.stringify(selection)} className="job-body">
+        {state !== '' && <p className="job-note">{state}</p>}
+        <Actions selection={selection} isPlain={isPlain} />
+        {remark && <p className="job-note">{remark}</p>}
+        {links && !isPlain && <Links ids={links} />}
+        {selection.type === 'transaction' && <TransactionFacts startTs={selection.startTs} />}
+        {selection.type === 'entry' && <Quorum index={selection.index} />}
+        <FactParts parts={parts} />
+      </WholeLines>
+    </section>
+  );
+}
+
+/** A field keeps single keys to itself, so the page's Esc does not reach it. */
+function closeFromField({ key, target }: KeyboardEvent): void {
+  if (key === 'Escape' && target instanceof HTMLInputElement) select(null);
+}
+
+/** A message that has arrived can still be read. */
+const lastSeen = perLanguage(() => new WeakMap<Selection, Facts>());
+
+const useFacts = (selection: Selection, isPlain: boolean): Facts =>
+  useModel(
+    (world, now, region) => {
+      const found = factsOf(world, selection, { region, now, isPlain });
+      if (found !== null) lastSeen().set(selection, found);
+      const { title = t('Selection'), parts = [] } = lastSeen().get(selection) ?? {};
+      const state =
+        selection.type === 'message'
+          ? t('It is not in flight at this moment.')
+          : t('It does not exist at this moment.');
+      return found ?? { title, state, parts };
+    },
+    [selection, isPlain],
+  );
+
+function Actions({ selection, isPlain }: Required<Props>): ReactNode {
+  const thing = useMemo(() => thingOf(selection), [selection]);
+  const node = selection.type === 'node' ? selection.node : '';
+  const isClient = useModel((world) => node.startsWith('c') && isAlive(world, node), [node]);
+  // A lesson keeps its keys as they are, unless you ask to write one.
+  const hasForm = useFormWanted(({ pair }) => !isPlain || pair !== undefined) && isClient;
+  if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
+  if (thing === null)
+    return (
+      <div className="thing-tools">
+        <WhyButton selection={selection} />
+        {selection.type === 'operation' && <TraceButton of={selection} />}
+      </div>
+    );
+  const asksInWords = isPlain && node.startsWith('s');
+  return (
+    <>
+      {hasForm && <ClientForm client={node} />}
+      <ThingButtons thing={thing} hasWhy={!asksInWords} />
+      {asksInWords && <WhyThisRole node={node} />}
+    </>
+  );
+}
+
+function WhyThisRole({ node }: { readonly node: NodeId }): ReactNode {
+  const state = useModel((world) => soleRole(world, node), [node]);
+  const label = t(
+    '{state, select, leader {Why is it the leader?} follower {Why is it a follower?} candidate {Why is it a candidate?} down {Why is it down?} paused {Why is it paused?} other {Why?}}',
+    { state },
+  );
+  return <WhyButton selection={{ type: 'node', node }} label={label} />;
+}
+
+function Quorum({ index }: { readonly index: number }): ReactNode {
+  const model = useModel((world, _now, region) => quorumModel(world, region, index), [index]);
+  if (model === null)
+    return <p className="job-note">{t('There is no leader, so nothing can be committed now.')}</p>;
+  return (
+    <>
+      <p className="job-answer">{model.head}</p>
+      <QuorumRow model={model} />
+    </>
+  );
+}

@@ -1,0 +1,170 @@
+// A selected store: its role in each of its Regions, and the Raft state of its replica in focus.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { heldRegions, type HeldRegion } from '../../../projections/pictures/inside/held-regions.ts';
+import { clock, duration, longName } from '../../../projections/state/format.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { hasManyRegions, isAlive, leaseOf } from '../../../projections/topics/cluster/questions.ts';
+import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
+import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
+import { culpritOf } from '../../../projections/topics/rules/written-words.ts';
+import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
+import { TERMS } from '../../../projections/topics/wording/terms.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { nodeStatusWord } from '../../drawing/node-status.ts';
+import { progressCells } from '../../drawing/progress-words.ts';
+import {
+  field,
+  firstRows,
+  realOf,
+  ROWS_SHOWN,
+  toEntry,
+  toNode,
+  toRegion,
+  type Facts,
+  type Field,
+  type Table,
+  type Value,
+} from './facts.ts';
+
+export function storeFacts(world: World, store: NodeId, focus: RegionId, now: Micros): Facts {
+  const replicas = heldRegions(world, store);
+  const replica =
+    world.replicas[store]?.[focus] ?? world.replicas[store]?.[replicas[0]?.region ?? focus];
+  const status = storeStatus(world, store);
+  const panic = status.kind === 'down' ? status.panic : null;
+  return {
+    title: longName(store),
+    state: stateWords(world, store, replicas),
+    remark:
+      panic && t('Stopped because of {culprit}: {panic}', { culprit: culpritOf(world), panic }),
+    parts: [
+      rolesTable(replicas, focus),
+      ...(replica && isAlive(world, store) ? replicaParts(world, replica, now) : []),
+    ],
+    links: ['panel-messages', 'panel-links'],
+  };
+}
+
+/** A newcomer gets the meaning of the store's role instead of Raft's numbers. */
+export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): Facts {
+  const replicas = heldRegions(world, store);
+  const term = TERMS[soleRole(world, store)]?.();
+  return {
+    title: longName(store),
+    state: stateWords(world, store, replicas),
+    remark: term ? paragraph([term.is, term.why]) : null,
+    parts: hasManyRegions(world) ? [rolesTable(replicas, focus)] : [],
+  };
+}
+
+/** The glossary's term for the whole store. It is empty if the store's roles differ. */
+export function soleRole(world: World, store: NodeId): string {
+  const status = world.nodes[store]?.status ?? 'down';
+  if (status !== 'up') return status;
+  const [role = '', other] = new Set(heldRegions(world, store).map((it) => it.standing));
+  if (other !== undefined) return '';
+  return role === 'pre-candidate' ? 'candidate' : role;
+}
+
+/** Null for a node that is running. */
+export function stoppedWords(world: World, id: NodeId): string | null {
+  const node = world.nodes[id];
+  if (node === undefined || node.status === 'up') return null;
+  return t('{status} since {time}', {
+    status: nodeStatusWord(node.status),
+    time: clock(node.since),
+  });
+}
+
+function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]): string {
+  const stopped = stoppedWords(world, store);
+  const [first] = replicas;
+  if (stopped !== null || first === undefined) return stopped ?? t('no replica');
+  if (!hasManyRegions(world)) return standingWord(first.standing);
+  return t(
+    '{count, plural, one {# replica} other {# replicas}}, {led, plural, =0 {no leaders} one {# leader} other {# leaders}}',
+    {
+      count: replicas.length,
+      led: replicas.filter(({ standing }) => standing === 'leader').length,
+    },
+  );
+}
+
+function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): Table {
+  const row = ({ region, keys, standing }: HeldRegion): Value[] => [
+    toRegion(region),
+    keys,
+    standingWord(standing),
+  ];
+  // A list that is cut short must still have the Region in focus, and then those that the store leads.
+  const rank = ({ region, standing }: HeldRegion): number =>
+    region === focus ? 0 : standing === 'follower' ? 2 : 1;
+  const listed =
+    replicas.length > ROWS_SHOWN ? replicas.toSorted((a, b) => rank(a) - rank(b)) : replicas;
+  return { heads: [t('Region'), t('keys'), t('role')], ...firstRows(listed, row) };
+}
+
+function replicaParts(world: World, replica: Replica, now: Micros): Facts['parts'] {
+  const { region, store, role, term, log, safeTs, progress } = replica;
+  const fields = [field(t('term'), String(term)), ...timerFields(world, replica, now)];
+  if (log.lastIndex >= log.firstIndex)
+    fields.push(field('last_index', toEntry(region, log.lastIndex)));
+  if (world.settings['resolved-ts.enable']) {
+    const means = t(
+      'It has every commit up to this moment, so it answers stale reads up to there alone.',
+    );
+    fields.unshift(field('safe-ts', ageWords(world, safeTs, now), means));
+  }
+  const followers = role === 'leader' ? progress.filter((line) => line.store !== store) : [];
+  return [
+    {
+      title: hasManyRegions(world) ? t('Its part in Region {region}', { region }) : undefined,
+      fields,
+    },
+    {
+      title: t('Progress of its followers'),
+      heads: [t('Store'), t('state'), 'matched', 'next_idx', 'inflight', 'active'],
+      rows: followers.map((line) => [toNode(line.store), ...progressCells(world, line)]),
+    },
+  ];
+}
+
+function timerFields(world: World, replica: Replica, now: Micros): Field[] {
+  const { settings } = world;
+  const { timer, role } = replica;
+  const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
+  const lease = leaseOf(world, replica, now);
+  const fields: Field[] = [];
+  if (role === 'leader') {
+    const interval = duration(tick * settings['raftstore.raft-heartbeat-ticks']);
+    fields.push(field(t('heartbeat'), interval, TERMS['heartbeat']?.().is, '2\u00a0s'));
+  } else if (timer !== null) {
+    const timeout = duration(timer.ticks * timer.tickMicros);
+    fields.push(
+      field(t('election timeout'), timeout, TERMS['election timeout']?.().is, t('10 to 20\u00a0s')),
+    );
+  }
+  if (role === 'leader' && lease) {
+    const { state, until } = lease;
+    const left =
+      state === 'valid'
+        ? duration(until - now)
+        : t('{state, select, expired {expired} other {suspect}}', { state });
+    fields.push(
+      field(
+        t('lease'),
+        left,
+        TERMS['lease']?.().is,
+        realOf('raftstore.raft-store-max-leader-lease'),
+      ),
+    );
+  }
+  const means = t('raft-base-tick-interval: the unit of all Raft timers.');
+  return [
+    ...fields,
+    field('tick', duration(tick), means, realOf('raftstore.raft-base-tick-interval')),
+  ];
+}
