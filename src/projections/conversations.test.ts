@@ -91,8 +91,8 @@ class Conversation {
   #now(): string[] {
     const world = this.#world;
     const { at } = must(this.#lab, 'a cluster').world;
-    const { what, then, aside } = narrate(world, at);
-    const guide = [what, then, aside].filter((each) => each !== null);
+    const { what, then } = narrate(world, at);
+    const guide = [what, then].filter((each) => each !== null);
     return [
       ...guide.map((words, i) => `${i === 0 ? 'guide:' : '      '} ${words}`),
       `chip:  ${statusPhrase(world, 1, at)}`,

@@ -73,11 +73,10 @@ describe('the picture "ring", in words', () => {
     expect(plain(statusPhrase(world, 1, 13_705_000))).toBe('no leader for 1.2 s, electing');
   });
 
-  test('what happened, in two sentences, and what is easily misunderstood', () => {
-    const { what, then, aside } = narrate(world, 13_705_000);
+  test('what happened, in two sentences', () => {
+    const { what, then } = narrate(world, 13_705_000);
     expect(what).toBe('The write waits for a leader.');
     expect(then).toMatch(/^S1 is down\. Every request needs a leader/);
-    expect(aside).toMatch(/^S2 .*term 7\. .*two of three.* so .*Entry 12 .*two disks.*: S1 /);
   });
 
   test('what somebody asked of PD, of a client or of a message is said as it was', () => {

@@ -12,7 +12,7 @@ import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
 import { refuse, type Read, type RecordingFile } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import type { Wish } from '../projections/explanations/actions/offer.ts';
+import { STAGED, type Wish } from '../projections/explanations/actions/offer.ts';
 import { offerOf } from '../projections/explanations/actions/offers.ts';
 import { asAsked } from '../projections/explanations/actions/request-offer.ts';
 import { clock } from '../projections/state/format.ts';
@@ -200,6 +200,7 @@ class Draft {
 }
 
 const BUTTONS: readonly Wish[] = [
+  ...STAGED.map((type) => ({ type })),
   { type: 'write' },
   { type: 'write', restartsStores: true },
   { type: 'split' },

@@ -1,7 +1,7 @@
 // The console line for the page's six actions. The recording gets the ordinary commands that it chooses.
 
 import { t } from '../../language/translate.ts';
-import type { Wish } from '../../projections/explanations/actions/offer.ts';
+import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
 import { FITTED } from '../../projections/explanations/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
@@ -25,7 +25,18 @@ function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
 
 function readWish(args: Args, client: NodeId): Wish {
   const type = args.oneOf(
-    ['write', 'split', 'move', 'conflict', 'kill', 'store', 'prepare', 'load', ...FITTED],
+    [
+      'write',
+      'split',
+      'move',
+      'conflict',
+      'kill',
+      'store',
+      'prepare',
+      'load',
+      ...STAGED,
+      ...FITTED,
+    ],
     'action',
   );
   if (isFitted(type)) return readRequest(type, args, client);
@@ -39,10 +50,10 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try put|get|read|delete|scan|cas|begin|lock …',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try tie|cut|abandon|reader|snapshot | try put|get|read|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on.',
+      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

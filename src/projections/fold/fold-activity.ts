@@ -16,6 +16,7 @@ import { mapped } from '../topics/cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import {
+  type ItemOf,
   ACTIVITY_KEPT,
   type ActivityFacts,
   type ActivityItem,
@@ -27,11 +28,10 @@ import type { World } from '../state/world.ts';
 import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 import { tieBefore } from '../topics/raft/vote.ts';
-
-type Item<Type> = ActivityItem & { readonly type: Type };
+import { leaderGap } from '../topics/raft/succession.ts';
 
 /** Puts an item on top, in place of the earlier one that it continues. */
-function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
+export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
   const activity: Own<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
   const count = (earlier?.count ?? 0) + 1;
@@ -45,12 +45,12 @@ function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityI
 function openItem<Type extends ActivityItem['type']>(
   { history: activity }: World,
   type: Type,
-  fits: (item: Item<Type>) => boolean = () => true,
-): Item<Type> | undefined {
+  fits: (item: ItemOf<Type>) => boolean = () => true,
+): ItemOf<Type> | undefined {
   const found = activity.findLast(
-    (item) => item.type === 'single' || (item.type === type && fits(item as Item<Type>)),
+    (item) => item.type === 'single' || (item.type === type && fits(item as ItemOf<Type>)),
   );
-  return found?.type === type ? (found as Item<Type>) : undefined;
+  return found?.type === type ? (found as ItemOf<Type>) : undefined;
 }
 
 function putSingle(world: World, at: Micros, topic: Topic, single: Single): void {
@@ -130,10 +130,13 @@ export function noteElection(
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
   const tiedTerm = tieBefore(world, region, term);
   const tie = tiedTerm !== null && { tiedTerm };
+  const [gap] = [earlier?.gap ?? [], leaderGap(world, region, store, at) ?? []]
+    .flat()
+    .toSorted((a, b) => b.to - b.from - (a.to - a.from));
   put(
     world,
     at,
-    { type: 'elections', regions, stores, store, term, isOnlyRegion, ...tie },
+    { type: 'elections', regions, stores, store, term, isOnlyRegion, ...tie, ...(gap && { gap }) },
     earlier,
   );
 }
@@ -232,7 +235,7 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
     return put(world, at, { type: 'load', client, failed }, earlier);
   }
   const operation = world.clients[client]?.ended.at(-1);
-  if (operation?.op !== op) return;
+  if (operation?.op !== op || isPrelude(world, operation)) return;
   const { request, unseen, isUnlocked = false, fallback, setback = null } = operation;
   const ended = { client, request, outcome, unseen, isUnlocked, setback };
   const conflict = attemptsOf(world, operation).at(-2)?.conflict?.key;
@@ -241,6 +244,15 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
     ...(conflict !== undefined && { conflict }),
     operation: fallback === undefined ? ended : { ...ended, fallback },
   });
+}
+
+/** An action that is a whole transaction has one outcome, its commit. */
+function isPrelude({ deeds: { list } }: World, { op, outcome }: Operation): boolean {
+  if (outcome?.status !== 'ok' || !['begin', 'buffered'].includes(outcome.result.type))
+    return false;
+  const action = list.find((deed) => deed.op === op)?.action;
+  const last = list.findLast((deed) => deed.action === action)?.command;
+  return last?.type === 'request' && last.request.type === 'commit';
 }
 
 function topicOf({ outcome }: Operation): Topic {

@@ -8,6 +8,7 @@ import { DEEDS_KEPT, type Deed } from '../state/deeds.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { World } from '../state/world.ts';
 import { isSetupOp, SETUP_OPS_KEPT } from '../state/samples.ts';
+import { CALLS_KEPT } from '../state/clients.ts';
 
 export function foldDeed(world: Own<World>, deed: Omit<Deed, 'action'>, mark?: Mark): void {
   const { actions, list } = world.deeds;
@@ -36,7 +37,9 @@ export function foldProposed(
     );
   }
   const deed = world.deeds.list.find(({ op }) => op === asked?.op);
-  if (deed !== undefined) amend(world, deed, { entry: { region, index, term } });
+  if (deed === undefined) return;
+  const earlier = [deed.earlier ?? [], deed.entry ?? []].flat().slice(-CALLS_KEPT);
+  amend(world, deed, { entry: { region, index, term }, earlier });
 }
 
 export function foldSaved(world: Own<World>, op: number): void {

@@ -163,7 +163,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
       replica.leaderId = replica.peer;
       replica.leader = store;
       replica.progress = [];
-      beginLeadership(world, replica, at);
+      beginLeadership(world, replica, at, event.lastIndex);
       return;
     case 'raft/transfer-started':
     case 'raft/transfer-aborted':

@@ -38,10 +38,15 @@ export function termSpan(
   }
 }
 
-export function beginLeadership(world: World, replica: Replica, at: Micros): void {
+export function beginLeadership(
+  world: World,
+  replica: Replica,
+  at: Micros,
+  inherited: number,
+): void {
   const { region, term, store } = replica;
   termSpan(world, { region, term, at }, (span) => {
-    return { ...span, leader: store, leaderFrom: at, leaderTo: null };
+    return { ...span, leader: store, leaderFrom: at, leaderTo: null, inherited };
   });
 }
 

@@ -86,7 +86,14 @@ describe('the picture "ring"', () => {
   test('the timeline', () => {
     expect(world.timeline.terms[1]).toEqual([
       { term: 5, from: 217_612, leader: null, leaderFrom: null, leaderTo: null },
-      { term: 6, from: 1_643_053, leader: 's1', leaderFrom: 1_723_760, leaderTo: 12_528_578 },
+      {
+        term: 6,
+        from: 1_643_053,
+        leader: 's1',
+        leaderFrom: 1_723_760,
+        leaderTo: 12_528_578,
+        inherited: 5,
+      },
       { term: 7, from: 13_650_752, leader: null, leaderFrom: null, leaderTo: null },
     ]);
     expect(

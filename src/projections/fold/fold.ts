@@ -55,6 +55,15 @@ import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/written-rules.ts';
 import { geographyAfter } from '../../sim/cluster-after.ts';
 import { withStore } from '../../sim/geography.ts';
+import {
+  noteCaughtUp,
+  noteDiscarded,
+  noteLocked,
+  noteReceived,
+  noteRepair,
+  noteSettled,
+  noteTie,
+} from './fold-turning-points.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
@@ -82,6 +91,7 @@ function foldCommand(
   else noteCommand(world, at, command);
   foldUndo(world, command);
   markFault(world, at, command, mark);
+  noteRepair(world, at, command);
   foldRules(world, command);
   foldHolds(world, command);
   // PD may refuse a store's labels, so a store moves only with PD's event.
@@ -126,6 +136,11 @@ const inDisk: Fold<EventOf<`disk/${string}`>> = (world, at, { node }, event) => 
 
 const inRaft: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) =>
   foldRaft(world, at, node, event);
+
+const inVote: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) => {
+  foldRaft(world, at, node, event);
+  noteTie(world, at, node, event.region);
+};
 
 const inReplica: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) =>
   foldRaftstore(world, at, node, event);
@@ -210,16 +225,26 @@ const FOLDS: {
   },
   'raft/became-follower': inRaft,
   'raft/became-pre-candidate': inRaft,
-  'raft/became-candidate': inRaft,
-  'raft/voted': inRaft,
+  'raft/became-candidate': inVote,
+  'raft/voted': inVote,
   'raft/vote-received': inRaft,
   'raft/timeout-set': inRaft,
   'raft/transfer-started': inRaft,
   'raft/transfer-aborted': inRaft,
   'raft/progress-changed': inRaft,
-  'raft/appended': inRaft,
-  'raft/truncated': inRaft,
-  'raft/snapshot-restored': inRaft,
+  'raft/appended': (world, at, { node }, event) => {
+    noteReceived(world, node, event);
+    foldRaft(world, at, node, event);
+  },
+  'raft/truncated': (world, at, { node }, event) => {
+    noteDiscarded(world, at, node, event);
+    foldRaft(world, at, node, event);
+  },
+  'raft/snapshot-restored': (world, at, { node }, event) => {
+    noteDiscarded(world, at, node, { region: event.region, from: 0 });
+    noteReceived(world, node, event);
+    foldRaft(world, at, node, event);
+  },
   'raft/persisted': inRaft,
   'raft/committed': inRaft,
   'raft/conf-changed': inRaft,
@@ -228,7 +253,10 @@ const FOLDS: {
   'raftstore/entries-taken': inReplica,
   'raftstore/hard-state-written': inReplica,
   'raftstore/persisted': inReplica,
-  'raftstore/applied': inReplica,
+  'raftstore/applied': (world, at, { node }, event) => {
+    foldRaftstore(world, at, node, event);
+    noteCaughtUp(world, at, node);
+  },
   'raftstore/hibernated': inReplica,
   'raftstore/woken': inReplica,
   'raftstore/log-compacted': inReplica,
@@ -268,6 +296,7 @@ const FOLDS: {
     foldRaftstore(world, at, node, event);
     foldRemoved(world, node, event.region, event.index);
     foldInstalled(world, node, event.to);
+    noteCaughtUp(world, at, node);
   },
   'raftstore/proposed': (world, _at, _id, event) => foldProposed(world, event),
   'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
@@ -321,9 +350,15 @@ const FOLDS: {
   'client/txn-committing': inTransaction,
   'client/txn-ended': inTransaction,
   'client/lock-met': inTransaction,
-  'client/lock-settled': inTransaction,
+  'client/lock-settled': (world, at, { node }, event) => {
+    foldTransactions(world, at, node, event);
+    noteSettled(world, at, node, event);
+  },
 
-  'mvcc/lock-written': inKeys,
+  'mvcc/lock-written': (world, at, id, event) => {
+    inKeys(world, at, id, event);
+    noteLocked(world, at, Number(event.startTs));
+  },
   'mvcc/lock-removed': inKeys,
   'mvcc/write-written': inKeys,
   'mvcc/write-removed': inKeys,

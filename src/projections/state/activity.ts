@@ -62,7 +62,57 @@ export type Single =
   | { readonly type: 'store-down'; readonly store: NodeId }
   | { readonly type: 'store-empty'; readonly store: NodeId };
 
+export interface LeaderGap {
+  readonly region: RegionId;
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** What a store has received since it came back. */
+export interface CatchUp {
+  readonly store: NodeId;
+  readonly since: Micros;
+  readonly entries: number;
+  readonly snapshots: number;
+}
+
+/** A store that has come back, and the entry of each Region that it has yet to apply. */
+export interface Returning extends CatchUp {
+  readonly lacks: readonly { readonly region: RegionId; readonly index: number }[];
+}
+
+/** Clients' writes that a leader logged from `index` on, and that its successor does not have. */
+export interface Stranded {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly term: number;
+  readonly index: number;
+  readonly keys: readonly Bytes[];
+}
+
 export type ActivityFacts =
+  /** None of these candidates can get a majority from the stores that it reaches. */
+  | {
+      readonly type: 'tie';
+      readonly region: RegionId;
+      readonly term: number;
+      readonly stores: readonly NodeId[];
+    }
+  | ({ readonly type: 'discarded' } & Stranded)
+  | ({ readonly type: 'caught-up' } & CatchUp)
+  | {
+      readonly type: 'locked';
+      readonly client: NodeId;
+      readonly startTs: number;
+      readonly keys: readonly Bytes[];
+    }
+  /** The client has dealt with a lock that a dead client left. */
+  | {
+      readonly type: 'lock-settled';
+      readonly client: NodeId;
+      readonly key: Bytes;
+      readonly status: 'committed' | 'rolled-back' | 'pushed';
+    }
   | { readonly type: 'single'; readonly topic: Topic; readonly single: Single }
   | {
       readonly type: 'elections';
@@ -73,6 +123,8 @@ export type ActivityFacts =
       readonly term: number;
       /** Several stores stood in this term before it, and none won. */
       readonly tiedTerm?: number;
+      /** The longest time that one of the Regions had no working leader. */
+      readonly gap?: LeaderGap;
       /** The cluster had only this Region, so it needs no name. */
       readonly isOnlyRegion: boolean;
     }
@@ -114,6 +166,17 @@ export type ActivityItem = ActivityFacts & {
   /** How many events it stands for. */
   readonly count: number;
 };
+
+export type ItemOf<Type> = ActivityItem & { readonly type: Type };
+
+export const newestItem = <Type extends ActivityItem['type']>(
+  activity: readonly ActivityItem[],
+  type: Type,
+  fits: (item: ItemOf<Type>) => boolean = () => true,
+): ItemOf<Type> | undefined =>
+  activity.findLast(
+    (item): item is ItemOf<Type> => item.type === type && fits(item as ItemOf<Type>),
+  );
 
 /** Beyond this many items, the oldest goes. */
 export const ACTIVITY_KEPT = 100;

@@ -13,6 +13,8 @@ export interface Deed {
   readonly op: number | null;
   /** A leader proposed this entry for the request's newest call. */
   readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
+  /** The entries of its earlier calls, oldest first. */
+  readonly earlier?: readonly NonNullable<Deed['entry']>[];
   /** These voters had the entry on disk when the client got its answer. */
   readonly savedBy?: readonly NodeId[];
 }

@@ -25,6 +25,8 @@ export interface TermSpan {
   readonly leaderFrom: Micros | null;
   /** When the leader died or stepped down; null while it leads. */
   readonly leaderTo: Micros | null;
+  /** The last index of the log with which its leader was elected. */
+  readonly inherited?: number;
 }
 
 export interface CampaignMark {

@@ -8,7 +8,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
-import type { ActivityItem } from './activity.ts';
+import type { ActivityItem, Returning } from './activity.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
@@ -61,6 +61,7 @@ export interface World {
   readonly transactions: Transactions;
   readonly samples: Samples;
   readonly deeds: Deeds;
+  readonly returning: readonly Returning[];
   readonly recovery: RecoveryState;
   /** Absent until an outside program has sent a request. */
   readonly program?: ProgramState;
@@ -108,6 +109,7 @@ export function newWorld(): World {
     transactions: newTransactions(),
     samples: { raw: [], converted: [], setupOps: [], setupEntries: [] },
     deeds: { actions: 0, list: [] },
+    returning: [],
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [], merges: [] },

@@ -13,4 +13,9 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   request: 'send',
   load: 'send',
   prepare: 'check',
+  tie: 'kill',
+  cut: 'cut',
+  abandon: 'kill',
+  reader: 'send',
+  snapshot: 'restart',
 };

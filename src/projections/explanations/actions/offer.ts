@@ -5,6 +5,7 @@ import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import type { World } from '../../state/world.ts';
 
 export interface Payment {
   readonly amount: number;
@@ -12,9 +13,12 @@ export interface Payment {
   readonly to: Bytes;
 }
 
+/** These bring about a turning point that would otherwise take quick fingers. */
+export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
+
 /** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
 export type Wish =
-  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' }
+  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' | (typeof STAGED)[number] }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
@@ -46,6 +50,8 @@ export interface ActionPlan {
   readonly clients: readonly NodeId[];
   readonly setup: Setup | null;
   readonly commands: readonly Command[];
+  /** Time passes unseen until this holds, and only then is the last command given. */
+  readonly isLastDue?: (world: World) => boolean;
   /** Its raw write makes one more sample key. */
   readonly isSample?: boolean;
   /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */

@@ -26,6 +26,7 @@ import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
+import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
 
 export function offerOf(world: World, wish: Wish): Offer {
   switch (wish.type) {
@@ -43,6 +44,16 @@ export function offerOf(world: World, wish: Wish): Offer {
       return storeOffer(world);
     case 'load':
       return loadOffer(world);
+    case 'tie':
+      return tieOffer(world);
+    case 'cut':
+      return cutOffer(world);
+    case 'abandon':
+      return abandonOffer(world);
+    case 'reader':
+      return readerOffer(world);
+    case 'snapshot':
+      return snapshotOffer(world);
     case 'request':
       return requestOffer(world, wish.client, wish.request);
     case 'prepare':

@@ -6,14 +6,13 @@ import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import { commandText } from '../../topics/commands/all.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
-import { listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import { duration, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import type { ActivityItem, Single, Topic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { brokenWords } from '../../topics/rules/broken-words.ts';
-import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutStop } from '../../topics/wording/line.ts';
-import { endedSentence } from '../../topics/clients/outcome-words.ts';
+import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
@@ -60,32 +59,50 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
     }
     case 'elections':
       return electionsText(item);
+    case 'tie':
+      return t('{stores} split the vote.', { stores: nodeNames(item.stores) });
+    case 'discarded':
+      return t('{store} discarded its write of {keys}.', {
+        store: nodeName(item.store),
+        keys: keysWord(item.keys),
+      });
+    case 'caught-up':
+      return t(
+        '{store} caught up from {snapshots, plural, =0 {the log} one {a snapshot} other {# snapshots}}.',
+        { store: nodeName(item.store), snapshots: item.snapshots },
+      );
+    case 'locked':
+      return asSentence(
+        t('{client} locked {keys}', { client: item.client, keys: keysWord(item.keys) }),
+      );
+    case 'lock-settled':
+      return t(
+        '{client} {status, select, committed {committed} pushed {read past} other {rolled back}} the lock on {key}.',
+        { client: item.client, status: item.status, key: keysWord([item.key]) },
+      );
     case 'splits': {
       const { region, before, after } = item;
-      if (count === 1)
-        return t('Region {region} split at {keys}.', { region, keys: listed(item.keys) });
-      return before === 1 && item.bySize
-        ? t('Writes split 1 Region into {after, number}.', { after })
-        : t(
-            'Splits took the cluster from {before, plural, one {# Region} other {# Regions}} to {after, number}.',
-            { before, after },
-          );
+      return count === 1
+        ? t('Region {region} split at {keys}.', { region, keys: listed(item.keys) })
+        : t('{before, plural, one {# Region} other {# Regions}} split into {after, number}.', {
+            before,
+            after,
+          });
     }
     case 'merges': {
       const { source, target, after } = item;
       return count === 1
         ? t('Region {source} merged into Region {target}.', { source, target })
-        : t(
-            '{count, number} merges left {after, plural, one {# Region} other {# Regions}}. The last was Region {source} into Region {target}.',
-            { count, after, source, target },
-          );
+        : t('{count, number} merges left {after, plural, one {# Region} other {# Regions}}.', {
+            count,
+            after,
+          });
     }
     case 'replica-moves':
       if (item.each !== null)
-        return t(
-          'PD evened out the stores: {count, plural, one {# replica} other {# replicas}} each.',
-          { count: item.each },
-        );
+        return t('Each store now has {count, plural, one {# replica} other {# replicas}}.', {
+          count: item.each,
+        });
       return count === 1
         ? moveText(item.plan)
         : t('PD made {count, number} changes to replicas.', { count });
@@ -113,17 +130,9 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
         : t('Loom made {keys} transactional.', { keys: keysWord(converted) }),
       written.length === 0 ? null : t('Loom wrote {keys}.', { keys: keysWord(written) }),
     ]),
-  operation: ({ operation, conflict }) =>
-    paragraph([
-      endedSentence(operation.client, operation),
-      conflict === undefined
-        ? null
-        : t('It had to start over after a conflict on {keys}.', { keys: keysWord([conflict]) }),
-    ]),
-  'client-died': ({ client, step }) =>
-    t('{client} died {moment}.', { client, moment: commitMoment(step) }),
-  'merge-rolled-back': ({ region }) =>
-    t('The merge was rolled back. Region {region} is serving again.', { region }),
+  operation: ({ operation }) => asSentence(endedHeadline(operation.client, operation)),
+  'client-died': ({ client }) => t('{client} died during its commit.', { client }),
+  'merge-rolled-back': ({ region }) => t('Region {region}’s merge was rolled back.', { region }),
   // Only a group changes its leader, so the first member is PD1 and not PD.
   'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
   'pd-refused': ({ reason }) =>
@@ -160,25 +169,19 @@ export function commandSentence(
 }
 
 function electionsText(item: ActivityItem & { readonly type: 'elections' }): string {
-  const { count, regions, stores, term, isOnlyRegion, tiedTerm } = item;
+  const { count, regions, stores, term, isOnlyRegion, gap } = item;
   const [region = 0] = regions;
   const winner = nodeName(item.store);
+  if (gap !== undefined && count === regions.length)
+    return t('{stores} took over after {time}.', {
+      stores: nodeNames(stores.toSorted()),
+      time: duration(gap.to - gap.from),
+    });
   if (regions.length > 1)
     return t('{stores} took over {count, number} Regions.', {
       stores: nodeNames(stores.toSorted()),
       count: regions.length,
     });
-  if (count > 1)
-    return t('Region {region} elected a leader {count, number} times, most recently {winner}.', {
-      region,
-      count,
-      winner,
-    });
-  if (tiedTerm !== undefined)
-    return t(
-      'Nobody won term {tiedTerm}{isOnlyRegion, select, true {} other { of Region {region}}}. {winner} won term {term}.',
-      { tiedTerm, isOnlyRegion, region, winner, term },
-    );
   return isOnlyRegion
     ? t('{winner} was elected leader in term {term}.', { winner, term })
     : t('{winner} took over Region {region}.', { winner, region });
@@ -205,10 +208,7 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
     t('Any locks that a dead client holds stay until someone else resolves them.'),
   pause: () => t('A paused node loses nothing, but the others can’t tell it from a dead one.'),
   restart: () => t('A restarted node knows only what is on its disk.'),
-  join: () =>
-    t(
-      'A new store starts empty. PD moves replicas to it only if that evens out the data, which takes several Regions.',
-    ),
+  join: null,
   retire: () => t('A store can leave only after its replicas have moved to other stores.'),
   command: null,
   setup: null,
@@ -237,10 +237,25 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
   'merge-rolled-back': () =>
     t('A merge holds only for the target as it was when the source froze.'),
   'replica-moves': () =>
-    t('A new replica catches up before it votes, so the Region keeps working.'),
+    t('A new replica gets a snapshot first, and then a vote. Only then can an old one go.'),
   'leader-moves': () => t('Moving a leader copies no data: another replica takes over.'),
   load: null,
+  tie: () =>
+    t(
+      'Each voted for itself, so nobody has a majority. Random timers decide who tries again first.',
+    ),
+  discarded: () => t('That entry was never committed, so the new leader’s log replaced it.'),
+  'caught-up': null,
+  locked: null,
+  'lock-settled': null,
 };
+
+export const catchUpReason = (bySnapshot: boolean): string =>
+  bySnapshot
+    ? t(
+        'When the log no longer has what a store missed, the leader sends a copy of the whole Region.',
+      )
+    : t('A store keeps what is on its disk, so the leader sends only the entries that it missed.');
 
 /** With a rule turned off, what a write or a commit normally promises may not hold. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
@@ -248,6 +263,7 @@ export function explanationOf(world: World, item: ActivityItem): string | null {
   // A replica that is only removed has no successor to catch up.
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
-  const isPromise = kind === 'write' || kind === 'commit' || kind === 'gc';
+  if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);
+  const isPromise = ['write', 'commit', 'gc', 'discarded'].includes(kind);
   return isPromise && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
 }

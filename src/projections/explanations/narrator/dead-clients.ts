@@ -3,7 +3,6 @@
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { letterOf, movesMoney, primaryOf } from '../../topics/bank/account-words.ts';
-import { isAlive } from '../../topics/cluster/questions.ts';
 import { capital, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
@@ -14,21 +13,12 @@ import {
   missesCommit,
   skipsPrimary,
 } from '../../topics/transactions/read-at.ts';
-import { keysEnded, lockedKeys, overAt } from '../../topics/transactions/transaction.ts';
+import { keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { telling, type Told } from './told.ts';
 
 export const asyncReason = (): string =>
-  t(
-    'With async commit, a transaction is committed once all its keys are locked. A reader that finds an expired lock checks the others.',
-  );
-
-/** Its client lost power before the last lock was gone, perhaps after it had its answer. */
-export function isLeft(world: World, txn: Transaction): boolean {
-  const { since = 0, bootedAt = 0 } = world.nodes[txn.client] ?? {};
-  const lostAt = isAlive(world, txn.client) ? bootedAt : since;
-  return txn.phase === 'abandoned' || (lostAt > txn.begunAt && lostAt < (overAt(txn) ?? Infinity));
-}
+  t('With async commit, a transaction is committed once all its keys are locked.');
 
 /** The beginning of a sentence. A reload cuts the power, and the client is running again by the time that anyone reads this. */
 export const clientDied = (world: World, client: NodeId, since: Micros): string =>
@@ -44,17 +34,6 @@ export function leftBehind(world: World, at: Micros, txn: Transaction): Told {
     leftHeadline(txn, name, clientDied(world, client, begunAt)),
     leftReason(world, at, txn, name),
   );
-}
-
-export function leftLocksWords(world: World): string | null {
-  const txn = world.transactions.list.findLast(
-    (each) => lockedKeys(each).length > 0 && isLeft(world, each),
-  );
-  if (txn === undefined) return null;
-  return t('{client} left {keys} locked when it went down.', {
-    client: txn.client,
-    keys: keysWord(lockedKeys(txn).toSorted()),
-  });
 }
 
 function leftHeadline(txn: Transaction, name: string, death: string): string {
@@ -114,7 +93,7 @@ function leftReason(world: World, at: Micros, txn: Transaction, name: string): s
     return t('{primary} was never committed, so {txn} never happened.', { primary, txn: name });
   if (txn.committingAt !== null && txn.killedAt === null)
     return t(
-      '{client} had already sent the commit of {primary}. Unless that gets through, a reader undoes {txn} once the lock expires.',
+      '{client} had already sent the commit of {primary}. Unless that gets through, a reader will undo {txn}.',
       { client, primary, txn: name },
     );
   return txn.keys.every(({ expiresAt }) => at >= (expiresAt ?? 0))

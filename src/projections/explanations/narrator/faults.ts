@@ -1,6 +1,6 @@
 // The story of a fault or a repair while nothing else is under way, and the cluster at rest.
 
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
@@ -14,6 +14,7 @@ import {
 } from '../../topics/cluster/questions.ts';
 import { canTalk, hasCuts } from '../../topics/cluster/reach.ts';
 import {
+  reaches,
   mapRegions,
   passes,
   reachesMajority,
@@ -21,14 +22,22 @@ import {
 } from '../../topics/cluster/region-map.ts';
 import { canElect } from '../../topics/pd/pd-group-words.ts';
 import type { Deed } from '../../state/deeds.ts';
-import { capital, counted, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import { duration, capital, counted, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { availabilityOf, type Availability } from '../../topics/status/availability.ts';
-import { troubleSentence, troubleWords } from '../../topics/status/outage-words.ts';
+import { troubleSentence } from '../../topics/status/outage-words.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
-import { headed } from './news.ts';
+import { itemNews, headed } from './news.ts';
 import { sameDataHeadline } from './same-data.ts';
-import { claiming, telling, type Claim, type Story, type Told, type Words } from './told.ts';
+import {
+  itemClaims,
+  claiming,
+  telling,
+  type Claim,
+  type Story,
+  type Told,
+  type Words,
+} from './told.ts';
 import {
   isSound,
   missingStores,
@@ -38,6 +47,8 @@ import {
   regionsName,
   troublesOf,
 } from './troubles.ts';
+import { newestItem } from '../../state/activity.ts';
+import { catchUpReason } from '../events/activity-words.ts';
 
 type Types = readonly Command['type'][];
 const STOPS: Types = ['kill', 'crash', 'destroy', 'pause', 'disk', 'power-cut'];
@@ -45,10 +56,11 @@ const CUTS: Types = ['isolate', 'partition', 'cut'];
 const REPAIRS: Types = ['restart', 'resume', 'heal', 'mend'];
 const LINKS: Types = ['latency', 'lag', 'loss', 'link', 'hold-kind', 'release-kind', 'drop-kind'];
 const NUDGES: Types = ['drop', 'duplicate', 'delay', 'deliver', 'hold', 'release', 'kill-at'];
+const VOTES: Types = ['campaign', 'set-timer'];
 const OUTAGES: Types = [...STOPS, ...CUTS, ...REPAIRS];
 
 export const isFault = ({ command }: Deed): boolean =>
-  [OUTAGES, LINKS, NUDGES].some((types) => types.includes(command.type));
+  [OUTAGES, LINKS, NUDGES, VOTES].some((types) => types.includes(command.type));
 
 export function starting(world: World): Told {
   const claims: Claim[] = [{ type: 'regions', count: 0 }];
@@ -94,7 +106,9 @@ export function calm(world: World): Told {
 }
 
 export function faultStory(world: World, deed: Deed): Story | null {
-  const told = OUTAGES.includes(deed.command.type) ? afterFault(world, deed) : null;
+  const { type } = deed.command;
+  let told = OUTAGES.includes(type) ? afterFault(world, deed) : null;
+  if (VOTES.includes(type)) told = elections(world, deed) ?? takenOver(world, deed.at);
   return told && { told, until: deed.at };
 }
 
@@ -106,18 +120,29 @@ function afterFault(world: World, deed: Deed): Told | null {
   const missing = missingStores(world);
   const election = elections(world, deed);
   if (election !== null) return election;
-  if (REPAIRS.includes(command.type)) return repaired(world, node);
+  if (REPAIRS.includes(command.type)) return catchingUp(world, deed.at) ?? repaired(world, node);
   if (missing.length === 0) return command.type === 'power-cut' ? calm(world) : pdOut(world);
   if (node !== null && !missing.includes(node)) return null;
   return takenOver(world, deed.at) ?? storesOut(world);
 }
 
-export function needLeaders(world: World): string {
+function needLeaders(world: World): string {
   const ids = troublesOf(world).vacant.map(({ id }) => id);
   return t('{regions} {count, plural, one {needs} other {need}} a leader.', {
     regions: regionsName(ids),
     count: ids.length,
   });
+}
+
+/** A tie lasts until a store stands in the next term. */
+export function tied(world: World): Told | null {
+  const { vacant } = troublesOf(world);
+  if (vacant.length === 0) return null;
+  const item = newestItem(world.history, 'tie', ({ region, term }) => {
+    const last = termSpans(world, region).at(-1);
+    return last?.term === term && last.leader === null && vacant.some(({ id }) => id === region);
+  });
+  return item ? { ...itemNews(world, item), kind: 'tied', pace: 'wait' } : null;
 }
 
 /** The words name no candidate and count no Regions, because those change faster than anyone can read. */
@@ -208,46 +233,50 @@ function takenOver(world: World, since: Micros): Told | null {
       ? { region, from, store }
       : [];
   });
-  const [first] = changes;
-  if (first === undefined) return null;
+  if (changes.length === 0) return null;
   const heirs = [...new Set(changes.map(({ store }) => store))].toSorted();
   const claims = changes.map(({ region, store }): Claim => ({
     type: 'leads',
     store,
     region: region.id,
   }));
-  const tell = telling('taken-over', 'rest', [...claims, ...outClaims(world, missing)]);
-  if (!isSound(world))
-    return tell(t('A new leader has taken over.'), troubleSentence(world, missing));
-  const { region, from } = first;
-  const known = world.replicas[from]?.[region.id]?.commit ?? Infinity;
-  const keepers = availabilityOf(world, region).working.filter(
-    (store) => (world.replicas[store]?.[region.id]?.persistedIndex ?? 0) >= known,
+  const item = newestItem(world.history, 'elections', ({ at }) => at >= since);
+  const tie = newestItem(
+    world.history,
+    'tie',
+    ({ at, region }) =>
+      at >= Math.min(since, item?.gap?.from ?? since) &&
+      changes.some((each) => each.region.id === region),
   );
-  if (hasManyRegions(world) || keepers.length < 2)
-    return claiming(
-      tell(
-        t('Nothing is lost.'),
-        t(
-          '{trouble}, but {stores} {count, plural, one {has} other {have}} taken over, with every confirmed write.',
+  const then = paragraph([
+    item?.gap
+      ? t(
+          '{count, plural, one {{regions} had no leader for} other {{regions} had no leader for up to}} {time}{isTied, select, true {, with a split vote} other {}}.',
           {
-            trouble: troubleWords(world, missing),
-            stores: nodeNames(heirs),
-            count: heirs.length,
+            regions: hasManyRegions(world)
+              ? regionsName(changes.map(({ region }) => region.id))
+              : t('The stores'),
+            count: changes.length,
+            time: duration(item.gap.to - item.gap.from),
+            isTied: tie !== undefined,
           },
-        ),
-      ),
-      changes.map((change) => ({ type: 'inherited', ...change, region: change.region.id })),
-    );
+        )
+      : troubleSentence(world, missing),
+    t('{stores} took over{isSound, select, true {, with every confirmed write} other {}}.', {
+      stores: nodeNames(heirs),
+      isSound: isSound(world),
+    }),
+  ]);
+  const tell = telling('taken-over', 'rest', [
+    ...claims,
+    ...outClaims(world, missing),
+    ...itemClaims(item),
+    ...(tie ? [tie] : []),
+  ]);
+  if (!isSound(world)) return tell(t('A new leader has taken over.'), then);
   return claiming(
-    tell(
-      t('Nothing is lost.'),
-      t('{stores} still have everything, and {leader} has taken over.', {
-        stores: nodeNames(keepers),
-        leader: nodeNames(heirs),
-      }),
-    ),
-    keepers.map((store) => ({ type: 'inherited', region: region.id, store, from })),
+    tell(t('Nothing is lost.'), then),
+    changes.map((change) => ({ type: 'inherited', ...change, region: change.region.id })),
   );
 }
 
@@ -288,6 +317,38 @@ function storesOut(world: World): Told {
   return telling('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
 }
 
+/** What is so when nothing is under way. */
+export const standing = (world: World): Told =>
+  pdOut(world) ?? (missingStores(world).length > 0 ? storesOut(world) : calm(world));
+
+function catchingUp(world: World, since: Micros): Told | null {
+  for (const { store, lacks, snapshots } of world.returning) {
+    const leaders = lacks.flatMap(({ region, index }) => {
+      const leader = leaderOf(world, region);
+      const isBehind = (world.replicas[store]?.[region]?.applied ?? 0) < index;
+      const isMember = mapRegions(world).some(
+        ({ id, stores }) => id === region && stores.includes(store),
+      );
+      return leader && isBehind && isMember && reaches(world, leader.store, store) ? leader : [];
+    });
+    if (leaders.length === 0 || missingStores(world).includes(store)) continue;
+    const bySnapshot =
+      snapshots > 0 ||
+      leaders.some(({ progress }) =>
+        progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
+      );
+    const tell = telling('returning', 'watch', [{ type: 'node', node: store, is: 'up' }]);
+    return bySnapshot
+      ? tell(t('{store} needs a snapshot.', { store: nodeName(store) }), catchUpReason(true))
+      : tell(
+          t('{store} is behind the others.', { store: nodeName(store) }),
+          t('The leader finds the last entry that their logs share, and sends what follows.'),
+        );
+  }
+  const item = newestItem(world.history, 'caught-up', ({ at }) => at >= since);
+  return item ? { ...itemNews(world, item), kind: 'back' } : null;
+}
+
 function repaired(world: World, node: NodeId | null): Told | null {
   const regions = mapRegions(world);
   const missing = missingStores(world);
@@ -308,9 +369,7 @@ function repaired(world: World, node: NodeId | null): Told | null {
         !missing.includes(store) &&
         world.replicas[store]?.[id]?.leader !== leaderOf(world, id)?.store,
     );
-  const catchUp = t(
-    'A store that was away keeps what is on its disk, and its leader sends it the rest.',
-  );
+  const catchUp = t('A store that was away learns who leads from the next heartbeat.');
   if (regions.some(lags)) return telling('returning', 'wait', claims)(what, catchUp);
   const leader = regions.length === 1 ? leaderOf(world, regions[0]?.id ?? 0) : null;
   if (!isWhole || leader === null) return telling('back', 'rest', claims)(what, catchUp);

@@ -10,7 +10,6 @@ import {
 } from '../../../testing/harness/drivers/listener.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
-import { activityLines } from '../events/activity-words.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
 import { narrate } from './narrate.ts';
 import type { Claim } from './told.ts';
@@ -44,7 +43,7 @@ test.each(sampled([1], [1, 2, 3]))(
     expect(await story([], 'calm')).toBe('Three computers keep the same data. / null');
     const first = leaderOf(lab.world, 1)?.store ?? '';
     expect(await story(['try kill'], 'leader-out electing taken-over')).toMatch(
-      /^Nothing is lost\. \/ S\d and S\d still have everything, and S\d has taken over\.$/,
+      /^Nothing is lost\. \/ The stores had no leader for .*s\. S\d took over/,
     );
     await runAll(lab, [`restart ${first}`, 'config set schedule.leader-schedule-limit 0']);
     const request = { type: 'put', key: 'zoe', value: '100' } as const;
@@ -82,12 +81,11 @@ test('each of the other actions is followed to its end', async () => {
   expect(await story('try conflict', 'racing lock-wait starting-over both-finished')).toMatch(
     /^Both transfers went through\. \/ They had a conflict over \w+, so c\d started over/,
   );
-  expect(activityLines(visit.lab.world)[0]?.text).toMatch(/start over after a conflict on \w+\.$/);
   await story('try write', 'reading locking locked finished');
   await runAll(visit.lab, ['load append 10/s for 10s', 'wait 25s']);
-  expect(await story('try store', 'joined moving filled')).toMatch(/^S5 now keeps/);
+  expect(await story('try store', 'joined( moving)+ filled')).toMatch(/^S5 now keeps/);
   await story('kill s1', 'leader-out electing taken-over');
-  await story('restart s1', 'returning');
+  await story('restart s1', '(returning )+back');
 });
 
 test('the ending of a second split stays while PD moves a leader', async () => {
@@ -104,8 +102,9 @@ test('a reload in the middle of a transfer leaves its locks to the next reader',
   await hear(['try move 30 ann bob'], isLocked);
   await lab.give({ type: 'power-cut', kept: [] });
   expect((await hear(['wait 5s']))[0]?.what).toBe('c1 lost power and left ann and bob locked.');
-  expect((await hear(['put eve 1']))[0]?.aside).toMatch(/^c1 left ann and bob locked/);
-  expect((await hear(['read ann bob'])).at(-1)?.what).toBe('The transfer is undone.');
+  expect((await hear(['read ann bob'])).at(-1)?.what).toBe(
+    'The reader undoes the dead client’s write.',
+  );
   expect(problems).toEqual([]);
 });
 

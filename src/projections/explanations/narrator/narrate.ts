@@ -4,54 +4,49 @@
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import type { BrokenInvariant } from '../events/activity-words.ts';
+import { explanationOf, type BrokenInvariant } from '../events/activity-words.ts';
 import type { ActivityItem } from '../../state/activity.ts';
 import type { Deed } from '../../state/deeds.ts';
 import type { World } from '../../state/world.ts';
-import { electionWords } from '../../topics/status/election-words.ts';
-import { OWN_VOICE, type VoiceAt } from '../../topics/wording/voice.ts';
-import { leftLocksWords } from './dead-clients.ts';
-import { calm, elections, faultStory, isFault, needLeaders, starting } from './faults.ts';
-import { itemNews, load, moves, operatorsOf } from './news.ts';
+import { standing, tied, elections, faultStory, isFault, starting } from './faults.ts';
+import { answerItem, itemNews, load } from './news.ts';
 import { isSplit, joinStory, repairs, splitStory } from './regions.ts';
 import { requestStory } from './requests.ts';
-import type { Story, Told } from './told.ts';
-import {
-  brokenInvariant,
-  dataLost,
-  forced,
-  pdOut,
-  shortfallWords,
-  stopped,
-  troublesOf,
-} from './troubles.ts';
-
-export interface Narration extends Told {
-  /** A lasting trouble that the headline leaves out. */
-  readonly aside: string | null;
-}
+import { claiming, itemClaims, telling, type Story, type Told } from './told.ts';
+import { brokenInvariant, dataLost, forced, stopped } from './troubles.ts';
+import { moves, moveStep, operatorsOf } from './moves.ts';
+import { discardedSince } from './lost-writes.ts';
+import { operation } from '../../topics/cluster/questions.ts';
+import { nameIn } from '../../state/format.ts';
+import type { Command } from '../../../sim/command.ts';
+import { endedSentence } from '../../topics/clients/outcome-words.ts';
+import { troubleSentence } from '../../topics/status/outage-words.ts';
 
 /** `broken` lists the invariants that were violated, at any time. */
-export function narrate(
-  world: World,
-  at: Micros,
-  broken: readonly BrokenInvariant[] = [],
-  voiceAt: VoiceAt = () => OWN_VOICE,
-): Narration {
-  if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
+export function narrate(world: World, at: Micros, broken: readonly BrokenInvariant[] = []): Told {
+  if (mapRegions(world).length === 0) return starting(world);
   const invariant = broken.findLast((each) => each.at <= at);
-  const outage = stopped(world) ?? forced(world) ?? dataLost(world);
-  const work = workStory(world, at);
-  if (invariant !== undefined)
-    return { ...brokenInvariant(invariant), aside: (outage ?? work?.told)?.what ?? null };
-  if (outage?.kind === 'data-lost') return { ...outage, aside: asideOf(world, at, outage) };
-  // The Region may still have its leader, which only lacks followers.
-  const held = work?.told.kind === 'unled' ? t('The request has to wait.') : work?.told.what;
-  if (outage !== null) return { ...outage, aside: held ?? null };
+  const alarm = invariant
+    ? brokenInvariant(invariant)
+    : (stopped(world) ?? forced(world) ?? dataLost(world));
   const last = world.deeds.list.at(-1);
-  const story = work ?? (last && (joinStory(world, at, last) ?? faultStory(world, last)));
-  const told = story ? (newsAfter(world, at, story) ?? story.told) : latest(world, at, voiceAt);
-  return { ...told, aside: asideOf(world, at, told) };
+  if (alarm !== null) return withAnswer(world, alarm, last);
+  const story =
+    workStory(world, at) ??
+    (last &&
+      (joinStory(world, at, last) ?? discardedSince(world, last.at) ?? faultStory(world, last)));
+  return tied(world) ?? (story ? (newsAfter(world, at, story) ?? story.told) : latest(world, at));
+}
+
+/** Whatever has the headline, the visitor learns what became of their request. */
+function withAnswer(world: World, alarm: Told, last: Deed | undefined): Told {
+  const asked = operation(world, last?.op ?? -1);
+  if (!asked?.outcome) return alarm;
+  const then = endedSentence(asked.client, { ...asked, outcome: asked.outcome });
+  return claiming({ ...alarm, then }, [
+    { type: 'op', op: asked.op, is: asked.outcome.status },
+    ...itemClaims(answerItem(world, asked)),
+  ]);
 }
 
 /** The last request or split, if the visitor has since done nothing but break and mend things while it was under way. */
@@ -78,9 +73,10 @@ function newsAfter(world: World, at: Micros, { told, until }: Story): Told | nul
       createdAt > until && plan.steps.some(({ type }) => type !== 'TransferLeader'),
   );
   return (
+    moveStep(world, until) ??
     repairs(world, at, until) ??
     moves(begun) ??
-    (item === undefined ? null : itemNews(world, item, OWN_VOICE))
+    (item === undefined ? null : itemNews(world, item))
   );
 }
 
@@ -88,11 +84,14 @@ function newsAfter(world: World, at: Micros, { told, until }: Story): Told | nul
 const STILL_NEWS: Micros = 3_000_000;
 
 /** The last command has no story of its own, or there was none. */
-function latest(world: World, at: Micros, voiceAt: VoiceAt): Told {
+function latest(world: World, at: Micros): Told {
   const last = world.deeds.list.at(-1);
   const running = load(world);
   // A load keeps PD busy with short moves, which are told only once they are done.
-  const busy = running === null ? (moves(operatorsOf(world)) ?? elections(world, last)) : null;
+  const isFollowed = running === null || last?.command.type === 'pd';
+  const busy =
+    (isFollowed ? moveStep(world, last?.at ?? 0) : null) ??
+    (running === null ? (moves(operatorsOf(world)) ?? elections(world, last)) : null);
   if (busy !== null) return busy;
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
@@ -100,19 +99,26 @@ function latest(world: World, at: Micros, voiceAt: VoiceAt): Told {
     const isNews = reshapes(each) || (each.type === 'single' && last?.command.type !== 'load');
     return isNews && each.at >= Math.max(at - STILL_NEWS, last?.at ?? 0);
   });
-  return item === undefined ? (running ?? calm(world)) : itemNews(world, item, voiceAt(item.at));
+  if (item === undefined) return running ?? standing(world);
+  if (item.type !== 'single' || item.single.type !== 'command') return itemNews(world, item);
+  const { command } = item.single.given;
+  const what = effectOf(world, command);
+  if (what === null) return running ?? standing(world);
+  return telling('news', 'rest', [{ type: 'given', command: command.type, at: item.at }])(
+    what,
+    explanationOf(world, item),
+  );
 }
 
-function asideOf(world: World, at: Micros, { kind }: Told): string | null {
-  const [first, second] = troublesOf(world).vacant;
-  const isElection = kind === 'leader-out' || kind === 'electing' || kind === 'unled';
-  if (first !== undefined)
-    return isElection && second === undefined
-      ? electionWords(world, first.id, first.status, at)
-      : needLeaders(world);
-  return (
-    (kind === 'pd-out' ? null : pdOut(world)?.what) ??
-    shortfallWords(world, at) ??
-    (kind === 'abandoned' ? null : leftLocksWords(world))
-  );
+/** The story lists the command, so the headline says what is now so. */
+function effectOf(world: World, command: Command): string | null {
+  if (command.type === 'mutate' && command.on)
+    return t('The cluster now breaks one of TiKV’s rules.');
+  if (command.type === 'kill-at' && command.step !== null)
+    return t('{client} will die during its next commit.', { client: command.node });
+  if (command.type === 'kill' || command.type === 'pause')
+    return troubleSentence(world, [command.node]);
+  return command.type === 'restart' || command.type === 'resume'
+    ? t('{store} is back.', { store: nameIn(world, command.node) })
+    : null;
 }

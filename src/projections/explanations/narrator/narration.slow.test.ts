@@ -22,12 +22,9 @@ const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
 test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
-  expect(listed(lab)).toContain('Writes split 1 Region into 10.');
+  expect(listed(lab)).toContain('1 Region split into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
   expect(told(lab).what).toBe('Nothing is lost.');
-  expect(told(lab).aside).toMatch(
-    /^S4 is down, so 6 Regions have 2 of their 3 replicas\. In about 10\ss, PD starts/,
-  );
   expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 4 of 10 Regions stop.');
   const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
   await lab.run('kill s5');
@@ -39,7 +36,6 @@ test('a lost majority comes before the last action, and a broken invariant comes
   const broken = [{ name: 'election-safety', at }];
   expect(narrate(lab.world, at, broken)).toMatchObject({
     what: 'One term has two leaders.',
-    aside: 'Four Regions have stopped.',
   });
   expect(narrate(lab.world, at - 1, broken).what).toBe('Four Regions have stopped.');
 });
@@ -69,15 +65,13 @@ test('no step of a transaction is explained with heartbeats', async () => {
     }
 });
 
-test('a leader that is cut off is said to commit nothing, and a follower is not', async () => {
+test('a leader that is cut off has to be replaced, and a follower does not', async () => {
   const lab = await ready();
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
   expect(told(lab).then).toBe('Nobody has to wait: two of three are enough.');
   await runAll(lab, ['heal', `isolate ${leader}`]);
-  expect(told(lab).aside).toMatch(
-    RegExp(`^${leader.toUpperCase()} still thinks .* commit nothing`),
-  );
+  expect(told(lab).kind).toBe('leader-out');
 });
 
 test('a refusal of PD is told with its reason', async () => {
@@ -106,9 +100,6 @@ test('a Region with no replica to spare is said to work only while it has a lead
   expect(told(lab).what).toMatch(/^S\d, the leader, is down\.$/);
   await lab.run('wait 4s');
   expect(told(lab).what).toBe('Nothing is lost.');
-  expect(told(lab).aside).toMatch(
-    /^S\d is down, so Region 1 has 2 of its 3 replicas\. One more failure stops it\.$/,
-  );
 });
 
 test('a paused leader that was replaced long ago does not decide who the voters are', async () => {

@@ -1,7 +1,7 @@
 // What a fault means for a request, a split or a transaction that is under way.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { isAlive, isPaused, leaderOf, termSpans } from '../../topics/cluster/questions.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
@@ -31,11 +31,10 @@ export function leaderAwaited(world: World, region: RegionId, what: string): Tol
   );
   return telling('unled', 'wait', [...regionClaims([region], 'vacant'), ...outClaims(world, old)])(
     what,
-    old.length === 0
-      ? t('Every request needs a leader, so the stores have to elect one first.')
-      : t('{trouble}. Every request needs a leader, so the others have to elect a new one first.', {
-          trouble: troubleWords(world, old),
-        }),
+    paragraph([
+      old.length === 0 ? null : troubleSentence(world, old),
+      t('Every request needs a leader, so the stores have to elect one first.'),
+    ]),
   );
 }
 

@@ -11,7 +11,7 @@ import { isPaused, type OperatorState } from '../../state/pd.ts';
 import type { SplitMark } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
 import { replicaCount } from './faults.ts';
-import { operatorsOf } from './news.ts';
+import { moveStep, operatorsOf } from './moves.ts';
 import { despite, leaderAwaited } from './obstacles.ts';
 import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
 import { isVacant, missingStores, outClaims, pdOut, regionClaims } from './troubles.ts';
@@ -92,13 +92,17 @@ export function splitStory(world: World, at: Micros, deed: Deed): Story | null {
   return going(despite(world, deed.at, told));
 }
 
-function afterSplit(world: World, deed: Deed, { made, region }: SplitMark): Story | null {
+function afterSplit(world: World, deed: Deed, { made, region, at }: SplitMark): Story | null {
   const parts = [made, region];
   if (parts.some((id) => world.regions[id] === undefined)) return null;
   const until =
     termSpans(world, made).find(({ leader }) => leader !== null)?.leaderFrom ?? Infinity;
   const count = mapRegions(world).length;
-  const claims: Claim[] = [{ type: 'regions', count }, ...regionClaims([made], 'split-off')];
+  const claims: Claim[] = [
+    { type: 'regions', count },
+    ...regionClaims([made], 'split-off'),
+    { type: 'event', event: 'splits', at },
+  ];
   const counting = t('Now there are {number} Regions.', { number: counted(count) });
   const done = (what: string): Told =>
     telling(
@@ -151,6 +155,8 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
     plan.steps.some((step) => step.type === 'AddLearner' && storeNode(step.toStore) === node);
   const isFilling = operatorsOf(world).some(fills);
   const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + PATIENCE;
+  const step = moveStep(world, since);
+  if (step !== null) return going(step);
   if (isFilling || (count > 0 && at < until))
     return going(
       telling(
@@ -159,7 +165,7 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
         claims,
       )(
         t('PD gives {store} a share of the data.', { store }),
-        t('A new replica catches up before it votes, so the Region keeps working.'),
+        t('A cluster grows this way: PD moves copies of whole Regions to the new store.'),
       ),
     );
   if (count > 0) {
@@ -173,7 +179,7 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
         count,
         number: counted(count),
       }),
-      t('A cluster grows this way: PD moves copies of whole Regions to the new store.'),
+      t('A new replica gets a snapshot first, and then a vote. Only then can an old one go.'),
     );
     return { told, until };
   }

@@ -2,13 +2,13 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { leaderOf, operation, replicasOf } from '../../topics/cluster/questions.ts';
-import { mapRegions, reachesMajority, regionAt } from '../../topics/cluster/region-map.ts';
+import { hasManyRegions, leaderOf, operation } from '../../topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import type { Operation } from '../../state/clients.ts';
 import type { Deed } from '../../state/deeds.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
@@ -20,16 +20,19 @@ import {
   txnState,
 } from '../../topics/transactions/transaction.ts';
 import { transactionsSentence } from '../../topics/transactions/txn-sentence.ts';
-import { OWN_VOICE } from '../../topics/wording/voice.ts';
 import { conflictStory } from './conflicts.ts';
-import { clientDied, isLeft } from './dead-clients.ts';
-import { headed, itemNews } from './news.ts';
+import { clientDied } from './dead-clients.ts';
+import { answerItem, headed, itemNews } from './news.ts';
 import { clientBlocked, despite, leaderAwaited } from './obstacles.ts';
-import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
+import { itemClaims, claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
 import { beginning, txnStory } from './transactions.ts';
 import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
 import { staleReadStory } from './stale-reads.ts';
 import { isBackground } from '../../topics/network/message-kind.ts';
+import { readerStory } from './readers.ts';
+import { withLostWrite } from './lost-writes.ts';
+import { newestItem, type ActivityItem } from '../../state/activity.ts';
+import { isStaleRead } from '../../topics/transactions/staleness.ts';
 
 export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
   const asked = operation(world, deed.op ?? -1);
@@ -37,6 +40,7 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
   const { op, outcome, abandoned } = asked;
   const story =
     conflictStory(world, asked, (each) => inTransaction(world, at, each)) ??
+    readerStory(world, at, asked) ??
     inTransaction(world, at, asked) ??
     staleReadStory(world, asked) ??
     plainStory(world, at, asked, deed);
@@ -45,7 +49,31 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
     op,
     is: outcome?.status ?? (abandoned ? 'abandoned' : 'open'),
   };
-  return story && { ...story, told: claiming(story.told, [claim]) };
+  if (story === null) return null;
+  const { told, until } = withLostWrite(world, deed, story);
+  return { told: claiming(told, [claim, ...itemClaims(itemTold(world, asked, told))]), until };
+}
+
+/** The item of the activity that says the same as this headline. A transfer's item adds the new balances. */
+function itemTold(
+  world: World,
+  asked: Operation,
+  { kind, claims }: Told,
+): ActivityItem | undefined {
+  const { history } = world;
+  if (kind === 'locked')
+    return newestItem(history, 'locked', ({ startTs }) =>
+      claims.some((claim) => claim.type === 'txn' && claim.startTs === startTs),
+    );
+  if (kind === 'abandoned')
+    return newestItem(
+      history,
+      'single',
+      ({ at, single }) =>
+        single.type === 'client-died' && single.client === asked.client && at >= asked.startedAt,
+    );
+  const isAnswer = ['written', 'answered', 'open', 'finished', 'undone', 'unknown'].includes(kind);
+  return isAnswer && asked.request.type !== 'move' ? answerItem(world, asked) : undefined;
 }
 
 function txnOfRequest(world: World, asked: Operation): Transaction | undefined {
@@ -63,20 +91,8 @@ function txnOfRequest(world: World, asked: Operation): Transaction | undefined {
 
 /** Null leaves the request to its own answer, which says more about a read or a refusal. */
 function inTransaction(world: World, at: Micros, asked: Operation): Story | null {
-  const { op, request, outcome, endedAt } = asked;
+  const { request, outcome, endedAt } = asked;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
-  const settled = world.transactions.list.findLast(({ met }) =>
-    met.some(
-      (each) => each.op === op && (each.status === 'committed' || each.status === 'rolled-back'),
-    ),
-  );
-  if (isRead && settled !== undefined && isLeft(world, settled)) {
-    const { told } = txnStory(world, at, settled);
-    return {
-      told: { ...told, pace: endedAt === null ? 'watch' : 'rest' },
-      until: endedAt ?? Infinity,
-    };
-  }
   const txn = txnOfRequest(world, asked);
   if (txn === undefined)
     return endedAt === null && ['move', 'begin', 'commit'].includes(request.type)
@@ -115,38 +131,12 @@ function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Sto
       paragraph([
         endedSentence(client, { ...asked, outcome }),
         t('{stores} had saved it when the answer came.', { stores: nodeNames(savedBy) }),
-        savedBy.length < replicasOf(world, entry.region).length
-          ? t('The leader need not wait for the rest.')
-          : null,
       ]),
     );
     return { told, until: endedAt };
   }
-  const item = world.history.findLast(
-    (each) =>
-      each.at === endedAt &&
-      each.type === 'single' &&
-      each.single.type === 'operation' &&
-      each.single.operation.client === client,
-  );
-  return item
-    ? { told: { ...itemNews(world, item, OWN_VOICE), kind: 'answered' }, until: endedAt }
-    : null;
-}
-
-/** A leader that is cut off still takes a write into its log. */
-function heldWrite(world: World, region: RegionId, entry: Deed['entry']): Told {
-  const told = leaderAwaited(world, region, t('The write waits for a leader.'));
-  const leader = leaderOf(world, region);
-  if (entry?.region !== region || entry.term !== leader?.term) return told;
-  if (entry.index <= leader.commit || reachesMajority(world, region, leader.store)) return told;
-  return {
-    ...claiming(told, [{ type: 'entry', ...entry, savedBy: [] }]),
-    what: t('The write waits for a majority.'),
-    then: t('{store} has it in its log, but reaches too few stores to commit it.', {
-      store: nodeName(leader.store),
-    }),
-  };
+  const item = answerItem(world, asked);
+  return item ? { told: { ...itemNews(world, item), kind: 'answered' }, until: endedAt } : null;
 }
 
 function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): Told {
@@ -167,12 +157,14 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
             reason: callErrorWords(waiting.error),
           })),
     );
-    if (asked.region !== null && isVacant(world, asked.region))
-      return leaderAwaited(world, asked.region, what);
+    const region = asked.region ?? (hasManyRegions(world) ? undefined : mapRegions(world)[0]?.id);
+    if (region !== undefined && isVacant(world, region) && !isStaleRead(request))
+      return leaderAwaited(world, region, what);
     return telling('asking', pace)(what, then);
   }
   const region = regionAt(mapRegions(world), boundOf('raw', request.key)) ?? 0;
-  if (isVacant(world, region)) return heldWrite(world, region, entry);
+  if (isVacant(world, region))
+    return leaderAwaited(world, region, t('The write waits for a leader.'));
   const leader = leaderOf(world, region);
   const silent = world.flights.some(
     ({ from, to, message }) => (from === client || to === client) && !isBackground(message),

@@ -27,28 +27,26 @@ export function staleReadStory(world: World, asked: Operation): Story | null {
   );
   const lookedUpAt = world.clients[client]?.askedPdAt ?? -Infinity;
   const hasLookedUp = lookedUpAt > startedAt && lookedUpAt < endedAt;
+  let remark = alone.length > 0 && world.broken.length === 0 ? safeTsReason() : null;
+  if (hasLookedUp)
+    remark = t('In that time, {client} also asked PD for a Region that its cache lacked.', {
+      client,
+    });
+  if (changed !== undefined)
+    remark = t('{key} was written after that moment, so the read misses that write.', {
+      key: shown(changed),
+    });
   const told = telling('answered', 'rest')(
     alone.length > 0
       ? t('{stores} answered alone, in {time}.', { stores: nodeNames(alone), time })
       : t('The stale read fell back, and took {time}.', { time }),
-    paragraph([
-      endedSentence(client, { ...asked, outcome }),
-      changed === undefined
-        ? null
-        : t('{key} was written after that moment, so the read misses that write.', {
-            key: shown(changed),
-          }),
-      hasLookedUp
-        ? t('In that time, {client} also asked PD for a Region that its cache lacked.', { client })
-        : null,
-      alone.length > 0 && !hasLookedUp && world.broken.length === 0 ? safeTsReason() : null,
-    ]),
+    paragraph([endedSentence(client, { ...asked, outcome }), remark]),
   );
   return { told, until: endedAt };
 }
 
 const safeTsReason = (): string =>
-  t('A replica has every commit up to its safe-ts, so it can read that far without asking anyone.');
+  t('A replica has every commit up to its safe-ts, so it need not ask anyone.');
 
 function underWay(world: World, asked: Operation): Told | null {
   const { client, waiting, tries = [] } = asked;

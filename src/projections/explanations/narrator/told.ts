@@ -4,10 +4,12 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { ActivityItem, Single } from '../../state/activity.ts';
+import type { ActivityItem, CatchUp, LeaderGap, Single } from '../../state/activity.ts';
+import type { LockMeeting } from '../../state/mvcc.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
+type TurnKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
 type RequestKind =
   | 'sending'
   | 'copying'
@@ -25,6 +27,7 @@ type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'bot
 export type Kind =
   | ClusterKind
   | FaultKind
+  | TurnKind
   | RequestKind
   | RegionKind
   | TxnKind
@@ -61,7 +64,17 @@ export type Claim = Readonly<
   /** A `locked` key's lock is in a committed entry. */
   | { type: 'key'; startTs: number; key: Bytes; is: KeyStage }
   | { type: 'met'; startTs: number; key: Bytes; holder: number }
-  | { type: 'operator'; id: number }
+  /** The operation met that transaction's lock, and has learned this about it. */
+  | { type: 'asked'; op: number; holder: number; status: LockMeeting['status'] }
+  | { type: 'tie'; region: RegionId; term: number; stores: readonly NodeId[] }
+  | ({ type: 'gap' } & LeaderGap)
+  /** The store proposed the entry, and still has it uncommitted or has discarded it. */
+  | { type: 'stranded' | 'discarded'; store: NodeId; region: RegionId; index: number; term: number }
+  /** A leader after this term has proposed an entry for the client. */
+  | { type: 'retried'; client: NodeId; region: RegionId; term: number }
+  | ({ type: 'caught-up'; at: Micros } & CatchUp)
+  /** So many of its steps are finished. */
+  | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }
   | { type: 'given'; command: Command['type']; at: Micros }
   | { type: 'event'; event: Exclude<ActivityItem['type'], 'single'> | Single['type']; at: Micros }
@@ -98,3 +111,14 @@ export const claiming = (told: Told, claims: readonly Claim[]): Told => ({
   ...told,
   claims: [...told.claims, ...claims],
 });
+
+/** A headline with these claims says what the item says, so the story leaves the item out meanwhile. */
+export function itemClaims(item: ActivityItem | undefined): Claim[] {
+  if (item === undefined) return [];
+  const event = item.type === 'single' ? item.single.type : item.type;
+  const claims: Claim[] = [{ type: 'event', event, at: item.at }];
+  if (item.type === 'tie' || item.type === 'discarded' || item.type === 'caught-up')
+    claims.push(item);
+  if (item.type === 'elections' && item.gap) claims.push({ type: 'gap', ...item.gap });
+  return claims;
+}

@@ -18,7 +18,7 @@ import {
   txnOf,
 } from '../../topics/transactions/transaction.ts';
 import { keysWord, tsWord } from '../../topics/transactions/txn-words.ts';
-import { asyncReason, isLeft, leftBehind, misreadReason } from './dead-clients.ts';
+import { asyncReason, leftBehind, misreadReason } from './dead-clients.ts';
 import { headed } from './news.ts';
 import {
   clientBlocked,
@@ -31,6 +31,7 @@ import {
 } from './obstacles.ts';
 import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
 import { isSound, pdOut } from './troubles.ts';
+import { isLeft } from '../../topics/transactions/left-behind.ts';
 
 interface Begun extends Work {
   readonly txn: Transaction;

@@ -1,8 +1,8 @@
-// What is wrong with the cluster, whatever the visitor did. The worst troubles take the headline, and the rest are asides.
+// What is wrong with the cluster, whatever the visitor did. The worst troubles take the headline.
 
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { PD_NODE, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { isPdGroup, pdLeader } from '../../topics/cluster/pd-group.ts';
 import { isAlive, isPaused } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
@@ -14,22 +14,27 @@ import { hasLostEntries } from '../../state/recovery.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
-import type { Vacancy } from '../../topics/status/election-words.ts';
 import {
   forcedSentence,
   missingVoters,
   troubleSentence,
   troubleWords,
 } from '../../topics/status/outage-words.ts';
-import { lastLeadership, regionStatus } from '../../topics/status/region-status.ts';
+import {
+  lastLeadership,
+  regionStatus,
+  type StatusOfKind,
+} from '../../topics/status/region-status.ts';
 import { asSentence } from '../../topics/wording/line.ts';
 import { telling, type Claim, type Told } from './told.ts';
-import { repairWords, lacksSpareStore } from '../../topics/status/repair-words.ts';
 
 interface Troubles {
   readonly stopped: Availability[];
   readonly forced: RegionId[];
-  readonly vacant: { readonly id: RegionId; readonly status: Vacancy }[];
+  readonly vacant: {
+    readonly id: RegionId;
+    readonly status: StatusOfKind<'electing' | 'leaderless' | 'impaired'>;
+  }[];
 }
 
 /** Sorts the Regions by what the narrator has to say about them. */
@@ -188,32 +193,4 @@ export function pdOut(world: World): Told | null {
           'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
         ),
       );
-}
-
-/** Which stores are missing, and what comes of that. */
-export function shortfallWords(world: World, at: Micros): string | null {
-  const regions = shortfallsOf(world).noSpare;
-  const count = regions.length;
-  const missing = missingStores(world);
-  if (count === 0) return missing.length === 0 ? null : troubleSentence(world, missing);
-  return paragraph([
-    remainderSentence(world, regions),
-    (lacksSpareStore(world, regions) ? null : repairWords(world, regions, at)) ??
-      t(
-        '{count, plural, one {One more failure stops it.} other {One more failure can stop them.}}',
-        { count },
-      ),
-  ]);
-}
-
-function remainderSentence(world: World, regions: readonly Availability[]): string {
-  const trouble = troubleWords(world, missingVoters(world, regions));
-  const working = regions[0]?.working.length ?? 0;
-  const voters = regions[0]?.voters.length ?? 0;
-  if (regions.some((each) => each.working.length !== working || each.voters.length !== voters))
-    return asSentence(trouble);
-  return t(
-    '{trouble}, so {count, plural, one {{regions} has {working} of its {voters} replicas} other {# Regions have {working} of their {voters} replicas}}.',
-    { trouble, regions: regionsName(idsOf(regions)), count: regions.length, working, voters },
-  );
 }

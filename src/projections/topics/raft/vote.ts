@@ -4,7 +4,8 @@ import { raftFlightsOf } from '../../state/flights.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { RegionId, NodeId } from '../../../tikv/ids.ts';
-import { termSpans } from '../cluster/questions.ts';
+import { canDecide, replicasOf, termSpans } from '../cluster/questions.ts';
+import { reaches } from '../cluster/region-map.ts';
 
 export interface Vote {
   readonly store: NodeId;
@@ -50,4 +51,20 @@ export function tieBefore(world: World, region: RegionId, term: number): number 
     .map((each) => each.term)
     .filter((each) => each > (won?.term ?? 0) && each < term);
   return terms.findLast((each, i) => terms.indexOf(each) < i) ?? null;
+}
+
+/** The candidates of this term, if each reaches a majority and yet too many of those stores have voted for another. */
+export function tiedCandidates(world: World, region: RegionId, term: number): NodeId[] {
+  const voted = replicasOf(world, region).filter((each) => each.term === term && each.vote !== 0);
+  const candidates = voted.filter(({ role }) => role === 'candidate').map(({ store }) => store);
+  const isOutvoted = (candidate: NodeId): boolean => {
+    const hears = (store: NodeId): boolean => reaches(world, candidate, store);
+    const mayBack = (store: NodeId): boolean => {
+      const choice = voted.find((each) => each.store === store)?.votedFor;
+      return choice === undefined ? hears(store) : choice === candidate;
+    };
+    return canDecide(world, region, hears) && !canDecide(world, region, mayBack);
+  };
+  const isOpen = voted.every(({ role }) => role !== 'leader');
+  return isOpen && candidates.length > 1 && candidates.every(isOutvoted) ? candidates : [];
 }

@@ -22,9 +22,7 @@ test.each<[ScriptStep[], string, RegExp, number?]>([
 
 test('the guide blames the pause for a paused leader’s silence, and not a lost majority', async () => {
   const { world } = await labAfter(['pause s1', 0.2], []);
-  expect(narrate(world, world.at).aside).toMatch(
-    /^S1 is still the leader, but it sends no heartbeats/,
-  );
+  expect(narrate(world, world.at).what).toBe('S1 is paused.');
 });
 
 test('the guide promises no new replica when PD has only removed one', async () => {

@@ -3,7 +3,7 @@
 import { firstWrites } from '../../../lab/first-writes.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { Lab } from '../../../lab/lab.ts';
-import { narrate, type Narration } from '../../../projections/explanations/narrator/narrate.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -11,8 +11,9 @@ import { replay } from '../../../sim/replay.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { runAll } from './lab-of.ts';
 import { NarrationOracle } from '../oracles/narration-oracle.ts';
+import type { Told } from '../../../projections/explanations/narrator/told.ts';
 
-export interface Heard extends Narration {
+export interface Heard extends Told {
   readonly at: Micros;
 }
 

@@ -13,6 +13,7 @@ import {
   type Claims,
 } from './guide-oracle.ts';
 import { isOfLoad, type JournalFacts, type Seen } from './journal-facts.ts';
+import type { LoomEvent } from '../../../sim/record.ts';
 
 /** True if some event at this instant is the newest of its chapter, and the chapter's events pass. */
 function merged<T extends Seen<unknown>>(
@@ -29,6 +30,9 @@ function merged<T extends Seen<unknown>>(
 
 const given = (facts: JournalFacts, at: number, is: (command: Command) => boolean): boolean =>
   facts.all('command/given').some((each) => each.at === at && is(each.event.command));
+
+const did = (facts: JournalFacts, type: LoomEvent['type'], store: string, by: number): boolean =>
+  facts.all(type).some((each) => each.node === store && each.at <= by);
 
 const VERBS: Readonly<Record<string, string>> = {
   killed: 'kill',
@@ -147,6 +151,7 @@ const PAST: Claims = [
   ],
   [/^You asked PD to retire (S\d+)/, toPd('delete-store')],
   [/^You asked PD to keep (S\d+)/, toPd('cancel-delete-store')],
+  [/^You asked PD to move the replica /, toPd('transfer-peer')],
   [/^You asked PD to merge /, toPd('merge-region')],
   [/^You asked PD to split /, toPd('split-region')],
   [
@@ -169,8 +174,8 @@ const PAST: Claims = [
           ops.filter(({ event }) => event.outcome.status !== 'ok').length === count(failed),
       ),
   ],
-  [/^(c\d) could not (.+?): /, ended('failed')],
-  [/^Outcome unknown: (c\d) tried to (.+?), but /, ended('undetermined')],
+  [/^(c\d) could not (.+)\.$/, ended('failed')],
+  [/^Outcome unknown: (c\d) tried to (.+)\.$/, ended('undetermined')],
   [/^(c\d) ((?:wrote|read|moved|collected) .+?)\.(?: |$)/, ended('ok')],
   [
     /^(S\d+) was elected leader in term (\d+)\.$/,
@@ -180,16 +185,30 @@ const PAST: Claims = [
       ),
   ],
   [
-    /^Nobody won term (\d+)(?: of Region \d+)?\. (S\d+) won term (\d+)\.$/,
-    (f, [tied, who, term], at) => {
-      const wins = winsUntil(f, at);
-      const won = wins.findLast(
-        (each) => each.node === node(who) && each.event.term === count(term),
-      );
-      const isOfTie = ({ event }: { event: { region: number; term: number } }): boolean =>
-        event.region === won?.event.region && event.term === count(tied);
-      return won?.at === at && !wins.some(isOfTie) && f.all('raft/became-candidate').some(isOfTie);
-    },
+    /^(.+) took over after /,
+    (f, [who], at) =>
+      nodes(who).every((store) => winsUntil(f, at).some((won) => won.node === store)),
+  ],
+  [
+    /^(.+) split the vote\.$/,
+    (f, [who], at) => nodes(who).every((store) => did(f, 'raft/became-candidate', store, at)),
+  ],
+  [/^(S\d+) caught up from the log/, (f, [who], at) => did(f, 'raft/appended', node(who), at)],
+  [
+    /^(S\d+) caught up from .* snapshot/,
+    (f, [who], at) => did(f, 'raft/snapshot-restored', node(who), at),
+  ],
+  [
+    /^(S\d+) discarded /,
+    (f, [who], at) =>
+      [...f.all('raft/truncated'), ...f.all('raft/snapshot-restored')].some(
+        (each) => each.at === at && each.node === node(who),
+      ),
+  ],
+  [
+    /^c\d locked (.+)\.$/,
+    (f, [keys = ''], at) =>
+      f.all('mvcc/lock-written').some((each) => each.at === at && keys.includes(each.event.key)),
   ],
   [
     /^(S\d+) took over Region (\d+)\.$/,
@@ -209,19 +228,12 @@ const PAST: Claims = [
     },
   ],
   [
-    /^Region (\d+) elected a leader (\d+) times, most recently (S\d+)\.$/,
-    (f, [id, times, who], at) => {
-      const wins = winsUntil(f, at).filter(({ event }) => event.region === count(id));
-      return wins.length >= count(times) && wins.at(-1)?.node === node(who);
-    },
-  ],
-  [
     /^Region (\d+) split at /,
     (f, [id], at) =>
       merged(f.splits, at, (all) => all.length === 1 && all[0]?.region === count(id)),
   ],
   [
-    /^(?:Writes split|Splits took the cluster from) (\d+) Regions? (?:into|to) (\d+)\.$/,
+    /^(\d+) Regions? split into (\d+)\.$/,
     (f, [before, after], at) =>
       merged(
         f.splits,
@@ -230,17 +242,19 @@ const PAST: Claims = [
       ),
   ],
   [
-    /^(?:(\d+) merges left (\d+) Regions?\. The last was )?Region (\d+) (?:merged )?into Region (\d+)\.$/,
+    /^(?:(\d+) merges left (\d+) Regions?|Region (\d+) merged into Region (\d+))\.$/,
     (f, [many = '1', left, source, target], at) =>
       merged(f.merges, at, (all) => {
         const newest = all.at(-1);
         const isLeft = left === undefined || newest?.after === count(left);
-        const isNamed = newest?.source === count(source) && newest.region === count(target);
+        const isNamed =
+          source === undefined ||
+          (newest?.source === count(source) && newest.region === count(target));
         return all.length === count(many) && isLeft && isNamed;
       }),
   ],
   [
-    /^The merge was rolled back\. Region (\d+) is serving again\.$/,
+    /^Region (\d+)’s merge was rolled back\.$/,
     (f, [id], at) =>
       f
         .all('raftstore/merge-rolled-back')
@@ -257,7 +271,7 @@ const PAST: Claims = [
     (f, [many], at) => merged(movesOf(f, true), at, (all) => all.length === count(many)),
   ],
   [
-    /^PD evened out the stores: (\d+) replicas? each\.$/,
+    /^Each store now has (\d+) replicas?\.$/,
     (f, [each], at) =>
       merged(
         movesOf(f, true),

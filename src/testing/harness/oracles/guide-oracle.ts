@@ -52,33 +52,6 @@ export const storesIn = ({ steps }: OperatorPlan, type: string): string[] =>
     return `s${'toStore' in step ? step.toStore : 'fromStore' in step ? step.fromStore : 0}`;
   });
 
-const hasRoom = (facts: JournalFacts): boolean =>
-  facts
-    .noSpare()
-    .some((id) =>
-      [...facts.storeStates].some(
-        ([store, state]) =>
-          state === 'Up' &&
-          facts.talk(facts.pd() ?? '', store) &&
-          !facts.holders(id).includes(store),
-      ),
-    );
-
-const membersOfPd = (facts: JournalFacts): string[] =>
-  [...facts.status.keys()].filter((each) => each.startsWith('pd'));
-
-function canElectPd(facts: JournalFacts): boolean {
-  const all = membersOfPd(facts);
-  const up = all.filter((each) => facts.status.get(each) === 'up');
-  return up.some((a) => up.filter((b) => a === b || facts.talk(a, b)).length > all.length / 2);
-}
-
-const hasRole = (facts: JournalFacts, store: string, role: string, term?: number): boolean =>
-  facts.leaderless().some((id) => {
-    const known = facts.roles.get(`${node(store)} ${id}`);
-    return known?.role === role && (term === undefined || known.term === term);
-  });
-
 const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
 const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
 
@@ -101,94 +74,6 @@ const NOW: Claims = [
   ],
   [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
   [
-    RegExp(`^${TROUBLE}, so ${SUBJECT} ha(?:s|ve) (\\d) of (?:its|their) (\\d) replicas\\.$`),
-    (f, [why, who, left, of]) =>
-      troubles(f, why, f.noSpare()) &&
-      names(who, f.noSpare()) &&
-      f
-        .noSpare()
-        .every(
-          (id) =>
-            f.mostReached(id) === count(left) && f.holders(id, 'Learner').length === count(of),
-        ),
-  ],
-  [/^One more failure (stops it|can stop them)\.$/, (f) => f.noSpare().length > 0],
-  [RegExp(`^${SUBJECT} needs? a leader\\.$`), (f, [who]) => names(who, f.leaderless())],
-  [
-    /^(S\d+) asks the others whether it could win/,
-    (f, [who = '']) => hasRole(f, who, 'pre-candidate'),
-  ],
-  [
-    /^(S\d+) asks for votes in term (\d+)\.$/,
-    (f, [who = '', term]) => hasRole(f, who, 'candidate', count(term)),
-  ],
-  [
-    /^It needs (\w+) of (\w+) votes\.$/,
-    (f, [needed, of]) =>
-      count(needed) === (count(of) >> 1) + 1 &&
-      f.leaderless().some((id) => f.holders(id, 'Learner').length === count(of)),
-  ],
-  [
-    /^It needs .* old and .* new/,
-    (f) => f.leaderless().some((id) => f.holders(id, 'Learner', 'Voter').length > 0),
-  ],
-  [
-    /^(S\d+) (?:still thinks it is|is still) the leader/,
-    (f, [who = '']) => hasRole(f, who, 'leader'),
-  ],
-  [
-    /^There has been no leader for /,
-    (f) => f.leaderless().some((id) => f.leader(id) === undefined),
-  ],
-  [
-    /^Entry \d+ is on \w+ disks, but not committed: (S\d+) /,
-    (f, [who]) =>
-      f
-        .leaderless()
-        .some(
-          (id) =>
-            f.all('raft/became-leader').findLast(({ event }) => event.region === id)?.node ===
-            node(who),
-        ),
-  ],
-  [
-    /^PD is replacing the missing/,
-    (f) =>
-      [...f.operators.values()].some(
-        ({ reason, regionId }) => reason.type === 'store-down' && f.noSpare().includes(regionId),
-      ),
-  ],
-  [
-    /^If (S\d+) stays silent, PD will replace/,
-    (f, [who]) => hasRoom(f) && f.status.get(node(who)) !== 'up',
-  ],
-  [
-    /^In about (\d+) s, PD starts replacing/,
-    (f, [seconds], at) =>
-      hasRoom(f) &&
-      [...f.all('node/killed'), ...f.all('node/paused')].some(
-        (out) => Math.abs(out.at + 15e6 - at - count(seconds) * 1e6) <= 5e5,
-      ),
-  ],
-  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (f) => f.pd() === null],
-  [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
-  [
-    /^It needs (\d) of its (\d) members, running and connected/,
-    (f, [needed, of]) =>
-      !canElectPd(f) &&
-      count(of) === membersOfPd(f).length &&
-      count(needed) === (count(of) >> 1) + 1,
-  ],
-  [
-    /^(PD\d) won the election, and waits until the lease of (PD\d|the old leader) /,
-    (f, [who]) => f.pd() === null && f.all('pd/lease-awaited').at(-1)?.node === node(who),
-  ],
-  [/^PD is (down|paused)\.$/, (f, [state]) => f.status.get('pd1') === state],
-  [
-    RegExp(`^(S[S\\d, and]+ (?:is|are) .*(?:down|paused|cut off))\\.$`),
-    (f, [why]) => troubles(f, why, f.ids()),
-  ],
-  [
     /^PD is changing (Region \d+|\d+ Regions)\.$/,
     (f, [who]) =>
       names(who, [...new Set([...f.operators.values()].map(({ regionId }) => regionId))]),
@@ -209,7 +94,7 @@ const NOW: Claims = [
 ];
 
 /** How Raft and TiKV work: these claim nothing about this cluster. */
-const EXPLANATIONS = /^(Each store |This pre-vote|The first store whose|Nothing can be read)/;
+const EXPLANATIONS = /^Nothing can be read/;
 
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 

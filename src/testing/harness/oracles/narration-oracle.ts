@@ -5,10 +5,17 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import { JournalFacts } from './journal-facts.ts';
+import { isTurningPoint } from './turning-point-oracle.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
-const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type']>> = {
+/** An item without a record of its own comes with a claim of its name. */
+const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | null>> = {
+  tie: null,
+  discarded: null,
+  'caught-up': null,
+  locked: 'mvcc/lock-written',
+  'lock-settled': 'client/lock-settled',
   command: 'command/given',
   setup: 'command/given',
   operation: 'client/op-ended',
@@ -221,16 +228,33 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
       return (facts.stages.get(`${claim.startTs} ${claim.key}`) ?? 'untouched') === claim.is;
     case 'met':
       return facts.meetings.has(`${claim.startTs} ${claim.key} ${claim.holder}`);
-    case 'operator':
-      return facts.operators.has(claim.id);
+    case 'operator': {
+      const created = facts
+        .all('pd/operator-created')
+        .findLast(({ event }) => event.operator.id === claim.id);
+      const finished = facts
+        .all('pd/operator-step-finished')
+        .filter(({ at, event }) => event.operator === claim.id && at >= (created?.at ?? 0));
+      return facts.operators.has(claim.id) && finished.length === claim.step;
+    }
     case 'load':
       return facts.loads.has(claim.client);
     case 'given':
       return facts
         .all('command/given')
         .some(({ at, event }) => at === claim.at && event.command.type === claim.command);
-    case 'event':
-      return facts.all(RECORD_OF[claim.event]).some(({ at }) => at === claim.at);
+    case 'event': {
+      const type = RECORD_OF[claim.event];
+      return type === null || facts.all(type).some(({ at }) => at === claim.at);
+    }
+    case 'tie':
+    case 'gap':
+    case 'stranded':
+    case 'discarded':
+    case 'retried':
+    case 'caught-up':
+    case 'asked':
+      return isTurningPoint(facts, claim);
     case 'violation':
       return claim.at <= now;
   }

@@ -4,7 +4,7 @@
 import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { isAlive } from '../../../projections/topics/cluster/questions.ts';
-import { narrate, type Narration } from '../../../projections/explanations/narrator/narrate.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -12,6 +12,7 @@ import type { Live } from '../../state/cluster/live.ts';
 import { hasJustActed } from '../act-in-past.ts';
 import { isDefaultSpeed } from './learn-time.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+import type { Told } from '../../../projections/explanations/narrator/told.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
 const WATCHING: Micros = 70_000;
@@ -27,7 +28,7 @@ const OLD_MS = 1500;
 const ENDLESS_MS = 25_000;
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
-export function speedFor(world: World, { what, then, pace }: Narration, shownMs: number): Micros {
+export function speedFor(world: World, { what, then, pace }: Told, shownMs: number): Micros {
   const letters = lengthInLetters(what) + lengthInLetters(then ?? '');
   const readMs = Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
   if (shownMs < readMs) return Math.round((WHILE_READ * 1000) / readMs);

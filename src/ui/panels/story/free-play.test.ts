@@ -120,12 +120,13 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
     const whys = lines.flatMap(({ why }) => why ?? []);
     expect(whys).toEqual([...new Set(whys)]);
     const narration = narrate(lab.world, at);
-    const { what, then, aside, kind } = narration;
+    const { what, then, kind, claims } = narration;
     for (const problem of oracle.check(narration, at)) wrong.add(problem);
     if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
     // The words about lasting troubles and PD's plans say more than their claims do.
     const isPlan = what.startsWith('PD is changing');
-    const parts = kind === 'stopped' ? [what, then] : isPlan ? [what, then, aside] : [aside];
+    const isAnswered = claims.some(({ type }) => type === 'op');
+    const parts = kind === 'stopped' || isPlan ? [what, isAnswered ? null : then] : [];
     for (const part of parts.filter((each) => each !== null))
       for (const sentence of wrongSentences(facts, part, at)) wrong.add(`${at} ${sentence}`);
     sentences += 1;

@@ -1,4 +1,4 @@
-// What the headline leads to: the one step that fits the moment.
+// What the headline leads to: Why, the figure that explains it, and the one step that fits the moment.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -10,8 +10,14 @@ import { type Action, perform } from '../../actions/table/action.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
-import { regionNow } from '../../state/view/use-view.ts';
+import { openedByClusterTab, useView, regionNow } from '../../state/view/use-view.ts';
 import { tryNext } from './try-next.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
+import { familyOf } from '../../../projections/pictures/views/names.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
+import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;
@@ -25,9 +31,53 @@ function whyNothing(world: World, _now: Micros, region: RegionId): string | null
 }
 
 const listSuggestion = (live: Live): Action[] =>
-  [tryNext(live.source.world, regionNow(live)) ?? []].flat();
+  [
+    tryNext(
+      live.source.world,
+      regionNow(live),
+      narrate(live.source.world, live.source.shownAt()),
+    ) ?? [],
+  ].flat();
 
-export function NextStep(): ReactNode {
+export const NextStep = (): ReactNode => (
+  <>
+    <Links />
+    <StepButton />
+  </>
+);
+
+function Links(): ReactNode {
+  const live = useLive();
+  const broken = useBrokenInvariants();
+  const isFigure = familyOf(useView()) === 'figure';
+  const { why, figure, region } = useModel(
+    (world, now) => headlineLinks(world, narrate(world, now, broken)),
+    [broken],
+  );
+  // One button leads there and back, so that it keeps the focus.
+  const toggle = (): void =>
+    setViewer(
+      isFigure || figure === null
+        ? { view: openedByClusterTab(live) }
+        : { view: figure.name, ...(region !== null && { region }) },
+    );
+  return (
+    <p className="headline-links">
+      {why !== null && (
+        <Button look="text" onClick={() => askWhy(live, why)}>
+          {t('Why?')}
+        </Button>
+      )}
+      {(isFigure || figure !== null) && (
+        <Button look="text" onClick={toggle}>
+          {isFigure ? t('Back to the cluster') : figure?.label}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+function StepButton(): ReactNode {
   const live = useLive();
   const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);
@@ -36,8 +86,6 @@ export function NextStep(): ReactNode {
     <Button
       className="job-button try-next"
       look="primary"
-      icon={action.icon}
-      iconSize={18}
       // The second click of a double click would land on the next suggestion.
       onClick={({ detail }) => detail < 2 && perform(live, action)}
     >

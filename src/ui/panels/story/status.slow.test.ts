@@ -59,8 +59,8 @@ interface Reader {
 }
 
 const NO_ALARM = /^$|has an old lock|behind/;
-const GUIDE_VACANT = /^(leader-out|electing|unled)\||^(?!stopped|forced).*needs a leader\.$/;
-const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|unled)\||.*needs a leader\.$)/;
+const GUIDE_VACANT = /^(leader-out|electing|tied|unled)$/;
+const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|tied|unled)$)/;
 const BAND_NOBODY = /^no (working )?leader$/;
 const BAND_LED = /is the leader$|locked$/;
 
@@ -99,15 +99,12 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
   guide: {
     isAboutCluster: true,
-    read(world) {
-      const { kind, aside } = narrate(world, world.at);
-      return [kind, aside].join('|');
-    },
+    read: (world) => narrate(world, world.at).kind,
     claims: {
-      starting: /^starting\|/,
+      starting: /^starting$/,
       absent: GUIDE_CALM,
-      forced: /^forced\|/,
-      'no-majority': /^stopped\|/,
+      forced: /^forced$/,
+      'no-majority': /^stopped$/,
       electing: GUIDE_VACANT,
       leaderless: GUIDE_VACANT,
       impaired: GUIDE_VACANT,

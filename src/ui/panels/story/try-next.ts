@@ -1,6 +1,5 @@
-// The one suggestion that fits the moment: what repairs the cluster, or ends a load.
+// The headline's step as an action. Without one, it recovers a lost majority or ends a load.
 
-import { firstRepair } from '../../../projections/explanations/actions/repair.ts';
 import type { Action } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -9,15 +8,33 @@ import { clusterChanges } from '../../actions/table/cluster-changes.ts';
 import { recoveryEntries } from '../../actions/table/replica-actions.ts';
 import { section } from '../../actions/table/thing-action.ts';
 import type { Entry } from '../../actions/table/thing-action.ts';
+import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import { runLine } from '../../actions/tools.ts';
 
-export function tryNext(world: World, region: RegionId): Action | undefined {
+export function tryNext(
+  world: World,
+  region: RegionId,
+  told: Told = narrate(world, world.at),
+): Action | undefined {
   const offered = (entry: Entry | null): Action | undefined =>
     section({ type: 'region', region }, { place: 'own', section: 'now' }, { next: entry }).find(
       ({ unavailable }) => unavailable === undefined,
     );
-  const repair = firstRepair(world);
-  if (repair !== null)
-    return offered({ label: repair.label, icon: 'restart', commands: [repair.command] });
+  const step = nextStep(world, told);
+  if (step !== null) {
+    const { label } = step;
+    if ('command' in step) return offered({ label, icon: 'play', commands: [step.command] });
+    const line = printWish(step.wish);
+    return offered({
+      label,
+      icon: 'play',
+      line,
+      run: ({ session }) => void runLine(session, line),
+    });
+  }
   if (recoveryWithout(world, ['destroyed']) !== null)
     return offered(recoveryEntries(world)['recover'] ?? null);
   if (Object.values(world.clients).every(({ load }) => load === null)) return undefined;

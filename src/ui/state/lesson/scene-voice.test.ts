@@ -52,7 +52,7 @@ function toldIn(state: SceneState) {
   const recording = played.lab.conductor.recording();
   return {
     activity: activityLines(played.lab.world, [], voice).map(({ text }) => text),
-    guide: [Object.values(narrate(justBroken, justBroken.at, [], voice)).join(' ')],
+    guide: [Object.values(narrate(justBroken, justBroken.at)).join(' ')],
     events: linesInSceneVoice(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>
       stepInVoice(
@@ -83,7 +83,7 @@ test('the rule is named only after the answer, in any language', async () => {
   const check = () => {
     expect(toolsThatTell(open)).toEqual([]);
     expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
-    expect(toolsThatTell(answered)).toEqual(['activity', 'guide', 'events', 'why', 'whatIf']);
+    expect(toolsThatTell(answered)).toEqual(['activity', 'events', 'why', 'whatIf']);
   };
   check();
   await inScrambled(check);

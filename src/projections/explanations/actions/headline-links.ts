@@ -1,0 +1,125 @@
+// Where a headline leads: what Why is asked about, and the figure that explains it. Both follow from its kind and its claims.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import { operation } from '../../topics/cluster/questions.ts';
+import { isStaleRead } from '../../topics/transactions/staleness.ts';
+import type { Claim, Kind, Told } from '../narrator/told.ts';
+
+const LABELS = {
+  election: () => t('See the election'),
+  logs: () => t('See the logs'),
+  majority: () => t('See the majority'),
+  race: () => t('See the locks'),
+  timestamps: () => t('See the timestamps'),
+  merge: () => t('See who serves each key'),
+  freshness: () => t('See how fresh it is'),
+} as const;
+
+type Figure = keyof typeof LABELS;
+type Subject = Kind | Extract<Claim, { type: 'event' }>['event'];
+
+const EXPLAINED: readonly (readonly [Figure, readonly Subject[]])[] = [
+  [
+    'election',
+    [
+      'leader-out',
+      'electing',
+      'tied',
+      'taken-over',
+      'unled',
+      'key-leader-out',
+      'safe',
+      'resumed',
+      'elections',
+    ],
+  ],
+  [
+    'logs',
+    [
+      'calm',
+      'sending',
+      'copying',
+      'returning',
+      'back',
+      'caught-up',
+      'moving',
+      'filled',
+      'replica-moves',
+    ],
+  ],
+  ['majority', ['written', 'store-out', 'stopped']],
+  [
+    'race',
+    ['locking', 'locked', 'committed', 'finished', 'undone', 'abandoned', 'unknown', 'torn'],
+  ],
+  [
+    'race',
+    [
+      'racing',
+      'lock-wait',
+      'deadlock',
+      'starting-over',
+      'both-finished',
+      'lock-met',
+      'lock-settled',
+    ],
+  ],
+  ['timestamps', ['reading', 'open', 'pd-out', 'pd-leader']],
+  ['merge', ['splitting', 'split', 'splits', 'merges', 'merge-rolled-back']],
+];
+
+export interface HeadlineLinks {
+  readonly why:
+    | { readonly type: 'operation'; readonly op: number }
+    | { readonly type: 'event'; readonly key: string }
+    | { readonly type: 'region'; readonly region: RegionId }
+    | { readonly type: 'node'; readonly node: NodeId }
+    | null;
+  readonly figure: { readonly name: Figure; readonly label: string } | null;
+  /** The Region that the headline is about, if it names one. */
+  readonly region: RegionId | null;
+}
+
+export function headlineLinks(world: World, told: Told): HeadlineLinks {
+  const { claims } = told;
+  const [region = null] = claims.flatMap((claim) => {
+    if (claim.type === 'operator') return world.pd.operators[claim.id]?.plan.regionId ?? [];
+    return 'region' in claim ? claim.region : [];
+  });
+  const name = figureOf(world, told);
+  const asked = operation(world, claims.find((claim) => claim.type === 'op')?.op ?? -1);
+  return {
+    why: asked ? { type: 'operation', op: asked.op } : subjectOf(world, claims, region),
+    figure: name ? { name, label: LABELS[name]() } : null,
+    region: region ?? asked?.region ?? null,
+  };
+}
+
+function subjectOf(
+  world: World,
+  claims: readonly Claim[],
+  region: RegionId | null,
+): HeadlineLinks['why'] {
+  const event = claims.find((claim) => claim.type === 'event');
+  const item = event && world.history.findLast(({ at }) => at === event.at);
+  if (item) return { type: 'event', key: `${item.record}` };
+  if (region !== null) return { type: 'region', region };
+  const node = claims.find((claim) => 'node' in claim)?.node;
+  return node === undefined ? null : { type: 'node', node };
+}
+
+function figureOf(world: World, { kind, claims }: Told): Figure | undefined {
+  const subjects: Subject[] = [kind];
+  for (const claim of claims) {
+    if (claim.type === 'stranded' || claim.type === 'discarded') return 'logs';
+    if (claim.type === 'event' && (kind === 'news' || kind === 'moving'))
+      subjects.unshift(claim.event);
+    const asked = claim.type === 'op' && claim.is !== 'failed' ? operation(world, claim.op) : null;
+    if (asked && isStaleRead(asked.request)) return 'freshness';
+  }
+  return subjects.flatMap(
+    (subject) => EXPLAINED.find(([, all]) => all.includes(subject))?.[0] ?? [],
+  )[0];
+}

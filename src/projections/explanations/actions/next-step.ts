@@ -1,0 +1,68 @@
+// The one step that a headline offers: what completes its story, repairs the cluster, or leads to a turning point not yet seen.
+
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import { newestItem, type ActivityItem } from '../../state/activity.ts';
+import { nodeName } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { leaderOf, operation } from '../../topics/cluster/questions.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import type { Told } from '../narrator/told.ts';
+import type { STAGED, Wish } from './offer.ts';
+import { offerOf } from './offers.ts';
+import { firstRepair } from './repair.ts';
+
+export type Step = { readonly label: string } & (
+  | { readonly wish: Wish }
+  | { readonly command: Command }
+);
+
+export function nextStep(world: World, { kind, pace }: Told): Step | null {
+  const { list } = world.deeds;
+  const last = list.at(-1);
+  const gave = (type: Command['type']): boolean =>
+    list.some(({ action, command }) => action === last?.action && command.type === type);
+  const isTie = gave('kill') && gave('campaign');
+  // An early repair would spoil what the last step is about to show.
+  if (pace !== 'rest')
+    return isTie || (gave('partition') && gave('request')) ? null : firstRepair(world);
+  const asked = operation(world, last?.op ?? -1);
+  if (asked?.outcome?.status === 'failed' && asked.outcome.why.type === 'stale-reads-off')
+    return {
+      label: t('Switch on and read'),
+      wish: { type: 'request', client: asked.client, request: asked.request },
+    };
+  const staged = (type: (typeof STAGED)[number]): Step | null => {
+    const offer = offerOf(world, { type });
+    return offer.ok ? { label: offer.hint, wish: { type } } : null;
+  };
+  const isNew = (type: ActivityItem['type']): boolean =>
+    newestItem(world.history, type) === undefined;
+  const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
+  if (urgent !== null || Object.values(world.clients).some(({ load }) => load !== null))
+    return urgent;
+  if (kind === 'joined') return replicaMove(world);
+  if (kind === 'back' || kind === 'discarded') return isNew('tie') ? staged('tie') : null;
+  if (kind !== 'written' && kind !== 'finished') return null;
+  if (asked?.request.type === 'move') return staged('abandon');
+  return isNew('discarded') ? staged('cut') : null;
+}
+
+/** Gives an empty store a follower's replica, which takes the fewest steps. */
+function replicaMove(world: World): Step | null {
+  const regions = mapRegions(world);
+  const stores = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
+  const to = stores.findLast(({ node }) => regions.every((each) => !each.stores.includes(node)));
+  const [first] = regions;
+  const leader = leaderOf(world, first?.id ?? 0);
+  const holders = stores.filter(({ node }) => first?.voters.includes(node));
+  const from = holders.find(({ node }) => node !== leader?.store) ?? holders[0];
+  if (to === undefined || from === undefined || leader === null) return null;
+  return {
+    label: t('Move a replica to {store}', { store: nodeName(to.node) }),
+    command: {
+      type: 'pd',
+      request: { type: 'transfer-peer', region: leader.region, from: from.id, to: to.id },
+    },
+  };
+}

@@ -1,0 +1,112 @@
+// Tells PD's work on the Regions, and follows one replica through the steps of its move.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
+import type { OperatorStep } from '../../../tikv/pd/operator-types.ts';
+import { commas, nodeNames } from '../../state/format.ts';
+import type { OperatorState } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import { pdLeader } from '../../topics/cluster/pd-group.ts';
+import { planWords, reasonWords } from '../../topics/pd/operator-words.ts';
+import { telling, type Claim, type Told, type Words } from './told.ts';
+
+export const operatorsOf = (world: World): OperatorState[] =>
+  pdLeader(world) === null ? [] : Object.values(world.pd.operators);
+
+const claimOf = ({ plan, step }: OperatorState): Claim => ({ type: 'operator', id: plan.id, step });
+
+export function moves(operators: readonly OperatorState[]): Told | null {
+  const [first] = operators;
+  if (first === undefined) return null;
+  const { regionId, steps, reason } = first.plan;
+  const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
+  return telling(
+    'moving',
+    'wait',
+    operators.map(claimOf),
+  )(
+    changed > 1
+      ? t('PD is changing {number} Regions.', { number: commas(changed) })
+      : t('PD is changing Region {region}.', { region: regionId }),
+    t('It wants to {plan}, because {reason}.', {
+      plan: planWords(regionId, steps),
+      reason: reasonWords(reason),
+    }),
+  );
+}
+
+/** Only the first move since then is followed, because the rest repeat it. Until its learner is added, PD's reason is the news. */
+export function moveStep(world: World, since: Micros): Told | null {
+  const [move] = [...world.pd.ended, ...operatorsOf(world)]
+    .filter(
+      ({ createdAt, plan }) =>
+        createdAt >= since && plan.steps.some(({ type }) => type === 'AddLearner'),
+    )
+    .toSorted((a, b) => a.createdAt - b.createdAt || a.plan.id - b.plan.id);
+  if (move?.endedAt !== null) return null;
+  const { steps, regionId } = move.plan;
+  const step = steps[move.step];
+  const peers = world.regions[regionId]?.region.peers ?? [];
+  if (move.step === 0 && step?.type === 'AddLearner' && peers.every(({ id }) => id !== step.peerId))
+    return null;
+  const words = step && stepWords(step, regionId);
+  if (!words) return null;
+  return telling('moving', 'watch', [claimOf(move)])(
+    words.what,
+    paragraph([
+      t('Step {step} of {steps}.', { step: move.step + 1, steps: steps.length }),
+      words.then,
+    ]),
+  );
+}
+
+const named = (...stores: StoreId[]): string => nodeNames(stores.map(storeNode));
+
+function stepWords(step: OperatorStep, region: number): Words | null {
+  switch (step.type) {
+    case 'AddLearner':
+      return {
+        what: t('{store} gets a snapshot of Region {region}.', {
+          store: named(step.toStore),
+          region,
+        }),
+        then: t('It starts as a learner, which has no vote, so no write has to wait for it.'),
+      };
+    case 'TransferLeader':
+      return {
+        what: t('{store} hands over its leadership.', { store: named(step.fromStore) }),
+        then: t('Moving a leader copies no data: another replica takes over.'),
+      };
+    case 'PromoteLearner':
+      return promotion([step.toStore], false);
+    case 'ChangePeerV2Enter':
+      if (step.promote.length === 0) return null;
+      return promotion(
+        step.promote.map(({ storeId }) => storeId),
+        step.promote.length + step.demote.length > 1,
+      );
+    case 'ChangePeerV2Leave':
+      return {
+        what: t('The new voters take over.'),
+        then: t('The Region leaves joint consensus, so the old majority is no longer needed.'),
+      };
+    case 'RemovePeer':
+      return {
+        what: t('The replica on {store} is removed.', { store: named(step.fromStore) }),
+        then: t('It goes only after the new one has the data.'),
+      };
+    case 'MergeRegion':
+    case 'SplitRegion':
+      return null;
+  }
+}
+
+const promotion = (stores: readonly StoreId[], isJoint: boolean): Words => ({
+  what: t('{stores} {count, plural, one {gets} other {get}} a vote.', {
+    stores: named(...stores),
+    count: stores.length,
+  }),
+  then: isJoint
+    ? t('In joint consensus, a write needs a majority of both the old and the new voters.')
+    : null,
+});

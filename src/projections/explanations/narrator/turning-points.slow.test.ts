@@ -1,0 +1,174 @@
+// A newcomer reaches each turning point with the six buttons and the offered step. The oracle checks every moment on the way.
+// `LOOM_SEEDS` sets the number of visits.
+
+import { describe, expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import { actionAround } from '../../../sim/mark.ts';
+import { listener, textOf, type Heard } from '../../../testing/harness/drivers/listener.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { headlineLinks } from '../actions/headline-links.ts';
+import { nextStep } from '../actions/next-step.ts';
+import { storyOf } from '../story/story.ts';
+import { narrate } from './narrate.ts';
+import type { Claim } from './told.ts';
+
+const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 8));
+const NEXT = 'next';
+/** The offered step, unless PD has filled the new store by itself. */
+const IF_EMPTY = 'next if empty';
+/** The narrator's pace lets this much time pass while a sentence is read. */
+const WHILE_READ = 20_000;
+
+/** A click is the offered step, or console lines with semicolons between them. The visitor takes their time after each. */
+async function visit(seed: number, clicks: readonly string[]) {
+  const { lab, hear, problems, oracle } = await listener(seed);
+  const heard: Heard[] = [];
+  const told = () => narrate(lab.world, lab.conductor.now);
+  const offered = (): string => {
+    const step = must(nextStep(lab.world, told()), `a step after “${told().what}”`);
+    return 'wish' in step ? printWish(step.wish) : printCommand(step.command);
+  };
+  for (const click of clicks) {
+    if (click === IF_EMPTY && told().kind !== 'joined') continue;
+    const from = lab.conductor.commands.length;
+    heard.push(...(await hear(click.startsWith(NEXT) ? [offered()] : click.split('; '))));
+    const { commands } = lab.conductor;
+    if (click === NEXT) expect(actionAround(commands, from)).toEqual({ from, to: commands.length });
+    heard.push(...(await hear(['wait 4s'])));
+  }
+  expect(problems.slice(0, 3)).toEqual([]);
+  const rows = (claims: readonly Claim[]): string =>
+    storyOf(lab.world, { told: claims })
+      .map(({ text }) => text)
+      .join(' ');
+  return {
+    readable: heard
+      .filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at >= WHILE_READ)
+      .map(textOf)
+      .join(' '),
+    ending: textOf(heard.at(-1)),
+    story: rows([]),
+    beside: rows(told().claims),
+    figure: headlineLinks(lab.world, told()).figure?.name,
+    check: (claims: readonly Claim[]) => oracle.check({ ...told(), claims }, lab.conductor.now),
+  };
+}
+
+describe.each(
+  Array.from({ length: SEEDS }, (_, place) => place + 1).flatMap((seed) => [
+    { seed, first: [] },
+    { seed, first: ['try split'] },
+  ]),
+)('with seed $seed, after $first', ({ seed, first }) => {
+  test('a failover leads to a catch-up from the log, a tie and a snapshot', async () => {
+    const { readable, ending, story, beside } = await visit(seed, [
+      ...first,
+      'try kill',
+      NEXT,
+      NEXT,
+      NEXT,
+    ]);
+    expect(readable).toMatch(
+      /no leader for .*caught up from the log.*split the vote.*no leader for .*split vote.*needs a snapshot/,
+    );
+    expect(ending).toMatch(/^S\d caught up from .* snapshot/);
+    expect(story).toMatch(/snapshot.*took over after .*split the vote.*from the log/);
+    expect(beside).not.toContain('snapshot');
+  });
+
+  test('a write leads to a discarded entry and a second try', async () => {
+    const { readable, ending, story, figure } = await visit(seed, [
+      ...first,
+      'try write',
+      NEXT,
+      NEXT,
+    ]);
+    expect(readable).toMatch(
+      /waits for a majority.*c1 tries again.*is committed\. \/ S\d still has the first try/,
+    );
+    expect(ending).toMatch(/^S\d discarded its write of \w+\..*c1 tried again/);
+    expect(story).toContain('discarded');
+    expect(figure).toBe('logs');
+  });
+
+  test('a transfer leads to a reader that asks the primary', async () => {
+    const { readable, ending, story } = await visit(seed, [...first, 'try move', NEXT, NEXT]);
+    expect(readable).toMatch(/c1 died.*meets a dead client’s lock/);
+    expect(ending).toMatch(
+      first.length === 0
+        ? /undoes.*never committed\. c2 read/
+        : /finishes.*already committed\. c2 read/,
+    );
+    expect(story).toMatch(/the lock on \w+\..*c1 died.*c1 locked ann and/);
+  });
+
+  test('a new store leads through each step of a move', async () => {
+    const { readable, ending, story } = await visit(seed, [...first, 'try store', IF_EMPTY]);
+    expect(readable).toMatch(
+      /S4 gets a snapshot.*S4 gets a vote.*new voters take over.*is removed/,
+    );
+    expect(ending).toContain('a snapshot first');
+    expect(story).toMatch(/PD moved Region \d+ from S\d to S4/);
+  });
+});
+
+const CUT = 'partition s2,c1|s1,s3,pd; put bob 1';
+
+test.each([
+  [
+    [`${CUT}; wait 1100ms; heal`],
+    /S2 discarded its write of bob.*c1 tries again.*c1 wrote bob = 1\. \/ S2 discarded/,
+  ],
+  [[CUT, 'heal'], /Outcome unknown.*S2 discarded.*had stopped waiting/],
+  [[CUT, 'kill s2; heal', 'restart s2'], /S2 discarded its write of bob/],
+  [[`${CUT}; wait 200ms; heal`], /^(?!.*discarded).*c1 wrote bob = 1/],
+  [['try cut', 'load hot 20/s for 2s', 'heal'], /S2 discarded its write/],
+  [
+    ['try cut; wait 1500ms; heal'],
+    /S2 discarded its write.*c1 tries again.*is committed\. \/ S2 discarded/,
+  ],
+  [['kill s2; campaign s1; campaign s3'], /S1 and S3 split the vote.*with a split vote/],
+  [['pause s2', 'resume s2'], /no leader for 1\.1\ss.*S2 caught up/],
+  [['isolate s2', 'heal'], /no leader for 1\.1\ss.*S2 caught up/],
+  [['try abandon; wait 1s; try reader', NEXT], /takes the old value.*undoes/],
+  [
+    ['try split', 'kill c1 at before-answer; move 1 ann joe async', NEXT],
+    /finishes.*other keys: all had/,
+  ],
+  [['read ann --stale 1s', NEXT], /Stale reads are off.*c1 read ann = 100/],
+  [['kill s1; kill s3; get ann; wait 40s'], /Two of three are down\. \/ c1 could not read ann/],
+  [
+    ['kill c1', 'restart c1', 'latency s1 s2 50ms', 'mutate M20 on', 'load hot 10/s'],
+    /^c1 is down(?!.*(You|a second))/,
+  ],
+])('%j is told as %s', async (clicks, expected) => {
+  expect((await visit(2, clicks)).readable).toMatch(expected);
+});
+
+test('the oracle rejects turning points that did not happen', async () => {
+  const { check } = await visit(2, ['try kill', NEXT]);
+  const entry = { store: 's2', region: 1, index: 8, term: 6 };
+  const lies: Claim[] = [
+    { type: 'tie', region: 1, term: 7, stores: ['s1', 's3'] },
+    { type: 'gap', region: 1, from: 0, to: 4e6 },
+    { type: 'stranded', ...entry },
+    { type: 'discarded', ...entry },
+    { type: 'retried', client: 'c1', region: 1, term: 6 },
+    { type: 'caught-up', store: 's2', since: 4e6, at: 20e6, entries: 0, snapshots: 1 },
+    { type: 'asked', op: 1, holder: 1, status: null },
+  ];
+  expect(check(lies)).toHaveLength(lies.length);
+});
+
+test.each(['tie', 'cut', 'reader', 'snapshot', 'abandon'])(
+  'try %s changes nothing without a majority',
+  async (wish) => {
+    const { lab, hear } = await listener(2);
+    await hear(['kill s1', 'kill s2']);
+    const { length } = lab.conductor.commands;
+    expect(await lab.run(`try ${wish}`)).toMatchObject({ ok: false, kind: 'cannot-try' });
+    expect(lab.conductor.commands).toHaveLength(length);
+  },
+);

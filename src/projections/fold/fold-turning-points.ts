@@ -1,0 +1,124 @@
+// Adds to the activity what no single event says: a tie, a discarded write, a store that has caught up, and the fate of locks.
+
+import type { Command } from '../../sim/command.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { newestItem, type Returning } from '../state/activity.ts';
+import type { Own } from '../state/copy-on-write.ts';
+import type { World } from '../state/world.ts';
+import { storesOf } from '../topics/cluster/questions.ts';
+import { canTalk } from '../topics/cluster/reach.ts';
+import { strandedOn } from '../topics/raft/succession.ts';
+import { tiedCandidates } from '../topics/raft/vote.ts';
+import { lockedKeys, txnOf } from '../topics/transactions/transaction.ts';
+import { put } from './fold-activity.ts';
+import { isLeft } from '../topics/transactions/left-behind.ts';
+
+/** Call after the store's vote is folded. */
+export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
+  const term = world.replicas[store]?.[region]?.term ?? 0;
+  const stores = tiedCandidates(world, region, term);
+  if (stores.length === 0) return;
+  const earlier = newestItem(world.history, 'tie', (item) => item.region === region);
+  if (earlier?.term !== term) put(world, at, { type: 'tie', region, term, stores });
+}
+
+/** Call before the log loses its entries from this index on. */
+export function noteDiscarded(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  { region, from }: { readonly region: RegionId; readonly from: number },
+): void {
+  const replica = world.replicas[store]?.[region];
+  const stranded = replica && strandedOn(world, replica);
+  if (stranded && stranded.index >= from) put(world, at, { type: 'discarded', ...stranded });
+}
+
+/** Leaves out what the store has applied, and Regions that it no longer belongs to. */
+const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): Returning['lacks'] =>
+  lacks.filter(
+    ({ region, index }) =>
+      (world.replicas[store]?.[region]?.applied ?? 0) < index &&
+      world.regions[region]?.region.peers.some(({ storeId }) => storeNode(storeId) === store),
+  );
+
+/** Call before the command has changed the world. */
+export function noteRepair(world: Own<World>, since: Micros, command: Command): void {
+  const isStart = command.type === 'restart' || command.type === 'resume';
+  if (!isStart && command.type !== 'heal' && command.type !== 'mend') return;
+  const all = Object.values(world.regions).map(({ region, applied }) => ({
+    region: region.id,
+    index: applied,
+  }));
+  const stores = storesOf(world);
+  const back = stores.filter((store) => !isStart || store === command.node);
+  const behind = back.flatMap((store): Returning | [] => {
+    // After a cut, a store has missed only what was applied on the other side alone.
+    const isMissed = ({ region, index }: Returning['lacks'][number]): boolean =>
+      isStart ||
+      stores.every(
+        (other) =>
+          !canTalk(world, store, other) || (world.replicas[other]?.[region]?.applied ?? 0) < index,
+      );
+    const lacks = stillLacking(world, store, all).filter(isMissed);
+    return lacks.length === 0 ? [] : { store, since, lacks, entries: 0, snapshots: 0 };
+  });
+  const others = world.returning.filter(({ store }) =>
+    behind.every((each) => each.store !== store),
+  );
+  world.returning = [...others, ...behind];
+}
+
+/** An event without entries is a snapshot. */
+export function noteReceived(
+  world: Own<World>,
+  store: NodeId,
+  event: { readonly region: RegionId; readonly entries?: readonly { readonly index: number }[] },
+): void {
+  if (world.returning.length === 0) return;
+  world.returning = world.returning.map((each) => {
+    const lack = each.store === store && each.lacks.find(({ region }) => region === event.region);
+    if (!lack) return each;
+    const missed = event.entries?.filter(({ index }) => index <= lack.index);
+    return missed
+      ? { ...each, entries: each.entries + missed.length }
+      : { ...each, snapshots: each.snapshots + 1 };
+  });
+}
+
+/** Call after the store has applied an entry or a snapshot. */
+export function noteCaughtUp(world: Own<World>, at: Micros, store: NodeId): void {
+  const found = world.returning.find((each) => each.store === store);
+  if (found === undefined) return;
+  const { lacks, ...got } = found;
+  if (stillLacking(world, store, lacks).length > 0) return;
+  world.returning = world.returning.filter((each) => each !== found);
+  if (got.entries + got.snapshots > 0) put(world, at, { type: 'caught-up', ...got });
+}
+
+const isAskedFor = ({ deeds }: World, op: number): boolean =>
+  deeds.list.some((deed) => deed.op === op);
+
+/** Call after the lock is folded. A pessimistic transaction's locks are the answers to its requests. */
+export function noteLocked(world: World, at: Micros, startTs: number): void {
+  const txn = txnOf(world, startTs);
+  if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;
+  const { client } = txn;
+  if (!isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
+  if (newestItem(world.history, 'locked', (item) => item.startTs === startTs)) return;
+  const keys = lockedKeys(txn).toSorted();
+  if (keys.length > 0) put(world, at, { type: 'locked', client, startTs, keys });
+}
+
+export function noteSettled(
+  world: World,
+  at: Micros,
+  client: NodeId,
+  { op, key, lockTs, status }: Extract<ClientEvent, { type: 'client/lock-settled' }>,
+): void {
+  if (status === 'alive' || status === 'unlocked' || !isAskedFor(world, op)) return;
+  const holder = txnOf(world, lockTs);
+  if (holder !== null && isLeft(world, holder))
+    put(world, at, { type: 'lock-settled', client, key, status });
+}

@@ -1,0 +1,86 @@
+// Confirms from the journal's records what the narrator claims about turning points.
+
+import type { Claim } from '../../../projections/explanations/narrator/told.ts';
+import type { JournalFacts } from './journal-facts.ts';
+
+type Turn = Extract<
+  Claim,
+  { type: 'tie' | 'gap' | 'stranded' | 'discarded' | 'retried' | 'caught-up' | 'asked' }
+>;
+
+export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
+  const isHere = ({ event }: { event: { region: number } }): boolean =>
+    'region' in claim && event.region === claim.region;
+  const wins = facts.all('raft/became-leader').filter(isHere);
+  switch (claim.type) {
+    case 'tie': {
+      const stood = facts
+        .all('raft/became-candidate')
+        .filter((each) => isHere(each) && each.event.term === claim.term);
+      return (
+        claim.stores.length > 1 &&
+        claim.stores.every((store) => stood.some(({ node }) => node === store)) &&
+        wins.every(({ event }) => event.term !== claim.term)
+      );
+    }
+    case 'gap': {
+      const causes = [
+        ...facts.all('command/given'),
+        ...facts.all('node/killed'),
+        ...facts.all('node/panicked'),
+        ...facts.all('raft/became-follower').filter(isHere),
+      ];
+      return (
+        causes.some(({ at }) => at === claim.from) &&
+        wins.find(({ at }) => at > claim.from)?.at === claim.to
+      );
+    }
+    case 'stranded':
+    case 'discarded': {
+      const { store, index, term } = claim;
+      const logged = facts
+        .all('raft/appended')
+        .find(
+          (each) =>
+            isHere(each) &&
+            each.event.entries.some((entry) => entry.index === index && entry.term === term),
+        );
+      if (logged?.node !== store) return false;
+      const later = [
+        ...facts.all('raft/truncated').filter(({ event }) => event.from <= index),
+        ...facts.all('raft/snapshot-restored'),
+        ...facts.all('raft/committed').filter(({ event }) => event.index >= index),
+      ].filter((each) => isHere(each) && each.node === store && each.at >= logged.at);
+      const [fate] = later.toSorted((a, b) => a.at - b.at);
+      return claim.type === 'stranded'
+        ? fate === undefined
+        : fate !== undefined && fate.event.type !== 'raft/committed';
+    }
+    case 'retried':
+      return facts
+        .all('raftstore/proposed')
+        .some(
+          (each) =>
+            isHere(each) && each.event.client === claim.client && each.event.term > claim.term,
+        );
+    case 'caught-up': {
+      const isSince = ({ node, at }: { node: string; at: number }): boolean =>
+        node === claim.store && at >= claim.since && at <= claim.at;
+      const entries = facts
+        .all('raft/appended')
+        .filter(isSince)
+        .flatMap(({ event }) => event.entries);
+      return (
+        entries.length >= claim.entries &&
+        facts.all('raft/snapshot-restored').filter(isSince).length >= claim.snapshots
+      );
+    }
+    case 'asked':
+      return [...facts.all('client/lock-met'), ...facts.all('client/lock-settled')].some(
+        ({ event }) =>
+          event.op === claim.op &&
+          event.lockTs === claim.holder &&
+          ('status' in event ? event.status : null) === claim.status,
+      );
+  }
+}
