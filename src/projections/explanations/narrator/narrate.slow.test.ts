@@ -62,7 +62,7 @@ test.each(sampled([1], [1, 2, 3]))(
     expect(await story([], 'moving split')).toMatch(/^Two Regions, each with its own leader\./);
     expect(
       expectStory(visit, await hear(['try move 30 ann zoe'], isLocked), 'reading locking locked'),
-    ).toMatch(/^Both keys are locked\. .* beside its key/);
+    ).toMatch(/^Both keys are locked\. .* saved on most stores/);
     const [death] = await hear([`kill ${leaderOfKey(lab.world, 'zoe')}`], () => true);
     expect(textOf(death)).toBe(
       'zoe’s leader died. / The lock is in the log, so the next leader has it.',

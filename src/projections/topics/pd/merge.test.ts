@@ -51,7 +51,7 @@ test('a merge whose target changes first is told as rolled back', async () => {
     'The merge was rolled back. R1001 is serving again.',
   ]);
   expect(activityLines(lab.world, []).map(({ text }) => text)).toContain(
-    'The merge was rolled back. Region 1001 is serving again.',
+    'Region 1001’s merge was rolled back.',
   );
 });
 
