@@ -1,9 +1,10 @@
-// Seeded visitors mix the tour and the six actions with faults, reloads and Undo at random moments. `LOOM_VISITORS` sets how
+// Seeded visitors mix the tour and the one-click actions with faults, reloads and Undo at random moments. `LOOM_VISITORS` sets how
 // many, and `LOOM_SEED` the first one.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { narrate } from '../narrator/narrate.ts';
+import { STAGED } from './offer.ts';
 import { actionAround, isSetup } from '../../../sim/mark.ts';
 import { NarrationOracle } from '../../../testing/harness/oracles/narration-oracle.ts';
 import {
@@ -38,6 +39,7 @@ function doSomething(lab: Lab, rng: Rng): Promise<unknown> {
   const node = () => pick(rng, Object.keys(lab.world.nodes));
   const roll = below(rng, 100);
   if (roll < 40) return attempt(lab, () => pressNext(lab));
+  if (roll < 48) return attempt(lab, () => lab.run(`try ${pick(rng, STAGED)}`));
   if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, SIX)}`));
   if (roll < 78) return undoNewest(lab);
   if (roll < 80) return lab.conductor.give({ type: 'power-cut', kept: [] });
