@@ -101,7 +101,6 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
   page,
 }) => {
   await show(page, bigFixture());
-  await expect(page.getByText('297 of 300 Regions are quiet. Three need attention.')).toBeVisible();
   await page.getByRole('button', { name: 'Region 117', exact: true }).click();
   await expect(page.getByRole('button', { name: 'R117 in focus' })).toBeVisible();
   await expect(page.getByRole('gridcell', { name: /Region 117,/ })).toHaveCount(3);

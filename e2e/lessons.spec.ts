@@ -86,7 +86,7 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await expect(page.locator('.picture-tag[data-of=s3]')).toHaveText('your answer');
   await expect(page.locator('.pill')).toHaveText(['S2 says no', 'S3 asks first']);
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
-  await expect(page.locator('.picture-verdict')).toContainText('It does not have joe.');
+  await expect(page.locator('[data-cell="s3 1"]')).toHaveAttribute('data-mark', 'leader');
 });
 
 test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {

@@ -1,4 +1,4 @@
-// How marks and verdicts behave. lesson-sweep.spec.ts checks that each step has them.
+// How marks behave. lesson-sweep.spec.ts checks that each step has them.
 
 import { expect, test } from './support/test.ts';
 
@@ -20,15 +20,4 @@ test('a chip lights its thing, and the thing lights its chip', async ({ page }) 
   await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
   await page.locator('.lesson-head').hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveCount(0);
-});
-
-test('the workbench and a challenge have no verdict', async ({ page }) => {
-  await page.goto('/?host=one&storage=memory&scene=two-leaders');
-  await expect(page.locator('.challenge-tools')).toBeVisible();
-  await expect(page.locator('.picture-verdict')).toHaveCount(0);
-  await page.goto('/?host=one&storage=memory&scene=partition&step=1');
-  await expect(page.locator('.picture-verdict')).toContainText('all 5 logs agree');
-  await page.getByRole('button', { name: 'Workbench' }).click();
-  await expect(page.locator('.bench .cluster-picture')).toBeVisible();
-  await expect(page.locator('.picture-verdict')).toHaveCount(0);
 });

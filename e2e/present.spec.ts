@@ -164,3 +164,12 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await kill.click();
   await expect(down).toHaveCount(0);
 });
+
+test('a step’s words leave when the next step starts', async ({ page }) => {
+  await openLoom(page, `?${fast}&scene=txn-client-dies&step=4`);
+  const words = page.locator('.present-words');
+  await expect(words).toContainText('undone');
+  await page.evaluate(() => window.lab.run('speed 1ms'));
+  await page.keyboard.press('PageDown');
+  await expect(words).toHaveText('c1 asks to move 30 from ann to bob.');
+});

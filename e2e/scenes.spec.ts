@@ -100,7 +100,6 @@ test('one button switches between the figure and the cluster, and keeps an open 
   await expect(page.locator('.lesson')).toContainText('How many more does it need?');
   await expect(candidate).toBeVisible();
   await expect(candidate).not.toContainText('needs');
-  await expect(page.locator('.picture-verdict')).toHaveText('');
 
   await toggle('Figure').click();
   await expect(page.locator('.figure')).toBeVisible();

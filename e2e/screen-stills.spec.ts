@@ -11,13 +11,11 @@ test('the picture shows what the journal says, and Logs add Raft’s numbers', a
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
   await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
-  await expect(page.locator('.region-sentence')).toContainText('S2 asks for votes');
   await expect(candidate).toContainText('needs 1 vote');
   await expect(candidate).not.toContainText('term');
 
   await fromPanels(page, 'Logs');
   await expect(candidate).toContainText('term 7');
-  await expect(page.locator('.region-sentence')).toContainText('Term 7');
   await expect(page.locator('.flight-mark', { hasText: 'vote request, term 7' })).toBeVisible();
   await expect(page.locator('.flight-mark[data-mark=doomed]')).toHaveAccessibleName(
     /vote request.*to s1/,

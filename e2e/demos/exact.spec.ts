@@ -90,6 +90,26 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
 });
 
+test('a film holds each headline, and a caption speaks alone', async ({ page, baseURL }) => {
+  const held: string[] = [];
+  const shown = new Set<string>();
+  const take = new Take();
+  take.frame = async (stage) => void shown.add(await stage.headline());
+  take.hold = async (stage, ms) => void (ms >= 1500 && held.push(await stage.headline()));
+  const demo = new Demo(page, baseURL!, 1, { take });
+  await demo.open('?seed=4', { exact });
+  await demo.run('put bob 8');
+  await demo.see('ops().at(-1).ended');
+  expect(shown.size).toBeGreaterThan(1);
+  expect(held).toEqual([...shown]);
+  await expect(demo.loom.locator('.actor')).toContainText('c1');
+  await demo.say('A majority has it.');
+  await expect(demo.sentence).toHaveCSS('opacity', '0');
+  await expect(page.locator('p')).toHaveCSS('font-size', '48px');
+  await demo.run('get bob');
+  await expect(demo.sentence).toHaveCSS('opacity', '1');
+});
+
 test('a demo can speak in Loom’s place, and its held trace is current', async ({
   page,
   baseURL,

@@ -1,5 +1,5 @@
 // The rule for every step of the road's twelve stops: what a step highlights is in its picture, its words have the same
-// mark, and a verdict is below the picture except while a question is open.
+// mark, and any picture but the cluster's has a verdict, except while a question is open.
 
 import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';
 import { expect, type Page } from './test.ts';
@@ -27,5 +27,8 @@ export async function expectMarks(page: Page, where: string): Promise<void> {
   for (const ref of new Set([...refs, ...chips]))
     await expect.soft(thingsOf(page, ref).first(), `${where} shows ${ref}`).toBeVisible();
   const isAsking = await page.locator('.answers').isVisible();
-  await expect.soft(page.locator('.picture-verdict'), where).toHaveText(isAsking ? '' : /\w/);
+  const verdict = expect.soft(page.locator('.picture-verdict'), where);
+  const isCluster = await page.locator('.stage > .cluster-scroll').isVisible();
+  if (isCluster) await verdict.toHaveCount(0);
+  else await verdict.toHaveText(isAsking ? '' : /\w/);
 }

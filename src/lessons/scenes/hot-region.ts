@@ -32,7 +32,7 @@ export const hotRegion = defineScene({
       picture: 'cards',
       highlight: ['store:s4'],
       title: 'One Region, and a store to spare.',
-      say: 'Region 1 has three replicas, and [S4](store:s4) is empty. PD’s other balancing is off here, so only load can make it move anything.',
+      say: 'Region 1 has three replicas, and [S4](store:s4) is empty. All other balancing is off here, so only load can make a replica move.',
     },
     {
       id: 'three',

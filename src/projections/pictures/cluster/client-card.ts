@@ -51,9 +51,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
 }
 
 function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {
-  // The writes that filled a new cluster do show, because they tell where its keys came from.
-  const isAsked = ({ op, request }: Operation): boolean =>
-    !isLoadOp(op) && (request.type === 'put' || !isSetupOp(world, op));
+  const isAsked = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
   const asked = open.filter(isAsked);
   // The statements of a transaction run in order, but raw requests run side by side.
   const operation =

@@ -1,14 +1,12 @@
-// What the open view says about its own picture. The view knows it, and Now shows it.
+// What the open view says about its own picture. The view knows it, and the headline shows it.
 
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
 export interface ViewWords {
-  /** Now's headline. Without it, the news of the cluster keep the headline. */
+  /** Without it, the narrator keeps the headline. */
   readonly what?: string | undefined;
   readonly then?: string | null | undefined;
-  /** A sentence below the headline and its buttons. */
-  readonly note?: string | undefined;
 }
 
 const NOTHING: ViewWords = {};
@@ -16,7 +14,7 @@ const NOTHING: ViewWords = {};
 export const useViewWords = create<ViewWords>()(() => NOTHING);
 
 /** Says these words for as long as the caller is on the screen. */
-export function useSaying({ what, then, note }: ViewWords): void {
-  useLayoutEffect(() => useViewWords.setState({ what, then, note }, true), [what, then, note]);
+export function useSaying({ what, then }: ViewWords): void {
+  useLayoutEffect(() => useViewWords.setState({ what, then }, true), [what, then]);
   useLayoutEffect(() => () => useViewWords.setState(NOTHING, true), []);
 }

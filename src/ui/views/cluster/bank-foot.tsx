@@ -16,7 +16,7 @@ import { Button } from '../../components/button.tsx';
 import { px } from '../../drawing/place.ts';
 import { type Live, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useInScene, useIsAhead } from '../../state/lesson/scene-store.ts';
-import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
+import { useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 import { Totals, useIsSecret } from './totals.tsx';
 import { openOperations } from '../../../projections/topics/cluster/questions.ts';
 
@@ -27,9 +27,8 @@ interface Props {
 
 function wordsOf(world: World, now: Micros, keys: readonly Bytes[]) {
   const txn = transferInFocus(bankOf(world, now, keys));
-  const { what, then } = narrateKeys(world, now, keys);
+  const { then } = narrateKeys(world, now, keys);
   return {
-    headline: what,
     reason: then,
     meeting: txn?.phase === 'abandoned' ? meetingWords(txn).at(-1)?.words : undefined,
   };
@@ -37,10 +36,7 @@ function wordsOf(world: World, now: Micros, keys: readonly Bytes[]) {
 
 export function BankFoot({ keys, height }: Props): ReactNode {
   const hasVerdict = useHasVerdict();
-  const { headline, reason, meeting } = useStageModel(
-    (world, now) => wordsOf(world, now, keys),
-    [keys],
-  );
+  const { reason, meeting } = useStageModel((world, now) => wordsOf(world, now, keys), [keys]);
   const isInScene = useInScene();
   const isAhead = useIsAhead('mark:total');
   // A lesson with a verdict gives its own reasons, and so does Now on the workbench.
@@ -54,7 +50,6 @@ export function BankFoot({ keys, height }: Props): ReactNode {
         </p>
       )}
       {!isInScene && <NextStep keys={keys} />}
-      <PictureVerdict verdict={headline} />
     </div>
   );
 }

@@ -45,11 +45,10 @@ export function useLessonOptions(): Partial<PictureOptions> {
     const { isPlain = false, hasSides } = named(picture);
     // A lesson that names no picture and has one Region is about Raft.
     const isAboutRaft = picture === null && !hasMany;
-    // The steps of a transfer need the width, so the bank has PD only in a lesson that points at it.
+    // The steps of a transfer need the width, and the first lessons come before PD.
     const hidesPd =
-      picture === 'bank'
-        ? !state.scene.script.some(({ highlight }) => highlight.includes('pd'))
-        : !hasMany && (isPlain || comesBefore(state.scene.id, 'pd'));
+      !state.scene.script.some(({ highlight }) => highlight.includes('pd')) &&
+      (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // A talk first says what has happened, and opens the question with the next press.
     const asking = state.asking && (!isTalk || isQuestionShown(state));
     const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));

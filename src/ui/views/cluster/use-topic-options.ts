@@ -45,7 +45,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   );
   return useMemo(() => {
     if (topic === undefined) return {};
-    const hasPd = topic.name === 'zones' || (hasMany && topic.hasNoTiles);
+    const hasPd = topic.name === 'zones' || marks.includes('pd') || (hasMany && topic.hasNoTiles);
     const cast: Cast = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
