@@ -83,7 +83,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await answer(RIGHT);
   await openCourse(page);
   await expect(itemRow(page, title)).toContainText('Seen, one answer missed');
-  await expect(page.getByText('1 seen, 0 answered correctly')).toBeVisible();
+  await expect(page.getByText('1 seen, 0 with every answer right')).toBeVisible();
 
   await itemRow(page, title).click();
   await answer(RIGHT);

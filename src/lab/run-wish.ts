@@ -49,7 +49,8 @@ async function carryOut(lab: LabCore, wish: Wish): Promise<RunAnswer> {
   const offer = offerOf(lab.world, wish);
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
   // A request that PD refuses would stay in the recording.
-  const mayFail = offer.setup !== null || offer.isLastDue !== undefined || wish.type === 'split';
+  const mayFail =
+    offer.setup !== null || offer.isLastDue !== undefined || ['split', 'zone'].includes(wish.type);
   const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
   const tried = copy && (await new ActionRun(copy).run(offer));
   if (tried?.ok === false)
@@ -234,6 +235,8 @@ class ActionRun {
 }
 
 function roleIn({ isSample, hidesTransaction }: ActionPlan, command: Command): Mark['role'] {
+  // No wish asks for a setting or a distance.
+  if (command.type === 'config-set' || command.type === 'distance') return 'setup';
   if (command.type !== 'request') return undefined;
   if (hidesTransaction && ['begin', 'commit'].includes(command.request.type)) return 'setup';
   return isSample ? 'sample' : undefined;

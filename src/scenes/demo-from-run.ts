@@ -18,10 +18,12 @@ import { asAsked } from '../projections/explanations/actions/request-offer.ts';
 import { clock } from '../projections/state/format.ts';
 import type { Command } from '../sim/command.ts';
 import { isBefore, startOf } from '../sim/key.ts';
-import { actionAround, isSetup } from '../sim/mark.ts';
+import { opensWithSamples, actionAround, isSetup } from '../sim/mark.ts';
 import { keyAt, rebase, type Place } from '../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../sim/recording.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
+import { storeNode, type NodeId } from '../tikv/ids.ts';
+import type { StoreLabel } from '../tikv/pd/message.ts';
 
 export interface MadeDemo {
   readonly text: string;
@@ -68,7 +70,7 @@ async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | 
     const lab = await replayedLab(start, { loom: 'demo', build: run.build });
     const draft = new Draft(lab, run, strays);
     if (opening === 'link') draft.linkHere();
-    else await runOpening(lab.conductor, run.recording.commands[0]?.mark?.isOpening === true);
+    else await runOpening(lab.conductor, opensWithSamples(run.recording.commands));
     const known = strays.size;
     if (await draft.follow()) return draft;
     if (strays.size === known) return null;
@@ -214,6 +216,11 @@ const BUTTONS: readonly Wish[] = [
 function wishesFor(command: Command): Wish[] {
   if (command.type === 'pd' && command.request.type === 'split-region')
     return command.request.keys.map((key) => ({ type: 'split', key }));
+  const moved = (node: NodeId, [first]: readonly StoreLabel[]): Wish[] =>
+    first === undefined ? [] : [{ type: 'zone', node, zone: first.value }];
+  if (command.type === 'label') return moved(command.node, command.labels);
+  if (command.type === 'pd' && command.request.type === 'label-store')
+    return moved(storeNode(command.request.store), command.request.labels);
   if (command.type !== 'request') return [];
   const { client, request } = command;
   if (request.type === 'move') return [{ type: 'move', client, payment: request }];

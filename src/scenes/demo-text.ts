@@ -6,6 +6,7 @@ import { WITHIN_MAX } from '../lab/syntax/argument-limits.ts';
 import { decimal } from '../lab/syntax/print-duration.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
+import { opensWithSamples } from '../sim/mark.ts';
 
 export type DemoStep =
   | { readonly type: 'line'; readonly line: string; readonly isRefused: boolean }
@@ -23,7 +24,7 @@ interface DemoPlan extends Moment {
 export function queryOf({ seed, cluster, commands }: Recording): string {
   const { stores, clients, settings } = cluster;
   const pairs = Object.entries({ seed, stores, clients, ...settings });
-  const screen = commands[0]?.mark?.isOpening ? '' : 'bench&';
+  const screen = opensWithSamples(commands) ? '' : 'bench&';
   return `?${screen}${pairs.map((pair) => pair.join('=')).join('&')}`;
 }
 

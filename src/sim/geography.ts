@@ -14,7 +14,8 @@ export interface Timing {
 /** It applies in both directions, and within a zone if `a` and `b` are the same. */
 export interface Distance {
   readonly a: string;
-  readonly b: string;
+  /** Null means the nodes that are in no zone. */
+  readonly b: string | null;
   /** Null leaves it to the cluster's settings. */
   readonly timing: Timing | null;
 }
@@ -73,7 +74,7 @@ const FIRST_ZONES = [
   ['central', 20_000],
   ['east', 80_000],
 ] as const;
-const WITHIN_ZONE: Micros = 1000;
+export const WITHIN_ZONE: Micros = 1000;
 
 /** The nodes of each kind take the zones in turn, so that the first Region has a replica in each. */
 export function spreadOver(count: number, nodes: readonly NodeId[]): Geography {

@@ -11,7 +11,7 @@ export interface Mark {
   /** The command belongs to the action of the one before it. */
   readonly continues?: true;
   readonly role?: (typeof ROLES)[number];
-  /** The command filled a new cluster before the visitor saw it. */
+  /** The command filled a new cluster or the bank before the visitor saw it, so Undo leaves it. */
   readonly isOpening?: true;
 }
 
@@ -22,6 +22,10 @@ export interface Marked {
 /** The command prepared an action, and is not what the visitor asked for. */
 export const isSetup = ({ mark }: Marked): boolean =>
   mark?.role === 'convert' || mark?.role === 'setup';
+
+/** The run began on the first screen. */
+export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
+  first?.mark?.isOpening === true && first.mark.role === 'sample';
 
 /** The action that includes the command at `index` runs from `from` to just before `to`. */
 export function actionAround(

@@ -22,7 +22,7 @@ const kind = v.nullable(
 
 export const distance = {
   a: labelValue,
-  b: labelValue,
+  b: v.nullable(labelValue),
   timing: v.nullable(v.strictObject({ latency: count, jitter: count })),
 };
 
@@ -56,7 +56,7 @@ export const network: Table<Command, NetworkCommand['type']> = {
   ),
   distance: entry(distance, ({ a, b, timing }) => {
     const time = timing && `${printDuration(timing.latency)}${printJitter(timing.jitter)}`;
-    return `latency zone=${a} zone=${b} ${time ?? 'default'}`;
+    return `latency zone=${a} zone=${b ?? ''} ${time ?? 'default'}`;
   }),
   lag: entry(
     { node, latency: count },

@@ -7,6 +7,7 @@ import { wordOf } from '../../projections/topics/wording/line-word.ts';
 
 export function printWish(wish: Wish): string {
   if (wish.type === 'request') return `${by(wish.client)}try ${printRequest(wish.request)}`;
+  if (wish.type === 'zone') return `try zone ${wish.node} ${wish.zone}`;
   if (wish.type === 'write' && wish.restartsStores) return 'try write --restart';
   if (wish.type === 'split' && wish.key !== undefined) {
     const word = wordOf(wish.key);

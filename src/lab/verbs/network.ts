@@ -59,7 +59,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
           'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
         ),
         t(
-          'Between two zones, or within one, it applies to every link without a latency of its own.',
+          'Between two zones, or within one, it applies to every link without a latency of its own. As the second zone, zone= alone means the nodes in no zone.',
         ),
       ]),
     example: 'latency s1 s2 40ms jitter 5ms',
@@ -140,14 +140,14 @@ const emptyZone = (zone: string): string =>
 
 function distance(args: Args): Action {
   const a = takeZone(args);
-  const b = takeZone(args);
+  const b = args.has('zone=') ? null : takeZone(args);
   const action = does({
     type: 'distance',
     a,
     b,
     timing: args.has('default') ? null : timing(args),
   });
-  const empty = [a, b].find((zone) => !zonesOf(args).includes(zone));
+  const empty = [a, b ?? a].find((zone) => !zonesOf(args).includes(zone));
   return empty === undefined ? action : { ...action, note: emptyZone(empty) };
 }
 

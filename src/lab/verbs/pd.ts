@@ -234,17 +234,25 @@ function absenceOf(word: string): string | null {
 
 export const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
 
+const notInLabel = (word: string): string =>
+  t('`{word}` is not part of a label. Write it like zone=z1.', { word });
+
+/** It may come with its key, if that is given. */
+export const labelValue = (args: Args, key?: string): string =>
+  args.value(
+    { type: 'free', what: 'label-value' },
+    (text) => LABEL.exec(key && text.startsWith(`${key}=`) ? text : `a=${text}`)?.[2] ?? null,
+    notInLabel,
+  );
+
 /** The older form of pd-ctl: `zone z1`. */
 function labelPairs(args: Args): StoreLabel[] {
   const found: StoreLabel[] = [];
-  const wrong = (word: string) =>
-    t('`{word}` is not part of a label. Write it like zone=z1.', { word });
   const name = (text: string) => (LABEL.test(`${text}=a`) ? text : null);
-  const value = (text: string) => (LABEL.test(`a=${text}`) ? text : null);
   while (!args.done)
     found.push({
-      key: args.value({ type: 'free', what: 'label' }, name, wrong),
-      value: args.value({ type: 'free', what: 'label-value' }, value, wrong),
+      key: args.value({ type: 'free', what: 'label' }, name, notInLabel),
+      value: labelValue(args),
     });
   return found;
 }

@@ -7,8 +7,9 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { DATA_VERBS, TXN_VERBS } from './clients.ts';
-import { key, type Verb } from './verb.ts';
+import { anyNode, key, type Verb } from './verb.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
+import { labelValue } from './pd.ts';
 
 type Fitted = (typeof FITTED)[number];
 
@@ -34,12 +35,14 @@ function readWish(args: Args, client: NodeId): Wish {
       'store',
       'prepare',
       'load',
+      'zone',
       ...STAGED,
       ...FITTED,
     ],
     'action',
   );
   if (isFitted(type)) return readRequest(type, args, client);
+  if (type === 'zone') return { type, node: anyNode(args), zone: labelValue(args, 'zone') };
   if (type === 'write') return { type, restartsStores: args.flag('restart') };
   if (type === 'split' && !args.done)
     return args.isRegion() ? { type, region: args.region() } : { type, key: key(args) };
@@ -50,10 +53,10 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try tie|cut|abandon|reader|snapshot | try put|get|read|delete|scan|cas|begin|lock …',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot | try put|get|read|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on.',
+      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

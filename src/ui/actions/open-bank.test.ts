@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
+import type { Command } from '../../sim/command.ts';
 import { bankOf } from '../../projections/topics/bank/bank.ts';
 import { leaderOfKey } from '../../projections/topics/transactions/key-home.ts';
 import { bytesOf } from '../../base/bytes.ts';
@@ -10,6 +11,7 @@ import type { Live } from '../state/cluster/live.ts';
 import { useNotices } from '../platform/notices.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
 import { openBank } from './open-bank.ts';
+import { isSetup, type Mark } from '../../sim/mark.ts';
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   'after %s the bank opens in a cluster of its own, and says so',
@@ -35,11 +37,13 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
         source.live = lab.world;
         return lab.run(line);
       },
+      give: (command: Command, mark: Mark) => lab.give(command, { mark }),
       exportRecording: async () => JSON.stringify(lab.conductor.recording()),
       setSpeed: () => undefined,
       play: () => undefined,
     };
     await openBank({ session, source } as unknown as Live);
+    expect(lab.conductor.recording().commands.filter((each) => !isSetup(each))).toEqual([]);
     expect(useViewer.getState().said).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
     expect(useNotices.getState().notices).toMatchObject([
@@ -62,6 +66,7 @@ test('each account has a leader of its own once the bank is open', async () => {
         await lab.run(`wait ${(ms % 97) + 1}ms`);
         return lab.run(line);
       },
+      give: (command: Command, mark: Mark) => lab.give(command, { mark }),
       exportRecording: async () => JSON.stringify(lab.conductor.recording()),
       setSpeed: () => undefined,
       play: () => undefined,

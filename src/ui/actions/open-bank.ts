@@ -1,9 +1,8 @@
 // Opening the bank: two clients, and two accounts with 100 each in Regions of their own. If the open cluster is in use, the
-// bank gets a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
+// bank gets a cluster of its own. Every step is in the recording, as Loom's setup.
 // Untranslated file: it writes console lines, and the name of a cluster, which is stored.
 
 import { create } from 'zustand';
-import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { hasCuts } from '../../projections/topics/cluster/reach.ts';
 import {
@@ -24,6 +23,7 @@ import { closeSheet } from '../state/selection/panels.ts';
 import { asActor } from '../state/lesson/staged.ts';
 import { t } from '../../language/translate.ts';
 import { wayBack } from './way-back.ts';
+import { runSetup } from './run-setup.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
@@ -77,22 +77,17 @@ async function open({ session, source }: Live): Promise<void> {
   setViewer({ selection: null, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));
-  const problem = await asActor(session, 'bank', () => fill(session, () => source.live));
+  const problem = await asActor(session, 'bank', () => fill({ session, source }));
   if (problem !== null) return showStatus('', problem, true);
   takeBankPace(session);
   session.play();
 }
 
 /** Null: all is there; else what went wrong. */
-async function fill(session: Session, world: () => World): Promise<string | null> {
+async function fill(live: Live): Promise<string | null> {
   const [ann, bob] = ACCOUNTS;
-  const run = async (...lines: string[]): Promise<string | null> => {
-    for (const line of lines) {
-      const answer = (await session.run(line)) as RunAnswer;
-      if (!answer.ok) return answer.reason;
-    }
-    return null;
-  };
+  const world = (): World => live.source.live;
+  const run = (...lines: string[]) => runSetup(live, lines, { isOpening: true });
   const clients = Object.keys(world().clients).length < 2 ? ['join c2'] : [];
   const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';

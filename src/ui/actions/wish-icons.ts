@@ -11,6 +11,7 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   kill: 'kill',
   store: 'add',
   request: 'send',
+  zone: 'flag',
   load: 'send',
   prepare: 'check',
   tie: 'kill',

@@ -20,6 +20,7 @@ export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
 export type Wish =
   | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' | (typeof STAGED)[number] }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
   | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };

@@ -27,6 +27,7 @@ import { requestOffer } from './request-offer.ts';
 import { splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
+import { zoneOffer } from './zone-offer.ts';
 
 export function offerOf(world: World, wish: Wish): Offer {
   switch (wish.type) {
@@ -42,6 +43,8 @@ export function offerOf(world: World, wish: Wish): Offer {
       return killOffer(world);
     case 'store':
       return storeOffer(world);
+    case 'zone':
+      return zoneOffer(world, wish.node, wish.zone);
     case 'load':
       return loadOffer(world);
     case 'tie':

@@ -3,7 +3,7 @@
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { isPdNode, PD_NODE } from '../../../tikv/ids.ts';
 import { commandLine } from '../../topics/commands/all.ts';
-import { givenIn } from '../../topics/commands/given.ts';
+import { withMark, givenIn } from '../../topics/commands/given.ts';
 import { nodeName } from '../../state/format.ts';
 import type { Line } from '../../topics/wording/line.ts';
 import type { Voice } from '../../topics/wording/voice.ts';
@@ -21,7 +21,6 @@ import type { SilentEvent } from './silent.ts';
 import { snapshots } from './snapshots.ts';
 import type { Site } from './table.ts';
 import { transactions } from './transactions.ts';
-import { isSetup } from '../../../sim/mark.ts';
 
 const EVENTS = new Map<string, unknown>(
   Object.entries({
@@ -41,10 +40,7 @@ const EVENTS = new Map<string, unknown>(
 /** The line of a record; null where it has none. `world` is as it was before the record was folded. */
 export function explain(world: World, { event, id, at, mark }: JournalRecord): EventLine | null {
   if (event.type === 'command/given')
-    return commandLine({
-      ...givenIn(world, event.command),
-      ...(isSetup({ mark }) && { isSetup: true }),
-    });
+    return commandLine(withMark(givenIn(world, event.command), { mark }));
   // An entry fits its own event, which the compiler cannot see in a look-up.
   const line = EVENTS.get(event.type) as
     | ((event: JournalRecord['event'], site: Site) => EventLine | null)

@@ -82,7 +82,7 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
     groups.slice(0, to).flatMap(({ zone: a = null, stores: others }, from): ZoneLink | [] => {
       const set = zoneTiming(world.geography, a, b);
       const isCut = areCutApart(world, a, b);
-      if (to - from > 1 && (named > 3 || (set === null && !isCut))) return [];
+      if (to - from > 1 && (Math.max(named, to + 1) > 3 || (set === null && !isCut))) return [];
       const delay = set?.latency ?? delayBetween(world, others, stores);
       return { from, to, isCut, delay: delay ?? defaultTiming(world).latency };
     }),

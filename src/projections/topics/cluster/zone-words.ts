@@ -7,8 +7,10 @@ import { defaultTiming, type World } from '../../state/world.ts';
 import { nodesIn, zoneNames } from './zone.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-export const zonePair = (a: string, b: string): string =>
-  a === b ? t('within zone {zone}', { zone: a }) : t('between zones {a} and {b}', { a, b });
+export function zonePair(a: string, b: string | null): string {
+  if (b === null) return t('between zone {zone} and the nodes in no zone', { zone: a });
+  return a === b ? t('within zone {zone}', { zone: a }) : t('between zones {a} and {b}', { a, b });
+}
 
 export const timingWords = ({ latency, jitter }: Timing): string =>
   jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;

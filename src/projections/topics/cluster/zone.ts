@@ -22,17 +22,19 @@ export const timingBetween = (world: StableWorld, a: string | null, b: string | 
 /** No message on a healthy link takes longer than this. */
 export function longestWay(world: StableWorld): Micros {
   const zones = zoneNames(world);
-  const timings = zones.flatMap((a) => zones.map((b) => timingBetween(world, a, b)));
+  const timings = zones.flatMap((a) => [...zones, null].map((b) => timingBetween(world, a, b)));
   return Math.max(
     ...[defaultTiming(world), ...timings].map(({ latency, jitter }) => latency + jitter),
   );
 }
 
 /** It has both directions of every link from one zone to the other. */
-export const linksBetween = (world: StableWorld, a: string, b: string): LinkState[] =>
+export const linksBetween = (world: StableWorld, a: string, b: string | null): LinkState[] =>
   Object.values(world.links).filter(({ from, to }) =>
     spans({ a, b }, zoneOf(world, from), zoneOf(world, to)),
   );
 
-export const areCutApart = (world: StableWorld, a: string | null, b: string | null): boolean =>
-  a !== null && b !== null && a !== b && linksBetween(world, a, b).every(({ cut }) => cut);
+export function areCutApart(world: StableWorld, a: string | null, b: string | null): boolean {
+  if (a === null) return b !== null && areCutApart(world, b, a);
+  return a !== b && linksBetween(world, a, b).every(({ cut }) => cut);
+}

@@ -5,7 +5,7 @@ import type { GivenCommand } from '../../state/acts.ts';
 import { LONE_PD, type WithPds } from '../../state/format.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import { textOfParts } from '../wording/line.ts';
-import { actorSubject, OWN_VOICE } from '../wording/voice.ts';
+import { OWN_VOICE } from '../wording/voice.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';
@@ -15,6 +15,7 @@ import { settings } from './settings.ts';
 import type { CommandMark, CommandWords, WordsTable } from './table.ts';
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
+import { giverOf } from './given.ts';
 
 const COMMANDS: WordsTable<Command['type']> = {
   ...nodes,
@@ -36,8 +37,7 @@ export const commandMark = (command: Command, world: WithPds = LONE_PD): Command
 /** A command's line in the event list, or null if an event tells it. */
 export function commandLine(given: GivenCommand, voice = OWN_VOICE): EventLine | null {
   const { command } = given;
-  // Untranslated: this is a name.
-  const actor = given.isSetup ? 'Loom' : actorSubject(voice.actor);
+  const actor = giverOf(given, voice);
   const telling = { ...given, actor, isRuleSecret: voice.isRuleSecret };
   const line = commandWords(command).line?.(command, telling);
   return line === undefined ? null : { ...line, act: { type: 'command', given } };

@@ -8,6 +8,8 @@ import type { GivenCommand, Standing } from '../../state/acts.ts';
 import { flightSentBy } from '../../state/flights.ts';
 import { LONE_PD, type WithPds } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
+import { isSetup, type Marked } from '../../../sim/mark.ts';
+import { actorSubject, type Voice } from '../wording/voice.ts';
 
 /** For a reader that no longer has the world of that moment. */
 export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): GivenCommand => ({
@@ -17,6 +19,15 @@ export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): G
   standing: null,
   flight: null,
 });
+
+/** Notes that Loom gave the command, if its mark says so. */
+export const withMark = (given: GivenCommand, { mark }: Marked): GivenCommand =>
+  isSetup({ mark }) || mark?.isOpening ? { ...given, isSetup: true } : given;
+
+/** Who gave the command, at the start of a sentence. */
+// Untranslated: this is a name.
+export const giverOf = (given: GivenCommand, { actor }: Voice): string =>
+  given.isSetup ? 'Loom' : actorSubject(actor);
 
 /** `world` is as it was before the command. */
 export function givenIn(world: World, command: Command): GivenCommand {

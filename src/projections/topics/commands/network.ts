@@ -91,7 +91,7 @@ export const network: WordsTable<NetworkCommand['type']> = {
             });
       return mending('start', [], parts);
     },
-    mark: ({ a, b }) => asks(t('latency {a}–{b}', { a, b })),
+    mark: ({ a, b }) => asks(t('latency {a}–{b}', { a, b: b ?? t('No zone') })),
   },
   lag: {
     line: ({ node, latency }, told) =>

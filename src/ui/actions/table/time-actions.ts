@@ -146,7 +146,6 @@ function stepActions(): Action[] {
     id: `step-by-${size}`,
     label,
     title,
-    heading: t('Step by'),
     icon: 'step',
     isOn: stepBy === size,
     staysOpen: true,
@@ -169,7 +168,7 @@ function stepActions(): Action[] {
       by('notable', t('One notable event'), t('Step by one notable event')),
     ]),
     ...placed('speed', 'notable', notable),
-  ];
+  ].map((action) => ({ ...action, under: [t('Step by')] }));
 }
 
 /** The playhead, the speed slider and the status line have controls for these. */

@@ -9,7 +9,6 @@ import {
   zoneNames,
   zoneOf,
 } from '../../../projections/topics/cluster/zone.ts';
-import { labeling } from '../../../projections/topics/commands/labels.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -19,8 +18,8 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { give } from '../touch.ts';
 import type { Action } from './action.ts';
 import type { Entries, Entry } from './thing-action.ts';
-import { printLabels } from '../../../lab/commands/nodes.ts';
 import { inNextTask } from '../../clock/timers.ts';
+import { tryEntry } from './try-actions.ts';
 
 const LATENCIES = [1000, 20_000, 80_000, 150_000];
 /** These are offered until the cluster has two zones of its own. */
@@ -32,10 +31,11 @@ const asking = (start: string): Pick<Action, 'line' | 'run'> => ({
   run: () => void inNextTask(() => openPalette(start)),
 });
 
-function cutEntry(world: World, a: string, b: string): Entry {
+function cutEntry(world: World, a: string, b: string | null): Entry {
   if (!areCutApart(world, a, b))
     return {
-      label: t('Cut all links {zones}', { zones: zonePair(a, b) }),
+      label: t('Cut all links'),
+      title: t('Cut all links {zones}', { zones: zonePair(a, b) }),
       icon: 'cut',
       commands: [
         { type: 'partition', groups: [nodesIn(world, a), nodesIn(world, b)], oneWay: false },
@@ -48,16 +48,17 @@ function cutEntry(world: World, a: string, b: string): Entry {
   }));
   const isAll = mends.length === Object.values(world.links).filter(({ cut }) => cut).length;
   return {
-    label: t('Reconnect zones {a} and {b}', { a, b }),
+    label: t('Reconnect'),
+    title: t('Reconnect all links {zones}', { zones: zonePair(a, b) }),
     icon: 'heal',
     commands: isAll ? [{ type: 'heal', node: null }] : mends,
   };
 }
 
-/** If `a` and `b` are the same, they are about the links within that zone. */
-export function distanceActions(world: World, a: string, b: string): Action[] {
+/** If `a` and `b` are the same, they are about the links within that zone. Null means the nodes in no zone. */
+export function distanceActions(world: World, a: string, b: string | null): Action[] {
   const action = (section: string, entry: Entry, id = section): Action => ({
-    id: `${id}:zones:${a}:${b}`,
+    id: `${id}:zones:${a}:${b ?? ''}`,
     place: 'own',
     section,
     run: (live) => give(live, entry.commands ?? []),
@@ -80,7 +81,7 @@ export function distanceActions(world: World, a: string, b: string): Action[] {
     title: t('Set the latency {zones}…', { zones: zonePair(a, b) }),
     icon: 'filter',
     // Untranslated: it is a console line.
-    ...asking(`latency zone=${a} zone=${b} `),
+    ...asking(`latency zone=${a} zone=${b ?? ''} `),
   });
   return [...(a === b ? [] : [action('cut', cutEntry(world, a, b))]), ...presets, other];
 }
@@ -88,13 +89,16 @@ export function distanceActions(world: World, a: string, b: string): Action[] {
 /** The palette has every pair of zones, including those that the picture does not join. */
 export const zoneActions = (world: World): Action[] =>
   zoneNames(world)
-    .flatMap((a, i, zones) => zones.slice(i).flatMap((b) => distanceActions(world, a, b)))
+    .flatMap((a, i, zones) =>
+      [...zones.slice(i), ...(nodesIn(world, null).length > 0 ? [null] : [])].flatMap((b) =>
+        distanceActions(world, a, b),
+      ),
+    )
     .filter(({ section }) => section !== 'preset');
 
 export function zoneEntries(world: World, node: NodeId): Entries {
   const name = nameIn(world, node);
   const known = zoneNames(world);
-  const kept = (world.geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
   const moves = [...known, ...(known.length < 2 ? SUGGESTED : [])]
     .filter((zone) => zone !== zoneOf(world, node))
     .map((zone): [string, Entry] => [
@@ -103,7 +107,8 @@ export function zoneEntries(world: World, node: NodeId): Entries {
         label: t('Zone {zone}', { zone }),
         title: t('Put {name} in zone {zone}', { name, zone }),
         icon: 'flag',
-        commands: [labeling(node, [{ key: 'zone', value: zone }, ...kept])],
+        ...tryEntry(world, { type: 'zone', node, zone }),
+        ...(known.includes(zone) && { hint: undefined }),
       },
     ]);
   return {
@@ -113,7 +118,7 @@ export function zoneEntries(world: World, node: NodeId): Entries {
       title: t('Put {name} in another zone…', { name }),
       icon: 'add',
       // Untranslated: it is a console line.
-      ...asking(`store label ${node}${printLabels(kept)} zone=`),
+      ...asking(`try zone ${node} `),
     },
   };
 }

@@ -1,15 +1,14 @@
 // The speed menu: the slider, and the other ways to move through time.
 
 import { DropdownMenu } from 'radix-ui';
-import { useState, type KeyboardEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { useRunOn } from '../../actions/run-on.ts';
 import { menuActions } from '../../actions/table/table.ts';
 import { ActionList } from '../action-bar/action-menu.tsx';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
+import { Menu } from '../../components/menu.tsx';
 import { Slider } from '../../components/slider.tsx';
 import { secondWords, speedName, SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
 import { useSession, useSessionState, type Live } from '../../state/cluster/live.ts';
@@ -27,6 +26,7 @@ export function SpeedMenu() {
         </Button>
       }
     >
+      <SpeedSlider />
       <Entries />
     </Menu>
   );
@@ -34,40 +34,7 @@ export function SpeedMenu() {
 
 const speedActions = (live: Live) => menuActions(live, 'speed');
 
-/** “Step by” takes the menu's place, because a phone has no room for a second menu beside it. */
-function Entries() {
-  const actions = useActions(speedActions);
-  const stepBy = useRunOn((state) => state.stepBy);
-  const [isStepBy, setStepBy] = useState(false);
-  const of = (...sections: string[]) => actions.filter(({ section }) => sections.includes(section));
-  const turn = (event: Event): void => {
-    event.preventDefault();
-    setStepBy(!isStepBy);
-  };
-  if (isStepBy)
-    return (
-      <>
-        <MenuItem icon="left" onSelect={turn}>
-          {t('Back')}
-        </MenuItem>
-        <MenuLine />
-        <ActionList actions={of('step-by', 'notable')} />
-      </>
-    );
-  return (
-    <>
-      <SpeedSlider />
-      <ActionList actions={of('pace')} />
-      <MenuLine />
-      <ActionList actions={of('go')} />
-      <MenuItem icon="step" onSelect={turn}>
-        {stepBy === 'event' ? t('Step by: one event') : t('Step by: one notable event')}
-      </MenuItem>
-      <MenuLine />
-      <ActionList actions={of('zoom')} />
-    </>
-  );
-}
+const Entries = () => <ActionList actions={useActions(speedActions)} />;
 
 const ARROWS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowRight: 1 };
 

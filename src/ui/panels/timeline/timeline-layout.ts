@@ -41,6 +41,7 @@ export interface Rows {
 export function rowsOf(height: number): Rows {
   if (height >= 124)
     return { marks: 18, band: 35, bandHeight: 28, writes: 85, foot: 98, axis: 102 };
+  if (height < 96) return { marks: 13, band: 25, bandHeight: 20, writes: 63, foot: 77, axis: null };
   return { marks: 19, band: 33, bandHeight: 24, writes: 78, foot: 92, axis: null };
 }
 

@@ -27,6 +27,18 @@ describe('the timeline of the first picture', () => {
     ]);
   });
 
+  test('the timeline of all Regions keeps the time without a leader', () => {
+    const { bands } = timelineModel(world, layout, { ...subject, region: null });
+    expect(bands).toMatchObject([{ kind: 'nobody', from: 12_528_578, to: null }]);
+  });
+
+  test('a load’s label leaves out its rate', () => {
+    const load = { kind: 'hot', rate: 20, duration: null } as const;
+    expect(
+      commandLabels({ type: 'load', client: 'c1', load }, world, OWN_VOICE).join(),
+    ).not.toContain('20');
+  });
+
   test('one campaign is open, and a store was killed', () => {
     expect(model.campaigns).toMatchObject([{ store: 's2' }]);
     expect(model.commands.at(-1)).toMatchObject({ at: 12_528_578, kind: 'fault' });

@@ -1,5 +1,5 @@
-// What the timeline shows above the writes: who led one Region, or how many elections all Regions had, and in both cases the
-// splits and the commands. Pure.
+// What the timeline shows above the writes: who led one Region, or the elections and outages of all Regions, and in both cases
+// the splits and the commands. Pure.
 
 import { t } from '../../../language/translate.ts';
 import { commandLine, commandMark } from '../../../projections/topics/commands/all.ts';
@@ -13,6 +13,7 @@ import type { Command } from '../../../sim/command.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { bucketOf, histogram } from './histogram.ts';
 import type { Rows, TimelineLayout } from './timeline-layout.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 
 export interface Band {
   readonly key: string;
@@ -47,7 +48,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
   const { region, showsTerms } = subject;
   const inside = ({ at }: { readonly at: Micros }): boolean => at >= from && at <= to;
   const votes = world.timeline.campaigns.filter((mark) => mark.kind === 'vote' && inside(mark));
-  const bands = region === null ? [] : bandsOf(world, region, showsTerms);
+  const bands = region === null ? outagesOf(world) : bandsOf(world, region, showsTerms);
   return {
     bands: bands.filter((band) => (band.to ?? to) >= from && band.from <= to),
     /** Those that have not won. A victory is the beginning of a band. */
@@ -103,6 +104,8 @@ export function commandLabels(command: Command, world: World, voice: Voice): str
   if (line === null) return [text];
   const deed = textOfParts(line.parts.filter(({ tone }) => tone === 'strong'));
   const sentence = withoutStop(commandSentence({ given, hitsLeader: false }, voice));
+  // The client's card has a load's rate.
+  if (command.type === 'load') return [deed, text];
   // “You asked PD” says less than the mark does.
   return [...new Set(command.type === 'pd' ? [sentence, text] : [sentence, deed, text])];
 }
@@ -153,6 +156,23 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
     end = until ?? Number.POSITIVE_INFINITY;
   });
   if (end !== Number.POSITIVE_INFINITY) bands.push(nobodyLed(end, null, led.length === 0));
+  return bands;
+}
+
+/** The times in which some Region had lost its leader. Overlapping outages share a band, which names a duration only if one Region had it all. */
+function outagesOf(world: World): Band[] {
+  const outages = mapRegions(world)
+    .flatMap(({ id }) => bandsOf(world, id, false))
+    .filter(({ kind }) => kind === 'nobody')
+    .toSorted((a, b) => a.from - b.from);
+  const bands: Band[] = [];
+  for (const band of outages) {
+    const last = bands.at(-1);
+    if (last === undefined || (last.to ?? Infinity) < band.from) bands.push(band);
+    else if ((band.to ?? Infinity) > (last.to ?? Infinity))
+      bands[bands.length - 1] =
+        band.from === last.from ? band : { ...nobodyLed(last.from, null, false), to: band.to };
+  }
   return bands;
 }
 

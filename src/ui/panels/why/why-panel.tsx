@@ -125,6 +125,7 @@ function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
   const { root } = reason;
   if (root.kind !== 'command' && root.kind !== 'written') return null;
   const { at, given } = root;
+  if (given.isSetup) return null;
   return (
     <footer className="job-foot">
       <button

@@ -42,7 +42,7 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
               t('No stop seen yet')
             ) : (
               <Emphasized
-                parts={rich('{seen} seen, <strong>{correct} answered correctly</strong>', {
+                parts={rich('{seen} seen, <strong>{correct} with every answer right</strong>', {
                   seen,
                   correct,
                 })}

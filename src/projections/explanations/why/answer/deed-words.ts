@@ -9,7 +9,8 @@ import { brokenName } from '../../../topics/rules/mutation-words.ts';
 import type { Act, GivenCommand } from '../../../state/acts.ts';
 import { commas, duration, nameIn, namesIn, nodeName } from '../../../state/format.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { actorSubject, OWN_VOICE, type Voice } from '../../../topics/wording/voice.ts';
+import { OWN_VOICE, type Voice } from '../../../topics/wording/voice.ts';
+import { giverOf } from '../../../topics/commands/given.ts';
 
 /** The event list's line, without a final period. */
 export function actWords(act: Act, voice: Voice = OWN_VOICE): string {
@@ -22,7 +23,7 @@ export function actWords(act: Act, voice: Voice = OWN_VOICE): string {
   }
   const { command } = act.given;
   if (command.type === 'outside') return t('A program sent {rpc}', { rpc: command.rpc });
-  const actor = actorSubject(voice.actor);
+  const actor = giverOf(act.given, voice);
   if (command.type === 'request')
     return t('{actor} asked {client} to {operation}', {
       actor,
@@ -59,7 +60,7 @@ const EXPLAINED = ['destroy', 'kill-at', 'crash', 'load', 'latency', 'drop'];
 /** One clause, without a period: `You killed S1`. It has the event list's wording wherever more can follow that. */
 export function deedWords(given: GivenCommand, voice: Voice): string {
   const { command } = given;
-  const actor = actorSubject(voice.actor);
+  const actor = giverOf(given, voice);
   switch (command.type) {
     case 'isolate':
       return t('{actor} cut off {node}', { actor, node: nameIn(given, command.node) });

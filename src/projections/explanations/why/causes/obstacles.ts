@@ -8,7 +8,7 @@ import { isHeldBy, kindOf, sameHold } from '../../../../sim/network.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Message } from '../../../../tikv/node/message.ts';
-import { givenAlone } from '../../../topics/commands/given.ts';
+import { withMark, givenAlone } from '../../../topics/commands/given.ts';
 import { LONE_PD, nodeName, type WithPds } from '../../../state/format.ts';
 import type { Sent } from '../../../topics/trace/calls.ts';
 import { acted, cause, type Cause } from '../answer/cause.ts';
@@ -34,7 +34,12 @@ export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =
 /** The same for a command that may name a member of a PD group. */
 function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
-  return [acted(given, { type: 'command', given: givenAlone(given.event.command, world) })];
+  return [
+    acted(given, {
+      type: 'command',
+      given: withMark(givenAlone(given.event.command, world), given),
+    }),
+  ];
 }
 
 /** The command that a record directly follows from, if there is one. */

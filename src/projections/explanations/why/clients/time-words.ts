@@ -34,16 +34,17 @@ export function distanceWords(asked: Asked, trace: Trace): string[] {
     // A message within a wait counts as that wait, but it has as far to go.
     if (kind === 'wait' || nodes.length < 2) return [];
     const { geography } = withZonesAt(asked, from, n);
-    const [a, b] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
-    if (a === undefined || b === undefined || a === b) return [];
+    const [a, b = null] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
+    if (a === undefined || a === b) return [];
     const { latency = 0, jitter = 0 } = zoneTiming(geography, a, b) ?? {};
-    return to - from <= latency + jitter ? { from, to, zones: [a, b] } : [];
+    return to - from <= latency + jitter ? { from, to, zones: b === null ? [a] : [a, b] } : [];
   });
-  const zones = listed([...new Set(crossings.flatMap((each) => each.zones))].toSorted());
+  const zones = [...new Set(crossings.flatMap((each) => each.zones))].toSorted();
   const time = duration(timeOf(crossings));
-  return zones === ''
-    ? []
-    : [t('Distance alone cost {time}, between zones {zones}.', { time, zones })];
+  if (zones.length === 0) return [];
+  return crossings.some((each) => each.zones.length === 1)
+    ? [t('Distance alone cost {time}.', { time })]
+    : [t('Distance alone cost {time}, between zones {zones}.', { time, zones: listed(zones) })];
 }
 
 /** A refusal that only sends the client elsewhere is followed by at most one lookup. */

@@ -1,13 +1,16 @@
 // The menu of a zone, or of the way between two zones.
 
+import { DropdownMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import { distanceActions } from '../../../actions/table/zone-actions.ts';
 import { Menu, MenuItem } from '../../../components/menu.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
+import { t } from '../../../../language/translate.ts';
+import { zonePair } from '../../../../projections/topics/cluster/zone-words.ts';
 
 interface Ends {
   readonly a: string;
-  readonly b: string;
+  readonly b: string | null;
   readonly onlyCuts: boolean;
 }
 
@@ -16,6 +19,9 @@ export const ZoneMenu = ({
   ...ends
 }: Ends & { readonly opener: ReactElement }): ReactNode => (
   <Menu opener={opener}>
+    <DropdownMenu.Label className="menu-label">
+      {t('Links {zones}', { zones: zonePair(ends.a, ends.b) })}
+    </DropdownMenu.Label>
     <Items {...ends} />
   </Menu>
 );

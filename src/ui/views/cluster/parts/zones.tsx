@@ -73,7 +73,10 @@ function Way(props: Drawn & ZoneLink & { readonly top: number }): ReactNode {
   const a = overview.groups[from]?.zone;
   const b = overview.groups[to]?.zone;
   const words = isCut ? t('cut') : shape === 'upright' ? duration(delay) : eachWay(delay);
-  const title = a && b ? t('Links {zones}: {words}', { zones: zonePair(a, b), words }) : undefined;
+  const title =
+    a && b !== undefined
+      ? t('Links {zones}: {words}', { zones: zonePair(a, b), words })
+      : undefined;
   return (
     <Label
       a={a}
@@ -107,7 +110,8 @@ function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const button = { ...look, 'aria-label': look.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
-  if (!a || !b || !tools || isDetached || !(hasTools || mayCut)) return <p {...look} />;
+  if (!a || b === undefined || !tools || isDetached || !(hasTools || mayCut))
+    return <p {...look} />;
   const opener = <button type="button" {...button} />;
   return <tools.ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
 }

@@ -1,0 +1,38 @@
+// Puts a node in a zone. A new zone also gets the distances that make nearness matter.
+
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import { WITHIN_ZONE, zoneTiming } from '../../../sim/geography.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { duration } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { zoneNames } from '../../topics/cluster/zone.ts';
+import { labeling } from '../../topics/commands/labels.ts';
+import { pdObstacle } from './obstacles.ts';
+import { cannot, type Offer } from './offer.ts';
+
+const FAR: Micros = 80_000;
+
+export function zoneOffer(world: World, node: NodeId, zone: string): Offer {
+  const obstacle = world.nodes[node]?.kind === 'store' ? pdObstacle(world) : null;
+  if (obstacle !== null) return cannot(obstacle);
+  const { geography } = world;
+  const known = zoneNames(world);
+  const distances = (known.includes(zone) ? [] : [zone, ...known, null])
+    .filter((b) => zoneTiming(geography, zone, b) === null)
+    .map((b): Command => {
+      const timing = { latency: b === zone ? WITHIN_ZONE : FAR, jitter: 0 };
+      return { type: 'distance', a: zone, b, timing };
+    });
+  const kept = (geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
+  return {
+    ok: true,
+    hint: t('A new zone starts with {near} within it, and {far} to everything else.', {
+      near: duration(WITHIN_ZONE),
+      far: duration(FAR),
+    }),
+    clients: [],
+    setup: null,
+    commands: [...distances, labeling(node, [{ key: 'zone', value: zone }, ...kept])],
+  };
+}
