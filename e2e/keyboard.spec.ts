@@ -2,9 +2,18 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { printCommand } from '../src/lab/commands/print-command.ts';
-import { fromPanels, selection, statusLine, thingBar } from './support/bench.ts';
+import {
+  menuEntry,
+  nodeOf,
+  showView,
+  fromPanels,
+  selection,
+  statusLine,
+  thingBar,
+} from './support/bench.ts';
 import { card, commands, pressWhileComposing, promptOf } from './support/gestures.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
 
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);
@@ -235,4 +244,42 @@ test('every stop of the Tab key can be seen', async ({ page }) => {
   }
   expect(seen.size).toBeGreaterThan(15);
   expect([...seen].some((name) => name.includes('S1'))).toBe(true);
+});
+
+test('Space belongs to time after a click, and to a control that the keyboard reached', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await until(page, 'leader() != null');
+  const isPlaying = () => page.evaluate(() => window.lab.status().playing);
+  const spaceTogglesTime = async (): Promise<void> => {
+    await settled(page);
+    const before = await commands(page);
+    const was = await isPlaying();
+    for (const wanted of [!was, was]) {
+      await page.keyboard.press('Space');
+      await expect.poll(isPlaying).toBe(wanted);
+    }
+    expect(await commands(page)).toEqual(before);
+    await expect(page.getByRole('menu')).toBeHidden();
+  };
+  await page.getByRole('button', { name: 'Kill a leader' }).click();
+  await spaceTogglesTime();
+  await page.keyboard.press('Control+k');
+  await promptOf(page).press('Escape');
+  await spaceTogglesTime();
+  await showView(page, 'Cluster');
+  await spaceTogglesTime();
+  await nodeOf(page, 's1').click();
+  await thingBar(page).getByRole('button', { name: 'More' }).click();
+  await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 1 });
+  await menuEntry(page, 'Disk').click();
+  await page.keyboard.press('ArrowLeft');
+  await expect(menuEntry(page, 'Disk')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await spaceTogglesTime();
+  await page.getByRole('button', { name: 'Add a store' }).click();
+  for (const key of ['Shift+Tab', 'Tab', 'Space']) await page.keyboard.press(key);
+  await recorded(page, 'join s4', 'join s5');
 });

@@ -1,6 +1,6 @@
 // Zones in the picture: a new cluster with three, the menus that change them, and a lesson's handle between two.
 
-import { fromClusterMenu, nodeOf } from './support/bench.ts';
+import { chooseEntry, fromMore, fromClusterMenu, nodeOf } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -41,10 +41,10 @@ test('a new cluster has three zones, which menus change and a reload keeps', asy
   }
   await complete(page, '90ms');
   await nodeOf(page, 'c2').click({ button: 'right' });
-  await item(page, /another zone/i).click();
+  await chooseEntry(page, /another zone/i);
   await complete(page, 'east');
   await nodeOf(page, 's2').click({ button: 'right' });
-  await item(page, /zone west/i).click();
+  await chooseEntry(page, /zone west/i);
   expect(await linesSince(page, before, 6)).toEqual([
     'partition s1,pd1,c1|s3,c3',
     'heal',
@@ -62,6 +62,25 @@ test('a new cluster has three zones, which menus change and a reload keeps', asy
   expect(await page.evaluate(() => window.lab.run('zones'))).toMatchObject({
     text: expect.stringContaining('Zone east: S3, c2 and c3'),
   });
+});
+
+test('a first zone is far from the rest, its arrow changes that, and Undo takes it back', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await run(page, 'wait 4s');
+  const before = await commands(page);
+  await fromMore(nodeOf(page, 's3'), 'Zone east');
+  const way = page.getByRole('button', { name: /^Links between zone east and/ });
+  await expect(way).toHaveText('80 ms each way');
+  await way.click();
+  await expect(page.getByRole('menu')).toContainText('Links between zone east and');
+  await chooseEntry(page, /^150/);
+  await expect(way).toHaveText('150 ms each way');
+  await page.keyboard.press('Control+z');
+  await expect(way).toHaveText('80 ms each way');
+  await page.keyboard.press('Control+z');
+  await expect.poll(() => commands(page)).toEqual(before);
 });
 
 test('in a lesson, the latency between two zones is a handle', async ({ page }) => {

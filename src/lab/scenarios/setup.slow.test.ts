@@ -1,4 +1,4 @@
-// What Loom sets up for an action makes that action work, is undone with it, and is never called the visitor's doing.
+// What Loom sets up for an action makes that action work, and is never called the visitor's doing.
 
 import { expect, test } from 'vitest';
 import { linkKey } from '../../projections/state/world.ts';
@@ -67,20 +67,15 @@ test('a typed label sets no distance, and neither does a refused one', async () 
   expect(lab.world.geography.distances).toEqual([]);
 });
 
-test('Why and the timeline do not say that you switched stale reads on', async () => {
+test('the timeline does not say that you switched stale reads on', async () => {
   const lab = await labAfter('try put ann 1', 'wait 1s', 'try read ann --stale 3s');
   expect(lab.world.timeline.faults).toEqual([]);
 });
 
-test('Why names Loom for a client that it restarted', async () => {
+test('Why names Loom for the accounts that it wrote, and you for the transfer', async () => {
   const lab = await labAfter('kill c1', 'try move', 'wait 3s');
-  const index = lab.conductor.recording().commands.findIndex(isSetup);
-  expect(index).toBeGreaterThan(0);
-  console.log(
-    JSON.stringify(
-      [await lab.run('why c1'), await lab.run('why op 2'), await lab.run('help why')].map(
-        (a: any) => a.text ?? a.reason,
-      ),
-    ),
-  );
+  const why = async (op: number): Promise<string> => JSON.stringify(await lab.run(`why op ${op}`));
+  expect(await why(2)).toContain('Loom asked c1 to write ann');
+  expect(await why(2)).not.toContain('You ');
+  expect(await why(6)).toContain('You asked c1 to move');
 });

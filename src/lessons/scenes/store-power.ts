@@ -47,3 +47,25 @@ export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
     'wait 200ms',
   ],
 });
+
+/** A line that does nothing unless the condition holds. */
+const lineIf = (condition: string, line: string): string => `${condition} ? ${line} : 'wait 1ms'`;
+
+/** All handles for a cluster of three stores. S4 and S5 join only when a replica needs them. */
+export function upToFiveStores(key: string): Omit<TrySource, 'say'> {
+  const write = thenWrite(key);
+  const replicas = replicasUpTo(5, 3);
+  const lines = [4, 5].flatMap((n) => [
+    [`$join${n}`, lineIf(`$replicas >= ${n} && stores().length < ${n}`, `'join s${n}'`)],
+    [`$s${n}Line`, lineIf(`stores().length >= ${n}`, `$s${n} + ' s${n}'`)],
+  ]);
+  return {
+    ...write,
+    bind: { ...write.bind, ...Object.fromEntries(lines) },
+    handles: [
+      ...powerOf('s1', 's2', 's3'),
+      ...powerOf('s4', 's5').map((handle) => ({ ...handle, do: [`{{${handle.name}Line}}`] })),
+      { ...replicas, do: ['{{$join4}}', '{{$join5}}', replicas.do ?? []].flat() },
+    ],
+  };
+}

@@ -1,7 +1,7 @@
 // Why a cluster of two stores tolerates no failure: its majority is both of them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { powerOf, replicasUpTo, thenWrite } from './store-power.ts';
+import { upToFiveStores } from './store-power.ts';
 
 export const twoStores = defineScene({
   format: 'loom/1',
@@ -96,8 +96,7 @@ export const twoStores = defineScene({
       say: 'We add S3 with a third copy of the data, a third replica. [A majority](mark:voters) is still two, so now there is [one to spare](mark:spare).',
       try: {
         say: 'Click a store to switch it off or on, or drag the number of replicas. c1 then tries a new write. When do writes stop?',
-        handles: [...powerOf('s1', 's2', 's3'), replicasUpTo(3, 3)],
-        ...thenWrite('ann'),
+        ...upToFiveStores('ann'),
       },
     },
   ],

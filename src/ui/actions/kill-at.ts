@@ -2,7 +2,6 @@
 // What an earlier death has left is cleaned up first.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { t } from '../../language/translate.ts';
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
@@ -17,6 +16,7 @@ import { pinsNow } from '../state/view/use-view.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../state/lesson/scene-store.ts';
 import { startTransfer } from './move-money.ts';
+import { runSetup } from './run-setup.ts';
 
 /** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
 export function accountsFor(
@@ -63,10 +63,7 @@ async function cleanUp(
   client: NodeId,
   accounts: readonly Bytes[],
 ): Promise<string | null> {
-  const run = async (line: string): Promise<string | null> => {
-    const answer = (await session.run(line)) as RunAnswer;
-    return answer.ok ? null : answer.reason;
-  };
+  const run = (line: string): Promise<string | null> => runSetup({ session, source }, [line]);
   // Untranslated: this is a console line.
   const quiet = 'wait until {quiet()}';
   if (!isAlive(source.world, client)) {

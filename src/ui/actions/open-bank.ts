@@ -105,9 +105,9 @@ function apart(world: World): string[] {
   const [one, other] = ACCOUNTS.map((key) => leaderOfKey(world, key));
   const region = regionOfKey(world, ACCOUNTS[1]);
   const free = storesOf(world).find((store) => store !== one);
-  return one !== other || region === null || free === undefined
+  return one !== other || other === null || region === null || free === undefined
     ? []
-    : [`transfer-leader r${region} ${free}`];
+    : [`transfer-leader r${region} ${free} at ${other}`];
 }
 
 /** Every client looks once, and knows the way from then on. */

@@ -144,6 +144,27 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))(
   120_000,
 );
 
+test('the lesson on two stores grows to five replicas, which survive two failures', async () => {
+  const moves = [
+    { name: '$replicas', value: 5 },
+    ...['$s5', '$s1'].map((name) => ({ name, value: 'kill' })),
+  ];
+  for (const scene of SCENES.filter(({ id }) => id === 'two-stores'))
+    await atEachMove(
+      scene,
+      'majority',
+      ({ journal }) => {
+        expect(oracle(journal, 1)).toMatchObject({
+          voters: { length: 5 },
+          spare: 0,
+          isConfirmed: true,
+        });
+      },
+      () => [moves],
+    );
+  expect.hasAssertions();
+});
+
 test('the oracle notices a failure that the figure does not show', async () => {
   for (const scene of SCENES.filter(({ id }) => id === 'two-stores'))
     await atEachStep(scene, 'majority', ({ where, run, ask, journal }) => {

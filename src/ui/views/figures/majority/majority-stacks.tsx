@@ -20,13 +20,13 @@ export const stacksHeight = ({ room, narrow }: Props): number =>
 
 export function Stacks(props: Props): ReactNode {
   const { facts, room, narrow, isMarked, handles } = props;
-  const sizes = stackSizes(facts);
+  const held = handles.find(({ place }) => place === 'replicas');
+  const sizes = stackSizes({ ...facts, stores: Math.max(facts.stores, held?.values.length ?? 0) });
   const names = narrow ? 76 : 190;
   const column = Math.min(180, (room.width - names) / sizes.length);
   const now = facts.count?.voters.length ?? 0;
   // An even number of replicas survives no more than the odd number before it.
   const even = now + (now % 2);
-  const held = handles.find(({ place }) => place === 'replicas');
   const style = {
     height: stacksHeight(props),
     gridTemplateColumns: `${names}px`,
