@@ -69,7 +69,7 @@ const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
   }),
   'disk-slow': () => ({
     word: t('Slow disk'),
-    icon: 'slow',
+    icon: 'disk',
     key: 'U',
     means: t('Every sync takes {time} longer.', { time: duration(SLOW_DISK) }),
   }),

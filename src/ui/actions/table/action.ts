@@ -28,6 +28,8 @@ export interface Action {
   readonly heading?: string | undefined;
   /** The submenus that lead to it, from the outermost: “Replicas”, “Region 1”. */
   readonly under?: readonly string[];
+  /** The icon of those submenus, if not that of their first action. */
+  readonly underIcon?: IconName;
   readonly thing?: Target;
   /** On a bar, the actions that have the same words here stand behind one button: “Merge into…”. */
   readonly choiceOf?: string;

@@ -133,7 +133,7 @@ function raftActions(
       ...inRegion(region, [...under, t('Move its replica')], moveEntries(world, region, node)),
     ];
   });
-  return [...elections, ...parts];
+  return [...elections, ...parts.map((action): Action => ({ ...action, underIcon: 'stage' }))];
 }
 
 function stopEntries({ world, thing, state, name }: Subject): Entries {

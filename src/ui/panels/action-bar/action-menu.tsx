@@ -69,7 +69,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
     return (
       <MenuItem
         key={submenu}
-        icon={isRest({ action, submenu }) ? 'more' : action.icon}
+        icon={isRest({ action, submenu }) ? 'more' : (action.underIcon ?? action.icon)}
         aria-haspopup="menu"
         data-submenu={submenu}
         onSelect={open}

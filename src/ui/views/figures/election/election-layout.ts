@@ -148,7 +148,8 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
     const gap = between(narrow ? 4 : 8, hasStacks ? 32 : 40);
     const head = between(narrow ? 16 : 20, 32);
-    const client = facts.client === null ? 0 : Math.min(lane, hasStacks ? 56 : 84);
+    // The part that fits is interpolated, so every height has to grow evenly.
+    const client = facts.client === null ? 0 : narrow ? lane : between(36, hasStacks ? 56 : 84);
     const funnel = between(4, 26);
     const stacks =
       between(narrow ? 62 : 76, 120) +
