@@ -247,6 +247,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await run('wait 4s');
   const replica = page.getByRole('gridcell', { name: /^Store 2, Region 1,/ });
   await replica.locator('.replica-head').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'More' }).click();
   await expect(page.getByRole('menu', { name: /S2|Store 2/ })).toContainText('Start an election');
   await page.keyboard.press('Escape');
   await page.locator('.store-head').first().click({ button: 'right' });

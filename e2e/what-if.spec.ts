@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { fromMore, nodeOf, statusLine, story } from './support/bench.ts';
+import { chooseEntry, fromMore, nodeOf, statusLine, story } from './support/bench.ts';
 
 const KILL = [
   'put bob 70',
@@ -50,13 +50,15 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await expect(button(/^S2, /)).toHaveCount(2);
   await expect(button(/^S2, /).first()).toHaveAccessibleName(/down/);
   await expect(button(/^S2, /).last()).toHaveAccessibleName(/leader/);
+  await button('Pause').click();
+  await page.keyboard.press('Space');
   await button('Pause').press('Enter');
   await page.keyboard.press('Escape');
   await expect(view).toBeHidden();
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 
   await page.getByRole('button', { name: /^S2, down/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'What if it had stayed up?' }).click();
+  await chooseEntry(page, 'What if it had stayed up?');
   await expect(view).toHaveAccessibleName('What if you had not killed S2?');
   await button('Close What if').click();
   await page.getByTitle(/Change “pause PD”/).click();
@@ -104,7 +106,7 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   await page.mouse.up();
   await tiles.last().dblclick();
   await expect(view.getByRole('button', { name: /^Keep it and kill S3/ })).toBeVisible();
-  await view.getByRole('button', { name: /^S2/ }).press('Space');
+  await view.getByRole('button', { name: /^S2/ }).press('Enter');
   await expect(view.getByRole('button', { name: /^Keep it and kill S2/ })).toBeVisible();
   await view.getByRole('button', { name: 'Close What if' }).click();
   await expect(view).toBeHidden();

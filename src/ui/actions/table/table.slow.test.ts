@@ -173,7 +173,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     const inMenus = (['cluster', 'share', 'speed', 'views', 'page'] as const).flatMap((menu) =>
       menuActions(live, menu),
     );
-    const own = generalActions(live).filter(({ place }) => place === 'own');
+    const own = generalActions(live).filter(({ place }) => place === 'own' || place === 'panels');
     expect(inMenus.length + own.length).toBe(generalActions(live).length);
   });
 
@@ -341,7 +341,6 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'Keeping the tool': 'keep-tool cancel',
   'The chips of faults': 'heal-all heal-network',
   'The client’s form': 'form-c1 form-c2 add-client move kill-at',
-  'The inspector': 'details',
   'Data, as applied': 'view-map',
   'The logs': 'panel-logs',
   'The matrix of links': 'panel-links change',
