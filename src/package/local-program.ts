@@ -15,6 +15,7 @@ export function programOn(lab: LabCore): Program {
   const calls = new ProgramCalls();
   return new Program({
     quiet,
+    warn: (warning) => console.warn(warning),
     // As in the page, all parts of the program hear their answers before the next call changes anything.
     start: (id, call) =>
       quiet().then(() => calls.start(lab, id, call, (line) => beginLine(lab, line))),

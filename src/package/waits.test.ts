@@ -198,3 +198,18 @@ test.each(SEEDS)(
     expect(runs[1]).toEqual(runs[0]);
   },
 );
+
+test.each([inNode, inPage])(
+  'until warns once of what it ignores, and still runs: %#',
+  async (host) => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    const { lab } = await host(1);
+    for (const options of [undefined, null, { within: 5 }, { timeout: 5 }, { timeout: 6 }, '5s', 5])
+      expect(await lab.until('true', options as never)).toMatchObject({ met: true });
+    expect(warn.mock.calls.flat()).toEqual([
+      expect.stringMatching(/ignores the option `timeout`.*within/),
+      expect.stringMatching(/ignores options that are not an object.*within/),
+    ]);
+  },
+);

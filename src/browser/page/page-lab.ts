@@ -20,6 +20,7 @@ export function newPageLab(
     start: call['program.start'],
     move: call['program.move'],
     quiet: () => asWork('program', breath()),
+    warn: (warning) => console.warn(warning),
     isLazy: session.isScripted,
     isStuck: () => isStuck(session.state()),
     sendsPartsSingly: true,

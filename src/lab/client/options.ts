@@ -23,6 +23,15 @@ export function refusal(method: string, given: unknown, known: OptionTypes): Ans
   return null;
 }
 
+/** `until` only warns, because programs that pass it something else have to keep running. */
+export function untilWarning(given: unknown): string | null {
+  const options = given ?? {};
+  const remedy = "To limit the wait, pass an object such as { within: '5s' }.";
+  if (!isRecord(options)) return `Loom: until ignores options that are not an object. ${remedy}`;
+  const name = Object.keys(options).find((key) => key !== 'within' && options[key] !== undefined);
+  return name === undefined ? null : `Loom: until ignores the option \`${name}\`. ${remedy}`;
+}
+
 const isText = (value: unknown): boolean => typeof value === 'string';
 const isListOf = (fits: (item: unknown) => boolean) => (value: unknown) =>
   Array.isArray(value) && Array.from(value).every(fits);

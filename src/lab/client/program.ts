@@ -6,6 +6,7 @@ import { lineRefused, type Refused } from '../verbs/refusals.ts';
 import type { Asked } from './answer.ts';
 import { Client, type Ask } from './client.ts';
 import { ClientCalls } from './client-calls.ts';
+import { untilWarning } from './options.ts';
 import type { ProgramCall, Progress } from './program-calls.ts';
 
 export interface ProgramHost {
@@ -13,6 +14,7 @@ export interface ProgramHost {
   move(): Promise<Progress>;
   /** Resolves once no promise has a reaction left to run, however long their chains are. */
   quiet(): Promise<void>;
+  warn(warning: string): void;
   /** The call in turn may never be answered, so saving or leaving the cluster must not queue behind it. */
   isStuck?(): boolean;
   /** A client call moves no time until the program awaits it. */
@@ -41,6 +43,7 @@ export class Program {
   readonly #clientCalls: ClientCalls;
   readonly #open = new Map<number, OpenCall>();
   readonly #queue: (() => void)[] = [];
+  readonly #warnings = new Set<string | null>();
   #calls = 0;
   #reads = 0;
   #holds = 0;
@@ -64,6 +67,9 @@ export class Program {
     this.#call<RunAnswer>({ type: 'run', line: textOrNull(line) }, (why) => lineRefused(why, 0));
 
   readonly until = (condition: string, options?: UntilOptions): Promise<UntilAnswer> => {
+    const warning = untilWarning(options);
+    if (warning !== null && !this.#warnings.has(warning)) this.#host.warn(warning);
+    this.#warnings.add(warning);
     const isPlain = ['undefined', 'number', 'string'].includes(typeof options?.within);
     const within = isPlain ? options?.within : Number.NaN;
     return this.#call<UntilAnswer>(
