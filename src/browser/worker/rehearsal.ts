@@ -7,7 +7,6 @@ import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
 import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
-import type { Dropped } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { planOf, type Recording } from '../../sim/recording.ts';
 import { replayBefore, type Cut } from '../../sim/replay.ts';
@@ -32,7 +31,7 @@ export interface Rehearsal {
   readonly readers: Readers;
   readonly conductor: Conductor;
   readonly hosts: MemoryHosts;
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly string[];
   /** How many records the journal has in common with the live one. */
   readonly shared: number;
   /** Returns what the page has not seen. Later records go to `onRecords`. */

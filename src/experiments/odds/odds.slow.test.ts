@@ -9,6 +9,8 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { played, S1_LEADS, SPLIT_VOTE } from '../../testing/fixtures/odds-runs.ts';
+import { runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
 import { JOBS, THIS_THREAD, type Jobs } from '../jobs.ts';
 import { answerOf, methodWords, verdictOf } from './answer.ts';
 import { oddsSvg } from './chart/odds-chart.ts';
@@ -17,7 +19,7 @@ import { biggestStep, oddsCsv, oddsOf, otherWay, type Odds } from './odds.ts';
 import { gridOf, runsProblem, usualRuns } from './plan.ts';
 import { searchOdds } from './search.ts';
 import { outcomeBehind } from './why-outcome.ts';
-import { recordContinuation } from './work/continuations.ts';
+import { continueRuns, recordContinuation } from './work/continuations.ts';
 import { surveyRun, type Survey } from './work/survey.ts';
 import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 
@@ -331,4 +333,18 @@ test.each([
   const outcome = outcomeBehind(asked.look.answer, lab.events().records, null);
   expect(outcome).toEqual(expected);
   expect((await surveyed(lab, outcome)).happened).toBe(true);
+});
+
+test('a continuation converts its own values of the sample keys', LONG, async () => {
+  const lab = await firstVisit(1);
+  await runAll(lab, ['join c2', 'wait 1s', 'c2: get ann', 'wait 1s', 'put ann 1', 'c2: put ann 2']);
+  await runAll(lab, ['wait 1s', 'try split', 'wait 1s']);
+  const { question } = await surveyed(lab, "key('ann').value == '1'");
+  const job = { question, moment: question.first };
+  const continued = await continueRuns({ ...job, runs: [0, 1, 2, 3, 4, 5, 6, 7] });
+  expect(new Set(continued.map(({ holds }) => holds))).toEqual(new Set([true, false]));
+  for (const [run, { holds }] of continued.entries())
+    expect(await recordContinuation({ ...job, run })).toMatch(
+      new RegExp(`"txn-put",\\s*"value":\\s*"${holds ? 1 : 2}"`),
+    );
 });

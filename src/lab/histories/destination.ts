@@ -2,10 +2,12 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
-import { rebaseOn, type Dropped } from '../../sim/rebase.ts';
+import { actionAround } from '../../sim/mark.ts';
+import { rebaseOn } from '../../sim/rebase.ts';
 import { planOf, type Recording } from '../../sim/recording.ts';
 import { ReplayRefused, replayOnTo, type Cut, type ReplayOptions } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { droppedWords } from '../recording/divergence.ts';
 
 /** The recording's end, a past moment of it, or its end without the command at an index. */
 export interface Destination {
@@ -33,22 +35,29 @@ export function partingOf(
   return Math.min(atOf(live), atOf(recording), cut?.at ?? Infinity);
 }
 
+/** Whether other actions follow this one, and it or one of them converted the sample keys. */
+const needsFitting = ({ commands }: Recording, index: number): boolean =>
+  actionAround(commands, index).to < commands.length &&
+  commands.slice(index).some(({ mark }) => mark?.role === 'convert');
+
 /**
- * Runs a conductor that is on the way there to the destination. Returns the commands that no longer apply.
+ * Runs a conductor that is on the way there to the destination. Returns a sentence for each command that no longer applies.
  * @throws ReplayRefused if the recording does not replay as it was recorded.
  */
 export async function runTo(
   conductor: Conductor,
   { recording, cut, without }: Destination,
   progress: Pick<ReplayOptions, 'onProgress'> = {},
-): Promise<readonly Dropped[]> {
+): Promise<readonly string[]> {
   if (cut !== undefined) {
     await replayOnTo(conductor, recording, cut, progress);
     return [];
   }
+  if (without !== undefined && needsFitting(recording, without))
+    return (await import('../what-if/undo.ts')).runWithout(conductor, recording, without, progress);
   const edit = without === undefined ? null : ({ type: 'remove', index: without } as const);
   const { fits, dropped } = await rebaseOn(conductor, recording, edit, progress);
   if (edit === null && (!fits || dropped.length > 0))
     throw new ReplayRefused({ kind: 'history-differs' });
-  return dropped;
+  return droppedWords(dropped);
 }

@@ -10,12 +10,10 @@ import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
-import type { Dropped } from '../../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
-import { droppedWords } from '../recording/divergence.ts';
 import { HISTORIES_MAX, HISTORY_NAME_MAX } from '../recording/limits.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
@@ -46,7 +44,7 @@ import {
 /** A cluster at a destination, which nobody has seen yet. */
 export interface Draft {
   readonly conductor: Conductor;
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly string[];
   /** Makes it the live history, once `store` has succeeded. The old one stands still from the call on. */
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
 }
@@ -184,7 +182,7 @@ export class Histories<D extends Draft = Draft> {
         ok: true,
         history: { ...history, live: true },
         left: { ...left, live: false },
-        dropped: droppedWords(dropped),
+        dropped,
       };
     };
     return draft.enter(() => this.#host.shelf('write', store));

@@ -7,6 +7,7 @@ import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
 import { rebase } from '../../sim/rebase.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { Histories } from '../histories/histories.ts';
 import type { Change } from '../verbs/verb.ts';
 import { actionLine, actionsIn, changeProblem, numberedCommands } from './change.ts';
 import { keyPairs } from './data.ts';
@@ -29,7 +30,7 @@ async function after(...lines: string[]) {
       actionsIn(recording).find((action) => actionLine(action).includes(text)),
       text,
     );
-  return { recording, find, world: lab.world };
+  return { recording, find, world: lab.world, lab };
 }
 
 test('an action is listed once, and goes or moves as a whole', async () => {
@@ -197,3 +198,23 @@ test.each([...Array(Number(process.env['LOOM_WHAT_IFS'] ?? 3)).keys()])(
     }
   },
 );
+
+test.each([
+  ['put ann 5', [], '70'],
+  ['restart', [/split.*could not have made/, /move.*still have been raw/], '5'],
+  ['split', [/move.*still have been raw/], '5'],
+])('undoing %s fits the later commands to the sample keys', async (line, dropped, ann) => {
+  const { lab, find } = await after(
+    'put ann 5',
+    'kill pd',
+    'restart pd',
+    'try split',
+    'move 30 ann bob',
+  );
+  expect(
+    await (lab.histories instanceof Histories ? lab.histories : null)?.undo(find(line)),
+  ).toMatchObject({
+    dropped: dropped.map((words) => expect.stringMatching(words)),
+  });
+  expect(lab.evaluate("key('ann').value")).toMatchObject({ value: ann });
+});

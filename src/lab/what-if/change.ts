@@ -96,6 +96,14 @@ export function changeProblem(recording: Recording, change: Change): string | nu
 /** The commands that a changed history gives in place of recorded ones, by their index. */
 export type Replaced = ReadonlyMap<number, readonly TimedCommand[]>;
 
+export const commandsWith = (
+  { commands }: Recording,
+  replaced: Replaced,
+): (TimedCommand & { readonly index: number })[] =>
+  commands.flatMap((recorded, index) =>
+    (replaced.get(index) ?? [recorded]).map((timed) => ({ ...timed, index })),
+  );
+
 /**
  * Runs the recording with the change. A removed action keeps its setup, because later actions rely on it. Every index that
  * this reports is one of `recording`.
@@ -105,14 +113,13 @@ export async function runChanged(
   change: Change,
   replaced: Replaced,
   options: RebaseOptions,
+  run: typeof rebase = rebase,
 ): Promise<Rebased> {
   const own = ownPartOf(recording.commands, change.index);
-  const kept = recording.commands.flatMap((recorded, index) =>
-    change.type === 'remove' && own.includes(index)
-      ? []
-      : (replaced.get(index) ?? [recorded]).map((timed) => ({ index, timed })),
+  const kept = commandsWith(recording, replaced).filter(
+    ({ index }) => change.type !== 'remove' || !own.includes(index),
   );
-  const commands = kept.map(({ index, timed }) =>
+  const commands = kept.map(({ index, ...timed }) =>
     index === change.index && change.type === 'step' && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }
       : timed,
@@ -120,7 +127,7 @@ export async function runChanged(
   const index = kept.findIndex((each) => own.includes(each.index));
   const edit = change.type === 'move' && index >= 0 ? { ...change, index } : null;
   const originOf = (place: number | null): number | null => kept[place ?? -1]?.index ?? null;
-  const rebased = await rebase({ ...recording, commands }, edit, {
+  const rebased = await run({ ...recording, commands }, edit, {
     ...options,
     onGiving: (place) => options.onGiving?.(originOf(place)),
   });

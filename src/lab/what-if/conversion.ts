@@ -4,19 +4,30 @@
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
+import { t } from '../../language/translate.ts';
 import {
   asAsked,
   writeInTransaction,
 } from '../../projections/explanations/actions/request-offer.ts';
+import { shown } from '../../projections/state/format.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
 import { actionAround, ownPartOf, type Mark } from '../../sim/mark.ts';
-import { rebase } from '../../sim/rebase.ts';
+import { rebase, type RebaseOptions } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import type { Change } from '../verbs/verb.ts';
-import { actionAt, changedCommand, forkOf, runChanged, type Replaced } from './change.ts';
+import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
+import type { RecordedAction, Replaced } from './change.ts';
 import { samplesIn, Trial, type Stray } from './trial.ts';
+
+/** How a history departs from its recording: by What if's change, an undo, or another seed. */
+interface Variation {
+  /** Whether this command comes after the fork, so that it may be replaced. */
+  readonly isFree: (index: number) => boolean;
+  readonly moved?: number;
+  /** Runs it from the beginning, and reports commands by their index in the recording. */
+  readonly run: (replaced: Replaced, options: RebaseOptions) => Promise<unknown>;
+  readonly onProgress?: () => void | Promise<void>;
+}
 
 interface Fitted {
   readonly replaced: Replaced;
@@ -28,18 +39,15 @@ interface Fitted {
  * A conversion copies what the changed history holds, or is left out with its action. A moved write takes the kind that its
  * key has by then, if it can, and any other write of the wrong kind is left out.
  */
-export async function fitConversion(
-  recording: Recording,
-  change: Change,
-  onProgress: () => void | Promise<void>,
-): Promise<Fitted> {
-  const fitting = new Fitting(recording, change);
+export async function fitConversion(recording: Recording, variation: Variation): Promise<Fitted> {
+  const { run, onProgress = () => undefined } = variation;
+  const fitting = new Fitting(recording, variation);
   if (!fitting.isNeeded()) return fitting;
   let meant: readonly Stray[] | undefined;
   // Each repair changes the run, so the next one needs a new trial.
   for (;;) {
     const trial = new Trial(recording);
-    await runChanged(recording, change, fitting.replaced, { ...trial.listeners, onProgress });
+    await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
     // A visitor may give a key a twin on purpose.
     if (found.length > 0 && meant === undefined) {
@@ -52,6 +60,31 @@ export async function fitConversion(
   }
 }
 
+export const leftOutLines = (recording: Recording, leftOut: Fitted['leftOut']): string[] =>
+  actionsIn(recording)
+    .filter(({ index }) => leftOut.has(index))
+    .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
+
+function leftOutWords(action: RecordedAction, stray: Stray | null): string {
+  const number = action.index + 1;
+  const line = actionLine(action);
+  if (stray === null)
+    return t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
+      number,
+      line,
+    });
+  const key = shown(stray.key);
+  return stray.space === 'raw'
+    ? t(
+        'Command {number} ({line}): It would have written {key} as a raw key, but {key} would already have been transactional.',
+        { number, line, key },
+      )
+    : t(
+        'Command {number} ({line}): It would have written {key} as a transactional key, but {key} would still have been raw.',
+        { number, line, key },
+      );
+}
+
 const COMMIT: ClientRequest = { type: 'commit', name: null };
 /** A read that is held up can depend on the writes that follow it, so the values may never settle. */
 const COPIES_MAX = 8;
@@ -60,35 +93,33 @@ class Fitting implements Fitted {
   readonly replaced = new Map<number, readonly TimedCommand[]>();
   readonly leftOut = new Map<number, Stray | null>();
   readonly #recording: Recording;
-  readonly #change: Change;
-  readonly #fork: Micros;
+  readonly #variation: Variation;
   /** The first command of each conversion after the fork that is not left out. */
   readonly #conversions: Set<number>;
   /** Why the moved write was given the other kind. */
   #turned: Stray | null = null;
   #copies = 0;
 
-  constructor(recording: Recording, change: Change) {
+  constructor(recording: Recording, variation: Variation) {
     const { commands } = recording;
     this.#recording = recording;
-    this.#change = change;
-    this.#fork = forkOf(recording, change);
+    this.#variation = variation;
     this.#conversions = new Set(
-      commands.flatMap(({ at, mark }, i) =>
-        at >= this.#fork && mark?.role === 'convert' ? actionAround(commands, i).from : [],
+      commands.flatMap(({ mark }, i) =>
+        mark?.role === 'convert' && variation.isFree(i) ? actionAround(commands, i).from : [],
       ),
     );
   }
 
   isNeeded(): boolean {
-    const asks = ({ at, command }: TimedCommand): boolean =>
-      at >= this.#fork && (command.type === 'request' || command.type === 'load');
+    const asks = ({ command }: TimedCommand, index: number): boolean =>
+      this.#variation.isFree(index) && (command.type === 'request' || command.type === 'load');
     return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
   }
 
   /** Repairs the earliest kind of misfit, which may be the cause of the others. False if there is none. */
   repair(trial: Trial, strays: readonly Stray[]): boolean {
-    const free = strays.filter(({ index }) => this.#timed(index).at >= this.#fork);
+    const free = strays.filter(({ index }) => this.#variation.isFree(index));
     if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
     // Both histories share what came before the fork, so the conversion has to give way to such a write.
     const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
@@ -111,7 +142,7 @@ class Fitting implements Fitted {
       if (seen.has(name)) continue;
       seen.add(name);
       for (const index of ownPartOf(this.#recording.commands, name)) this.replaced.set(index, []);
-      const isMoved = name === this.#nameOf(this.#change.index);
+      const isMoved = name === this.#variation.moved;
       if (!isMoved) this.leftOut.set(name, stray);
       else if (!this.#turn(stray)) this.leftOut.set(name, this.#turned ?? stray);
     }

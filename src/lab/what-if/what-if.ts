@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
-import { clock, shown } from '../../projections/state/format.ts';
+import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { givesAway, OWN_VOICE, type Voice } from '../../projections/topics/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
@@ -19,16 +19,13 @@ import {
   changeProblem,
   numberedCommands,
   actionLine,
-  actionsIn,
   runChanged,
-  type RecordedAction,
   forkOf,
 } from './change.ts';
 import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
 import { isSetup, ownPartOf } from '../../sim/mark.ts';
-import { fitConversion } from './conversion.ts';
-import type { Stray } from './trial.ts';
+import { fitConversion, leftOutLines } from './conversion.ts';
 
 export type Side = 'yours' | 'other';
 
@@ -71,7 +68,12 @@ export async function whatIf(
       change.type === 'move' && part.find((each) => operationId(change.at, each.command) === id);
     return moved ? operationId(moved.at, command) : id;
   };
-  const { replaced, leftOut } = await fitConversion(recording, change, () => onProgress?.(0));
+  const { replaced, leftOut } = await fitConversion(recording, {
+    isFree: (index) => (recording.commands[index]?.at ?? 0) >= fork,
+    moved: changed.index,
+    run: (fitted, options) => runChanged(recording, change, fitted, options),
+    onProgress: () => onProgress?.(0),
+  });
   const run = async (side: Side) => {
     const reader = new OutcomeReader(recording, fork, side === 'yours' ? operationId : movedIds);
     const options: RebaseOptions = {
@@ -94,9 +96,6 @@ export async function whatIf(
     ({ command, index }) =>
       !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  const spoiled = actionsIn(recording)
-    .filter(({ index }) => leftOut.has(index))
-    .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
   // A write that took the other kind has other operations, so only its data is compared.
   const isTurned = replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
@@ -111,28 +110,8 @@ export async function whatIf(
     other,
     ...changeWords(recording, change, voice),
     ...verdictOf(yours, other, removed, voice.actor),
-    dropped: [...spoiled, ...droppedWords(dropped, refusalWithoutAdvice)],
+    dropped: [...leftOutLines(recording, leftOut), ...droppedWords(dropped, refusalWithoutAdvice)],
   };
-}
-
-function leftOutWords(action: RecordedAction, stray: Stray | null): string {
-  const number = action.index + 1;
-  const line = actionLine(action);
-  if (stray === null)
-    return t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
-      number,
-      line,
-    });
-  const key = shown(stray.key);
-  return stray.space === 'raw'
-    ? t(
-        'Command {number} ({line}): It would have written {key} as a raw key, but {key} would already have been transactional.',
-        { number, line, key },
-      )
-    : t(
-        'Command {number} ({line}): It would have written {key} as a transactional key, but {key} would still have been raw.',
-        { number, line, key },
-      );
 }
 
 /** The answer of the console and the command line. */

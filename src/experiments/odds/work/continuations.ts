@@ -2,12 +2,16 @@
 
 import type { Plain } from '../../../base/plain.ts';
 import { writeRecording } from '../../../lab/recording/recording-format.ts';
+import { commandsWith } from '../../../lab/what-if/change.ts';
+import { fitConversion } from '../../../lab/what-if/conversion.ts';
 import { Conductor, type ConductorOptions } from '../../../sim/conductor.ts';
+import { actionAround } from '../../../sim/mark.ts';
 import { memoryHosts, type MemoryHosts } from '../../../sim/memory-hosts.ts';
-import { keyAt, withoutKeys, type Place } from '../../../sim/rebase.ts';
+import { keyAt, rebase, withoutKeys, type Place } from '../../../sim/rebase.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { planOf, type Recording, type TimedCommand } from '../../../sim/recording.ts';
 import { replayOn } from '../../../sim/replay.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { counterpartOf, drawnValue, drawsIn } from './draws.ts';
 import { outcomeName } from './outcome.ts';
 import type { Question } from './survey.ts';
@@ -16,6 +20,7 @@ import { newWatch, resultOf, type Watch } from './watches.ts';
 
 /** Every moment uses the same seeds, which keeps quiet stretches flat. They are far from the seeds that people type. */
 const FIRST_SEED = 1_000_001;
+const GRACE: Micros = 1_000_000;
 
 interface Checkpoint {
   /** This is null before the cluster starts. */
@@ -89,11 +94,12 @@ async function fork(
 }
 
 /** Gives the commands at their times and runs to `end`, unless `isDone` first. Returns whether a command was refused. */
-async function proceed(
+async function proceed<Timed extends TimedCommand>(
   conductor: Conductor,
-  commands: readonly TimedCommand[],
+  commands: readonly Timed[],
   end: Place,
   isDone = (): boolean => false,
+  onGiving?: (timed: Timed) => void,
 ): Promise<boolean> {
   const reach = async (place: Place): Promise<boolean> => {
     if (isDone() || (await conductor.advance(place.at - 1, isDone, 'window'))) return false;
@@ -106,11 +112,48 @@ async function proceed(
     // A recorded reseed would give all continuations the same random numbers again.
     if (timed.command.type === 'reseed') continue;
     if (timed.at > end.at || !(await reach(timed))) break;
+    onGiving?.(timed);
     const given = await conductor.give(withoutKeys(timed.command), { mark: timed.mark });
     hasSkipped ||= !given.ok;
   }
   await reach(end);
   return hasSkipped;
+}
+
+/**
+ * The later commands, fitted to the sample keys of this continuation. Null if the recorded ones fit, or if no conversion
+ * begins between its moment and `until`.
+ */
+async function fitted(
+  { question: { recording, horizon }, moment, run }: Continuation,
+  until: Micros,
+): Promise<{ readonly later: TimedCommand[]; readonly hasSkipped: boolean } | null> {
+  const { commands, end } = recording;
+  const startOf = (index: number): number => actionAround(commands, index).from;
+  const isFree = (index: number): boolean => startOf(index) >= moment.commands;
+  const next = commands.findIndex(({ mark }, i) => mark?.role === 'convert' && isFree(i));
+  if ((commands[startOf(next)]?.at ?? Infinity) > until) return null;
+  const seed = FIRST_SEED + run;
+  const past = { ...recording, commands: commands.slice(0, moment.commands), end: moment };
+  const { replaced, leftOut } = await fitConversion(recording, {
+    isFree,
+    // A trial has to see the earlier writes too, so it cannot start from the checkpoint.
+    async run(tried, options) {
+      const hasStarted = moment.records > 0;
+      const { conductor } = await rebase(
+        hasStarted ? past : { ...past, seed, end: null },
+        null,
+        options,
+      );
+      if (hasStarted) await conductor.give({ type: 'reseed', seed });
+      const later = commandsWith(recording, tried).slice(moment.commands);
+      // A conversion that is merely slower must not count as failed when the recording ends.
+      const last = { at: (end ?? horizon).at + GRACE, after: null };
+      await proceed(conductor, later, last, undefined, ({ index }) => options.onGiving?.(index));
+    },
+  });
+  const later = commandsWith(recording, replaced).slice(moment.commands);
+  return replaced.size === 0 ? null : { later, hasSkipped: leftOut.size > 0 };
 }
 
 /** The continuations of one moment are numbered from 0. */
@@ -130,9 +173,7 @@ export interface Continued {
 export async function continueRuns({ question, moment, runs }: Batch): Promise<Continued[]> {
   const { recording, horizon } = question;
   const checkpoint = await checkpointAt(question, moment);
-  const later = recording.commands.slice(moment.commands);
-  const continued: Continued[] = [];
-  for (const run of runs) {
+  const play = async (run: number, later: readonly TimedCommand[]) => {
     const watch = checkpoint.watch.copy();
     const conductor = await fork(recording, checkpoint, run, {
       isHashed: false,
@@ -140,7 +181,15 @@ export async function continueRuns({ question, moment, runs }: Batch): Promise<C
     });
     const hasSkipped = await proceed(conductor, later, horizon, () => watch.known !== null);
     const result = resultOf(watch, conductor.now);
-    continued.push({ holds: result.ok ? result.holds : null, hasSkipped });
+    return { holds: result.ok ? result.holds : null, hasSkipped, until: conductor.now };
+  };
+  const continued: Continued[] = [];
+  for (const run of runs) {
+    // Fitting is slow, and most outcomes are known before any conversion.
+    const plain = await play(run, recording.commands.slice(moment.commands));
+    const fit = await fitted({ question, moment, run }, plain.until);
+    const { holds, hasSkipped } = fit === null ? plain : await play(run, fit.later);
+    continued.push({ holds, hasSkipped: hasSkipped || fit?.hasSkipped === true });
   }
   return continued;
 }
@@ -171,6 +220,7 @@ export type Continuation = Omit<Batch, 'runs'> & { readonly run: number };
 export async function recordContinuation({ question, moment, run }: Continuation): Promise<string> {
   const { recording, horizon } = question;
   const conductor = await fork(recording, await checkpointAt(question, moment), run, {});
-  await proceed(conductor, recording.commands.slice(moment.commands), horizon);
+  const fit = await fitted({ question, moment, run }, horizon.at);
+  await proceed(conductor, fit?.later ?? recording.commands.slice(moment.commands), horizon);
   return writeRecording(conductor.recording(), conductor.hash());
 }

@@ -1,0 +1,31 @@
+// An undo that may change how the sample keys were converted. Unlike What if, it takes out the action's setup too.
+
+import type { Conductor } from '../../sim/conductor.ts';
+import { actionAround } from '../../sim/mark.ts';
+import { rebaseOn, type rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { droppedWords } from '../recording/divergence.ts';
+import { runChanged, type Replaced } from './change.ts';
+import { fitConversion, leftOutLines } from './conversion.ts';
+
+/** Runs a conductor that has not reached the action yet. Returns a sentence for each command that is left out. */
+export async function runWithout(
+  conductor: Conductor,
+  recording: Recording,
+  index: number,
+  progress: Pick<RebaseOptions, 'onProgress'>,
+): Promise<string[]> {
+  const { from, to } = actionAround(recording.commands, index);
+  const gone = Array.from({ length: to - from }, (_, i) => [from + i, []] as const);
+  const run = (fitted: Replaced, options: RebaseOptions, on?: typeof rebase): Promise<Rebased> =>
+    runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...gone]), options, on);
+  const { replaced, leftOut } = await fitConversion(recording, {
+    isFree: (later) => later >= to,
+    run,
+    onProgress: () => progress.onProgress?.({ commands: from, at: conductor.now }),
+  });
+  const { dropped } = await run(replaced, {}, (changed) =>
+    rebaseOn(conductor, changed, null, progress),
+  );
+  return [...leftOutLines(recording, leftOut), ...droppedWords(dropped)];
+}
