@@ -10,6 +10,7 @@ import { showStatus } from '../state/selection/viewer-store.ts';
 import { navigate, routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { clusterScreen } from './cluster-screen.ts';
+import { withWayBack } from './way-back.ts';
 
 /** `before` has the notices from before the file was read. */
 export async function openRecording(
@@ -17,24 +18,24 @@ export async function openRecording(
   file: { readonly name: string; readonly text: string },
   before: readonly Notice[],
 ): Promise<Done> {
-  const { name } = file;
-  const done = await opened(live, name, file.text);
+  const { name, text } = file;
+  const { session } = live;
+  const read = /^\s*\{/.test(text)
+    ? ({ ok: true, recording: text } as const)
+    : await played(name, text);
+  if (!read.ok) return read;
+  const done = await withWayBack(session, () =>
+    isPlaygroundRun(text) ? openedAtItsEnd(session, text) : session.importRecording(read.recording),
+  );
   if (!done.ok) return done;
   if (kindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
   say(openLine(name), done, t('It runs in its own cluster.'));
   // A warning about the file matters more than that it is open.
-  const isNew = ({ topic, text }: Notice): boolean =>
-    topic !== undefined && !before.some((old) => old.topic === topic && old.text === text);
+  const isNew = ({ topic, text: words }: Notice): boolean =>
+    topic !== undefined && !before.some((old) => old.topic === topic && old.text === words);
   noticesNow().filter(isNew).forEach(showNotice);
   showCallsIfAny(live.source);
   return done;
-}
-
-async function opened({ session }: Live, name: string, text: string): Promise<Done> {
-  if (isPlaygroundRun(text)) return openedAtItsEnd(session, text);
-  if (/^\s*\{/.test(text)) return session.importRecording(text);
-  const script = await played(name, text);
-  return script.ok ? session.importRecording(script.recording) : script;
 }
 
 /** The program is not in the file. If time went on, it would seem to have died in the middle of a call. */

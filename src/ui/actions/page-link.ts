@@ -26,6 +26,8 @@ export function followLinks(session: Session, source: WorldSource): void {
     const link = linkToOpen();
     if (link === '') return;
     takeOut();
-    void session.openLink(link).then(({ ok }) => ok && showCallsIfAny(source));
+    void import('./way-back.ts')
+      .then(({ withWayBack }) => withWayBack(session, () => session.openLink(link)))
+      .then(({ ok }) => ok && showCallsIfAny(source));
   });
 }

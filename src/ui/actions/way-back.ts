@@ -1,8 +1,9 @@
 // The way back to the visitor's cluster, for actions that open another one in its place.
 
-import type { Session } from '../../browser/protocol/session-types.ts';
+import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
-import type { Notice, NoticeButton } from '../platform/notices.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { noticesNow, showNotice, type Notice, type NoticeButton } from '../platform/notices.ts';
 import { chooseScreen } from './cluster-screen.ts';
 import { say } from './say-done.ts';
 
@@ -10,6 +11,8 @@ export interface WayBack {
   readonly buttons: NoticeButton[];
   /** What to say in place of a promise that the cluster is kept. Null if it is stored. */
   readonly warning: Notice | null;
+  /** The text that brings back a cluster in memory. */
+  readonly recording?: string | null;
 }
 
 /** Call it before leaving: a cluster in memory ends then, and only its recording can bring it back. */
@@ -31,6 +34,21 @@ export async function wayBack(session: Session): Promise<WayBack> {
   );
   return {
     buttons,
+    recording,
     warning: recording === null ? null : { topic: `back-${cluster.id}`, text, buttons },
   };
+}
+
+/** Opens another cluster, and offers the way back if that ends one in memory to which the visitor gave a command. */
+export async function withWayBack(session: Session, open: () => Promise<Done>): Promise<Done> {
+  if (session.state().phase.name !== 'running') return open();
+  const { warning, recording } = await wayBack(session);
+  const before = noticesNow().map(({ topic }) => topic);
+  const done = await open();
+  if (!done.ok || !warning || !recording) return done;
+  // A warning about what was opened stays in front.
+  const givesWay = noticesNow().some(({ topic }) => topic !== undefined && !before.includes(topic));
+  const { commands } = JSON.parse(recording) as Pick<Recording, 'commands'>;
+  if (commands.some(({ mark }) => !mark?.isOpening)) showNotice({ ...warning, givesWay });
+  return done;
 }

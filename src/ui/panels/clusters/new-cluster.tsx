@@ -10,6 +10,7 @@ import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
 import { useSession } from '../../state/cluster/live.ts';
 import { say } from '../../actions/say-done.ts';
+import { withWayBack } from '../../actions/way-back.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
@@ -48,27 +49,27 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
     if (!/^\d+$/.test(seed) || number > SEED_MAX)
       return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
-    void session.clusters
-      .create({
+    void withWayBack(session, () =>
+      session.clusters.create({
         stores,
         clients: zones,
         seed: number,
         settings: withZones(withPds(PAGE_SETTINGS, pds), zones),
-      })
-      .then((done) => {
-        setBusy(false);
-        if (!done.ok) return setProblem(done.reason);
-        // Untranslated: it stands in for a console line.
-        say(
-          `new cluster`,
-          done,
-          t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
-            stores,
-            seed: number,
-          }),
-        );
-        return onClose();
-      });
+      }),
+    ).then((done) => {
+      setBusy(false);
+      if (!done.ok) return setProblem(done.reason);
+      // Untranslated: it stands in for a console line.
+      say(
+        `new cluster`,
+        done,
+        t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+          stores,
+          seed: number,
+        }),
+      );
+      return onClose();
+    });
     return undefined;
   };
   return (

@@ -18,6 +18,7 @@ import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { copyMoment } from '../../actions/lesson/share.ts';
+import { withWayBack } from '../../actions/way-back.ts';
 
 interface Props {
   readonly cluster: { readonly id: string; readonly name: string };
@@ -93,7 +94,9 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const replay = async () => {
     const read = await session.clusters.history(cluster.id, key);
     if (read.ok) onOpened();
-    const done = read.ok ? await session.importRecording(read.text) : read;
+    const done = read.ok
+      ? await withWayBack(session, () => session.importRecording(read.text))
+      : read;
     say(
       t('replay the original recording of {cluster}', { cluster: clusterName(cluster.name) }),
       done,

@@ -18,6 +18,7 @@ import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { asActor } from '../../state/lesson/staged.ts';
 import { addressOf } from '../../platform/public-address.ts';
+import { withWayBack } from '../../actions/way-back.ts';
 
 type State =
   | ReproductionAnswer
@@ -243,7 +244,9 @@ function Steps({
             look="primary"
             onClick={() => {
               onOpen();
-              void asActor(session, 'storm', () => session.openLink(link.fragment));
+              void withWayBack(session, () =>
+                asActor(session, 'storm', () => session.openLink(link.fragment)),
+              );
             }}
           >
             {t('Open')}
