@@ -185,3 +185,18 @@ test('PD’s clock is named when a bounded read has to choose its timestamp agai
   expect(text).toMatch(/clock of PD put the read .* earlier/);
   expect(text).toMatch(/so c3 chose an earlier one/);
 });
+
+test('a lookup tells of the starting store that cost the client its cached Region', async () => {
+  const read = 'c3: read amy --stale 3s';
+  const { text } = await after([
+    'kill pd',
+    'kill s3',
+    'restart s3',
+    'wait 500ms',
+    read,
+    DONE,
+    read,
+  ]);
+  expect(text).toMatch(/^You killed PD/);
+  expect(text).toMatch(/c3 dropped Region 1 from its cache, because S3 was still starting/);
+});

@@ -2,9 +2,16 @@
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode } from '../../../../tikv/ids.ts';
+import { regionHolds } from '../../../../tikv/raftstore/region.ts';
 import { callErrorWords } from '../../../topics/clients/failure-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
-import type { Asked, Member, RecordOf } from '../../../topics/journal/search.ts';
+import {
+  having,
+  last,
+  type Asked,
+  type Member,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { cause, type Cause, claiming } from '../answer/cause.ts';
@@ -14,7 +21,7 @@ import { noMajority } from './majority.ts';
 import { whyChanged } from './scheduling.ts';
 import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
-import { handled, callSent } from './requests.ts';
+import { handled, callSent, requestsOf } from './requests.ts';
 import { staleRoute } from './routes.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { was } from '../answer/claims.ts';
@@ -49,6 +56,49 @@ export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
       all.filter((_, i) => keys[i] === key),
     ),
   );
+}
+
+/** Empty unless the last lookup among these calls was for a Region that a starting store had made the client forget. */
+export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
+  const lookup = requestsOf(asked, calls)
+    .flatMap((sent) => {
+      const { message } = sent.event;
+      const call = message.type === 'pd-request' ? message.call : null;
+      return call?.type === 'get-region' ? { sent, key: call.key } : [];
+    })
+    .at(-1);
+  if (lookup === undefined) return [];
+  const { sent, key } = lookup;
+  const client = sent.id.node;
+  const cached = last(
+    asked,
+    'client/region-cached',
+    sent,
+    ({ id, event }) => id.node === client && regionHolds(event.region, key),
+  );
+  if (cached === null) return [];
+  const region = cached.event.region.id;
+  const dropped = last(
+    asked,
+    'client/region-invalidated',
+    sent,
+    having({ regionId: region }, client),
+  );
+  if (dropped?.event.reason !== 'RegionNotFound' || dropped.n < cached.n) return [];
+  const refused = last(
+    asked,
+    'raftstore/request-refused',
+    dropped,
+    ({ event }) =>
+      event.client === client && event.region === region && event.error.type === 'RegionNotFound',
+  );
+  const facts = refused && factsOf(asked, refused);
+  if (facts?.hidden !== 'starting') return [];
+  const sentence = t(
+    '{client} dropped Region {region} from its cache, because {store} was still starting and answered RegionNotFound.',
+    { client: nodeName(client), region, store: nodeName(facts.was.store) },
+  );
+  return [claiming(cause('fact', dropped, sentence), was(facts.was))];
 }
 
 function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidden']): string {

@@ -55,7 +55,7 @@ import {
 } from '../causes/obstacles.ts';
 import { pdOutages } from '../causes/pd-leadership.ts';
 import { recoveryOf } from '../causes/recovery-waits.ts';
-import { refusals } from '../causes/refusals.ts';
+import { lostRoute, refusals } from '../causes/refusals.ts';
 import {
   callSent,
   handled,
@@ -141,6 +141,7 @@ function explained(asked: Asked, course: Course): Journey {
   const fate = entry === undefined ? [] : commitOf(asked, entry.event, trace.to);
   const causes = [
     ...redirects,
+    ...lostRoute(asked, calls),
     ...locksRefused(asked, course, delays),
     ...upTo(ofKind(fate, 'committed', 'replaced'), trace.to),
     ...(death === null ? [] : whyStopped(asked, death, client)),
