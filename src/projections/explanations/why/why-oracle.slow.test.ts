@@ -63,6 +63,11 @@ const RARE = process.env['LOOM_WHY_RUNS']
       310_145,
       310_147,
       310_149,
+      420_058,
+      530_061,
+      530_107,
+      530_214,
+      530_229,
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
       ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
     ];

@@ -115,8 +115,11 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
     if (!hasWaited) return run;
     let reason: { wait: Wait; facts: SpanFacts } | null = null;
     const waits: Wait[] = [];
-    const children = run.map(({ span }) => {
+    const children = run.map(({ span, coming }) => {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
+      // The Region may have lost its leader since the refusal before this one.
+      else if (coming && reason?.wait === 'route')
+        reason = reasonFor(asked, { ...span, facts: { ...span.facts, error: coming } }, reason);
       // A pause of the client has parted these from the call that failed.
       if (reason === null) return span;
       // A lookup that had to wait for PD is no longer part of the wait for a store.

@@ -57,15 +57,15 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
     starting: truth.states.of({ store, region, at, n: null }) === 'starting',
     fresh: at - since < 2.5 * ROUND,
   };
-  const isOvercome = truth
-    .all('resolved-ts/resolved')
-    .some(
-      (each) =>
-        each.event.region === region &&
-        each.at > since &&
-        each.event.ts <= safeTs &&
-        !each.event.lock,
-    );
+  const isOvercome = truth.all('resolved-ts/resolved').some(
+    (each) =>
+      each.event.region === region &&
+      each.at > since &&
+      each.event.ts <= safeTs &&
+      // A former leader that resumes may still finish a round from before the election.
+      (hold !== 'new-leader' || issued > since || each.id.node === record?.id.node) &&
+      !each.event.lock,
+  );
   return {
     'it had another safe-ts': safeTs === 0 || values.some((each) => each.event.safeTs === safeTs),
     'the reason came afterward': since <= at,
@@ -93,7 +93,9 @@ export function shiftChecks(
   const [least, most] = shiftIn(truth.records[chosen], truth);
   const changes = [
     ...truth.all('node/clock-set').filter(({ event }) => event.node === node),
-    ...truth.all('node/killed').filter(({ event }) => event.node === node && node.startsWith('pd')),
+    ...[...truth.all('node/killed'), ...truth.all('node/resumed')].filter(
+      ({ event }) => event.node === node && node.startsWith('pd'),
+    ),
     ...truth
       .all('pd/became-leader')
       .slice(1)

@@ -131,19 +131,29 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
       ),
     };
   },
-  route: (waited, { reigns }) => {
+  route: (waited, truth) => {
     const right = [
       ...refusedAs(waited, 'NotLeader', 'transferring'),
       ...refusedAs(waited, 'RegionNotFound', 'starting'),
     ];
     if (callsIn(waited).some((call) => call.from === waited.from && right.includes(call)))
       return { 'it had found the right store': false };
-    const isUnknown = waited.op.backoffs.some(({ error }) => error.type === 'pd-refused');
+    // A client that only looks for a named replica does not back off when PD knows no Region.
+    const isUnknown =
+      waited.op.backoffs.some(({ error }) => error.type === 'pd-refused') ||
+      truth
+        .all('pd/region-answered')
+        .some(
+          ({ at, event }) =>
+            event.to === waited.op.client &&
+            event.region === null &&
+            within({ from: at, to: at }, waited),
+        );
     if (isUnknown || refusedWith(waited, ...OUTDATED)) return {};
     return {
       'no store turned it away': refusedWith(waited, 'NotLeader', 'StaleCommand'),
       'the Region had no leader': regionsOf(waited).some((region) =>
-        reigns.get(region)?.some((reign) => overlap(reign, waited)),
+        truth.reigns.get(region)?.some((reign) => overlap(reign, waited)),
       ),
     };
   },

@@ -13,7 +13,7 @@ import type { Course } from '../../../topics/trace/path.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 import { claiming, outcome, type Cause } from '../answer/cause.ts';
 import { settingAt } from '../blame/settings.ts';
-import { commandBehind } from '../causes/obstacles.ts';
+import { commandBehind, outages } from '../causes/obstacles.ts';
 import { pdOutages } from '../causes/pd-leadership.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 
@@ -114,23 +114,30 @@ function shiftCause(
   const changes = [set, hasJumped ? start : null].filter(
     (each) => each !== null && lastsUntil(asked, each, offset, since),
   );
-  const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? null : set));
+  // A PD that resumes answers the waiting calls with timestamps from before its pause.
+  const resumed =
+    during(asked, 'node/resumed', { from: since, to: chosen.at }, having({ node })).at(-1) ?? null;
+  const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? resumed : set));
   if (record === null) return null;
   const effect = t(
-    '{isClock, select, true {the clock of {node}} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
+    '{what, select, clock {the clock of {node}} pause {the old timestamps that {node} issued as it resumed} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
     {
-      isClock: record === set,
+      what: record === set ? 'clock' : record === resumed ? 'pause' : 'jump',
       node: nameIn(asked.world, node),
       time: duration(Math.abs(by)),
       isLater: by > 0,
     },
   );
-  const because = (): Cause[] => [
-    ...(set !== null && (record === set || set.event.offset !== 0)
-      ? commandBehind(asked, set)
-      : []),
-    ...(record === set ? [] : pdOutages(asked, { from: record.at - 1, to: record.at })),
-  ];
+  const before = { from: record.at - 1, to: record.at };
+  const because = (): Cause[] =>
+    record === resumed
+      ? outages(asked, node, before)
+      : [
+          ...(set !== null && (record === set || set.event.offset !== 0)
+            ? commandBehind(asked, set)
+            : []),
+          ...(record === set ? [] : pdOutages(asked, before)),
+        ];
   const claim = { type: 'shifted', chosen: chosen.n, node, by } as const;
   return claiming(outcome(['fact', 'shift'], chosen, effect, because), claim);
 }

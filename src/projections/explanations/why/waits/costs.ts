@@ -46,10 +46,13 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dear
 
 /** Of several disturbances, the one on the slow hop's own node or link comes first. */
 function suspectsOf(delay: Delay): Suspect[] {
-  // An ordinary change explains a wait for another request only if it held that request up for half as long.
+  // An ordinary change explains a wait for another request only if it held that request up for half as long. The same
+  // goes for each wait in between.
   const isSlight = ({ path, cause }: Suspect): boolean =>
     !isFault(commandOf(cause)) &&
-    path.some(({ took = Infinity }, i) => i > 0 && 2 * took < lengthOf(delay));
+    path.some(({ took = Infinity }, i) =>
+      path.slice(0, i).some((outer) => 2 * took < (outer.took ?? 0)),
+    );
   const all = disturbances(treeOf([delay.cause]).filter((each) => !isSlight(each)));
   const isOwn = ({ path, cause }: Suspect): boolean =>
     path.length === 1 && nodesNamed(commandOf(cause)).some((node) => delay.nodes.includes(node));
