@@ -1,7 +1,6 @@
 // Finds the timestamp of a read with bounded staleness, by asking replicas for their safe-ts in the order in which the
 // read will go to them. (client-go: tikv/kv.go updateSafeTS, GetMinSafeTS)
 
-import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
@@ -11,10 +10,10 @@ import type { StoreSafeTsRequest } from '../txn/request.ts';
 import { batchesOf } from './batches.ts';
 import type { CallError } from './failure.ts';
 import type { Calls, Located } from './region-request.ts';
-import { loadLabels, rankReplicas, reload } from './replica-selector.ts';
+import { endPass, loadLabels, noteSilence, rankReplicas } from './replica-selector.ts';
 import type { StalePath } from './request.ts';
 import { triesEveryReplica } from './rules.ts';
-import { pdError, unanswered } from './selector.ts';
+import { unanswered } from './selector.ts';
 import { singleChoice } from './single-choice-selector.ts';
 import { recall, together, type Part } from './wait.ts';
 
@@ -45,19 +44,15 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
       const answer = yield* askReplica(located, peer, request, attempt++);
       if (typeof answer !== 'number') {
         failure = answer;
-        read.silent.add(peer.storeId);
         yield { type: 'avoid-store', store: peer.storeId };
-        yield* calls.patience.pause('tikvRPC', failure);
+        yield* noteSilence(read, peer, failure);
       } else if (answer > 0) return answer;
       else answered.push(peer.id);
     }
     // No replica has a safe-ts yet, as after a split. The leader has to serve the read, so an old one gains nothing.
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
-    yield* calls.backOff('regionMiss', must(failure, 'why no replica answered'));
-    const answer = yield* reload(located.region);
-    if (answer.type === 'located') located = yield* calls.locate(key);
-    else yield* calls.patience.pause('pdRPC', pdError(answer));
+    if (yield* endPass(read, located.region, failure)) located = yield* calls.locate(key);
   }
 }
 

@@ -13,7 +13,7 @@ import type { Patience } from './patience.ts';
 import type { CachedRegion } from './region-cache.ts';
 import type { ReadPath, StalePath } from './request.ts';
 import { isBehind, pdError, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
-import { failed, recall, type Answer, type Part, type ReadContext } from './wait.ts';
+import { failed, recall, type Part, type ReadContext } from './wait.ts';
 
 export type ReplicaPath = Extract<ReadPath | StalePath, { store: StoreId | null }>;
 
@@ -77,18 +77,27 @@ export function* rankReplicas(
     .map(({ peer }) => peer);
 }
 
+export function* noteSilence(read: ReplicaRead, peer: Peer, error: CallError): Part<void> {
+  read.silent.add(peer.storeId);
+  yield* read.patience.pause('tikvRPC', error);
+}
+
 /**
- * Asks PD about a Region whose replicas have all failed. The cache keeps it until PD answers. It then has to go even if
- * PD's Region looks older, as one that an unsafe recovery created does.
+ * Backs off and asks PD about a Region whose replicas have all failed. False if PD does not describe it, and the cache
+ * then keeps it. Otherwise it has to go even if PD's Region looks older, as one that an unsafe recovery created does.
  */
-export function* reload(region: Region): Part<Answer> {
+export function* endPass(
+  { patience }: ReplicaRead,
+  region: Region,
+  failure: CallError | null,
+  isBusy = false,
+): Part<boolean> {
+  yield* patience.backOff(isBusy ? 'serverBusy' : 'regionMiss', must(failure, 'why a pass failed'));
   const answer = yield { type: 'locate', key: region.startKey, reloads: true };
-  if (
-    answer.type === 'located' &&
-    (answer.region.id !== region.id || isBehind([answer.region], region))
-  )
+  if (answer.type !== 'located') yield* patience.pause('pdRPC', pdError(answer));
+  else if (answer.region.id !== region.id || isBehind([answer.region], region))
     yield { type: 'invalidate', regionId: region.id, reason: 'no replica leads' };
-  return answer;
+  return answer.type === 'located';
 }
 
 export class ReplicaSelector implements Selector {
@@ -180,11 +189,8 @@ export class ReplicaSelector implements Selector {
 
   /** True if PD has described the Region again. Until it does, the replicas that the client knows are its best hope. */
   *#endPass(): Part<boolean> {
-    const failure = must(this.#pdFailure ?? this.#failure, 'why a pass failed');
-    yield* this.#read.patience.backOff(this.#isBusy ? 'serverBusy' : 'regionMiss', failure);
-    const answer = yield* reload(this.#region);
-    if (answer.type === 'located') return true;
-    yield* this.#read.patience.pause('pdRPC', pdError(answer));
+    const failure = this.#pdFailure ?? this.#failure;
+    if (yield* endPass(this.#read, this.#region, failure, this.#isBusy)) return true;
     this.#made = [];
     this.#excluded = [];
     this.#pdFailure = null;
@@ -204,8 +210,7 @@ export class ReplicaSelector implements Selector {
     const { peer } = this.#last;
     this.#failure = error;
     this.#excluded.push(peer);
-    this.#read.silent.add(peer.storeId);
-    yield* this.#read.patience.pause('tikvRPC', error);
+    yield* noteSilence(this.#read, peer, error);
   }
 
   *onRegionError(error: RegionError): Part<boolean> {
