@@ -68,6 +68,7 @@ test.skipIf(process.platform === 'win32')('a failed ffmpeg is an error, and spoi
     const failure = { code: 1, message: expect.stringContaining(words) };
     expect(() => saveWith(script, mode)).toThrow(expect.objectContaining(failure));
     expect(readFileSync(video, 'utf8')).toBe('whole');
+    expect(readdirSync(folder)).toEqual(['ffmpeg', 'talk-pictures', 'talk.mp4', 'talk.vtt']);
     expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
   }
 });

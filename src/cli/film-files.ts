@@ -5,7 +5,6 @@ import {
   existsSync,
   mkdirSync,
   readdirSync,
-  renameSync,
   rmdirSync,
   rmSync,
   statSync,
@@ -16,6 +15,7 @@ import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
 import { PICTURE_SIZE } from '../package/stage.ts';
 import { ExitError } from './exit-error.ts';
+import { draftOf } from './write-file.ts';
 
 /** All times are milliseconds from the film's start. */
 export interface Picture {
@@ -67,22 +67,27 @@ export function saveFilm(footage: Footage, output: Output): string {
     : ['-f', 'concat', '-i', 'list.txt'];
   const inputs = [...frames, '-i', 'chapters.txt', '-map_metadata', '1'];
   const file = `${to}.${format}`;
-  const video = ['-vf', filtersOf(output, isExact), '-t', `${length / 1000}`];
+  const video = ['-f', format, '-vf', filtersOf(output, isExact), '-t', `${length / 1000}`];
   if (format === 'mp4') video.push('-preset', 'veryfast', '-crf', '20');
   // An earlier video must neither pass for this one nor be lost to a failure.
-  const draft = join(folder, `unfinished.${format}`);
-  const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...video, draft], {
-    cwd: folder,
-    stdio: ['ignore', 'inherit', 'inherit'],
-  });
-  const kept = `${folder}: ${pictures.length} pictures.`;
-  if (made.error !== undefined && !hasFfmpeg()) return `${kept} Install ffmpeg to get a video.`;
-  const failure = failureOf(made, draft);
-  if (failure !== null) {
-    rmSync(draft, { force: true });
-    throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);
+  const draft = draftOf(file);
+  try {
+    const made = spawnSync(
+      'ffmpeg',
+      ['-y', '-loglevel', 'error', ...inputs, ...video, draft.path],
+      {
+        cwd: folder,
+        stdio: ['ignore', 'inherit', 'inherit'],
+      },
+    );
+    const kept = `${folder}: ${pictures.length} pictures.`;
+    if (made.error !== undefined && !hasFfmpeg()) return `${kept} Install ffmpeg to get a video.`;
+    const failure = failureOf(made, draft.path);
+    if (failure !== null) throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);
+    draft.finish();
+  } finally {
+    draft.discard();
   }
-  renameSync(draft, file);
   if (!output.keepsPictures) removeOwnFiles(folder);
   if (readdirSync(folder).length === 0) rmdirSync(folder);
   return file;
@@ -106,8 +111,7 @@ function failureOf(
 
 function removeOwnFiles(folder: string): void {
   for (const name of readdirSync(folder))
-    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt|unfinished\.(?:mp4|gif))$/.test(name))
-      rmSync(join(folder, name));
+    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt)$/.test(name)) rmSync(join(folder, name));
 }
 
 /** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */

@@ -53,7 +53,8 @@ function targetOf(file: string): string {
 
 const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
 
-function draftOf(file: string): Draft {
+/** Write to its `path`, call `finish` if that worked, and `discard` in any case. */
+export function draftOf(file: string): Draft {
   const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
   const earlier = statSync(file, { throwIfNoEntry: false });
   const namesFolderOrStream = /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file);
