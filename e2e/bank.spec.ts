@@ -15,6 +15,12 @@ const account = (page: Page, key: string) =>
   page.locator(`.replica-card[data-mark=leader] [data-key="${key}"]`);
 const quiet = (page: Page) => page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
 
+const deaths = (page: Page): Promise<number> =>
+  page.evaluate(
+    async () =>
+      (await window.lab.state()).transactions.list.filter(({ killedAt }) => killedAt).length,
+  );
+
 /** A reader resolves locks after it has its answer, so this allows half a virtual second for that. */
 async function staysLocked(page: Page): Promise<boolean> {
   await quiet(page);
@@ -66,7 +72,6 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect(page.getByText('70 + 130 = 200')).toBeVisible();
   await expect(account(page, 'bob')).toHaveAccessibleName('bob, 100, locked by A');
   await expect(account(page, 'bob')).toHaveAccessibleDescription(/lock says: ask ann/);
-  await expect(page.getByRole('region', { name: 'Transfer' })).toContainText('commit point');
   expect(await scrolls(page)).toBe(false);
   expect(await smallTexts(page)).toEqual([]);
   await shoot(page, 'bank-live');
@@ -111,20 +116,20 @@ test('a client dies at each of five steps, and the outcome is the one that was f
 }) => {
   await openBank(page);
   await page.evaluate(() => window.lab.run('speed 1s'));
-  await page.getByRole('button', { name: 'Kill c1 at a step' }).first().click();
   const places = page.locator('.dying-place');
-  await expect(places).toHaveCount(5);
   const MOVES: Record<string, number> = { dropped: 0, undone: 0, finished: 30 };
   // What the page offers next: the other client reads, the locks run out.
   const next = page.getByRole('button', {
-    name: /^(Let c2 read both|Wait until the locks expire)/,
+    name: /^(Send a reader|Wait until the locks expire)/,
   });
   const locked = page.locator('.replica-card[data-mark=leader] .key-tile[data-state=locked]');
   let ann = 100;
   for (const place of [0, 1, 2, 3, 4]) {
+    await page.getByRole('button', { name: 'Kill c1 at a step' }).click();
+    await expect(places).toHaveCount(5);
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
     await places.nth(place).click();
-    await expect(places.nth(place)).toHaveAttribute('data-here', 'true');
+    await expect.poll(() => deaths(page)).toBe(place + 1);
     // It takes at most a read, the wait and another read. In between, nothing touches a dead client's locks.
     for (let presses = 0; presses < 3 && (await staysLocked(page)); presses++) await next.click();
     expect(await staysLocked(page)).toBe(false);
@@ -165,14 +170,16 @@ test('without the bank, a selected transfer has its steps, its totals and the pl
   for (const line of [...setup, 'wait 5s', 'move 10 eve zoe', 'wait 2s']) await run(page, line);
   await page.getByRole('button', { name: /^Its transaction/ }).click();
   const details = sidePanel(page);
-  await expect(details).toContainText('commit point');
+  await page.setViewportSize({ width: 1366, height: 660 });
+  for (const part of ['.txn-stages', '.commit-point', '.totals'])
+    await expect(details.locator(part)).toBeInViewport({ ratio: 1 });
   await expect(details.getByText('90 + 110 = 200')).toHaveCount(2);
   await shoot(page, 'transfer-details');
   await details.getByRole('button', { name: 'Kill c1 at a step' }).click();
   await run(page, 'speed 1s');
   const place = page.getByRole('button', { name: /^Kill c1 before zoe’s commit/ });
   await place.click();
-  await expect(place).toHaveAttribute('data-here', 'true');
+  await expect(headline(page)).toHaveText('c1 died after the commit point.');
   await expect(account(page, 'zoe')).toHaveAttribute('data-state', 'locked');
 });
 

@@ -147,20 +147,15 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await show(page, txnFixture());
   await fitsEverySize(page, 'transactions');
   await backToDesk(page);
-  await expect(page.getByText('A is committed. C waits for B, which is about')).toBeVisible();
   const transactions = page.getByRole('button', { name: /^Its transaction/ });
   await expect(transactions).toHaveCount(3);
   await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
   // Who is waited for is one click away, and the timeline shows the chosen transaction among the others.
-  const panel = page.getByRole('region', { name: 'Transactions', exact: true });
-  const lock = panel.getByRole('row', { name: /^max B 2.* C$/ });
-  for (const name of ['C', 'B']) {
-    await lock.getByRole('button', { name, exact: true }).click();
-    await expect(thingBar(page)).toHaveAccessibleName(RegExp(` ${name}$`));
-  }
+  await transactions.last().click();
   const inspector = page.getByRole('region', { name: 'Selection' });
+  await inspector.getByRole('button', { name: 'Transaction B', exact: true }).click();
   await expect(inspector.getByRole('heading', { name: 'Transaction B' })).toBeVisible();
   await expect(page.locator('.timeline-txn-name')).toHaveText(['A', 'B', 'C']);
   await transactions.first().press('Enter');

@@ -117,9 +117,12 @@ export function readerOffer(world: World): Offer {
     if (client === undefined) return cannot(noFreeClient());
     const obstacle = writeObstacle(world, client, 'txn', [key, txn.primary ?? key]);
     if (obstacle !== null) return cannot(obstacle);
+    // A read of one key takes no timestamp, and passes the lock of a primary without asking.
+    const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
+    const keys = key === txn.primary ? [key, other] : [key];
     return planOf(
       t('Send a reader'),
-      [{ type: 'request', client, request: { type: 'read', keys: [key], at: null } }],
+      [{ type: 'request', client, request: { type: 'read', keys, at: null } }],
       [client],
     );
   }

@@ -4,35 +4,22 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { transferInFocus } from '../../topics/bank/account-words.ts';
-import { bankOf, type Bank } from '../../topics/bank/bank.ts';
+import { bankOf } from '../../topics/bank/bank.ts';
 import { capital, counted } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { keysWord } from '../../topics/transactions/txn-words.ts';
 import type { Kind, Words } from './told.ts';
 import { txnStory } from './transactions.ts';
 import { stopped } from './troubles.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 
-/** A lesson gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
-export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words {
+/** A challenge gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
+export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words | null {
   const bank = bankOf(world, at, keys);
   const focus = transferInFocus(bank);
-  if (focus === null) return { what: resting(bank), then: null };
+  if (focus === null) return null;
   const waiter =
     focus.phase === 'abandoned' ? undefined : bank.transfers.find(({ waits }) => waits !== null);
   return stopped(world) ?? txnStory(world, at, waiter ?? focus).told;
-}
-
-function resting({ accounts, stored, isMoney }: Bank): string {
-  const empty = accounts.filter((account) => account.stored === null).map(({ key }) => key);
-  if (empty.length > 0)
-    return t('{keys} {count, plural, one {has} other {have}} no value yet.', {
-      keys: keysWord(empty),
-      count: empty.length,
-    });
-  return isMoney
-    ? t('No transfer is under way, and the total is {total}.', { total: stored ?? 0 })
-    : t('No transaction is using {keys}.', { keys: keysWord(accounts.map(({ key }) => key)) });
 }
 
 /** Until money has moved, it takes the place of a headline of this kind, if that only tells how the accounts were opened. */

@@ -14,18 +14,13 @@ import type { Deed } from '../../state/deeds.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import {
-  attemptsOf,
-  transactionsInSight,
-  txnState,
-} from '../../topics/transactions/transaction.ts';
-import { transactionsSentence } from '../../topics/transactions/txn-sentence.ts';
+import { attemptsOf, txnState } from '../../topics/transactions/transaction.ts';
 import { conflictStory } from './conflicts.ts';
 import { clientDied } from './dead-clients.ts';
 import { answerItem, headed, itemNews } from './news.ts';
 import { clientBlocked, despite, leaderAwaited } from './obstacles.ts';
 import { itemClaims, claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
-import { beginning, txnStory } from './transactions.ts';
+import { beginning, lockMet, txnStory } from './transactions.ts';
 import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
 import { staleReadStory } from './stale-reads.ts';
 import { isBackground } from '../../topics/network/message-kind.ts';
@@ -43,7 +38,7 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
     readerStory(world, at, asked) ??
     inTransaction(world, at, asked) ??
     staleReadStory(world, asked) ??
-    plainStory(world, at, asked, deed);
+    plainStory(world, asked, deed);
   const claim: Claim = {
     type: 'op',
     op,
@@ -106,9 +101,9 @@ function inTransaction(world: World, at: Micros, asked: Operation): Story | null
   return txnStory(world, at, txn);
 }
 
-function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Story | null {
+function plainStory(world: World, asked: Operation, deed: Deed): Story | null {
   const { client, endedAt, outcome, request } = asked;
-  if (endedAt === null) return going(underWay(world, at, asked, deed));
+  if (endedAt === null) return going(underWay(world, asked, deed));
   if (outcome === null) {
     const told = telling('abandoned', 'rest', [{ type: 'died', node: client, since: deed.at }])(
       t('{death} before it got an answer.', { death: clientDied(world, client, deed.at) }),
@@ -139,7 +134,7 @@ function plainStory(world: World, at: Micros, asked: Operation, deed: Deed): Sto
   return item ? { told: { ...itemNews(world, item), kind: 'answered' }, until: endedAt } : null;
 }
 
-function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): Told {
+function underWay(world: World, asked: Operation, { entry }: Deed): Told {
   const { client, request, waiting, startedAt, pdCall } = asked;
   const pace = waiting === null ? 'watch' : 'wait';
   const outage = pdCall === undefined ? null : pdOut(world);
@@ -148,10 +143,7 @@ function underWay(world: World, at: Micros, asked: Operation, { entry }: Deed): 
     const { what, then } = headed(
       t('{client} is waiting to {operation}.', { client, operation: requestWords(request) }),
       t('{client} is waiting for an answer.', { client }),
-      transactionsSentence(
-        world,
-        transactionsInSight(world, at).filter((txn) => txn.met.some(({ op }) => op === asked.op)),
-      ) ??
+      lockMet(world, asked) ??
         (waiting &&
           t('It will try again soon, because {reason}.', {
             reason: callErrorWords(waiting.error),

@@ -312,7 +312,7 @@ function waiting(world: World, txn: Transaction): Told {
     return tell(
       t('{client} ran into an abandoned lock.', { client }),
       t(
-        'It asks the lock’s primary what became of that transaction. If that is undecided, it undoes it once the lock has expired.',
+        'It asks the lock’s primary. If that transaction is undecided, it undoes it once the lock has expired.',
       ),
     );
   return tell(
@@ -323,6 +323,19 @@ function waiting(world: World, txn: Transaction): Told {
         })
       : t('A writer has to wait for a lock, or it would overwrite a change that it has not seen.'),
   );
+}
+
+/** Says whose lock a request outside any transaction has run into. */
+export function lockMet(world: World, { op, client }: Operation): string | null {
+  for (const { met, name: txn } of world.transactions.list.toReversed()) {
+    const key = met.findLast((each) => each.op === op)?.key;
+    if (key !== undefined)
+      return t(
+        '{client} found {key} locked by {txn}, and has to ask its primary what became of it.',
+        { client, key: shown(key), txn },
+      );
+  }
+  return null;
 }
 
 function undone({ txn, client, asked }: Begun): Told {

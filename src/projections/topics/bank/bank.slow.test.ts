@@ -6,7 +6,6 @@ import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { transferInFocus } from './account-words.ts';
 import { invitation, narrateKeys } from '../../explanations/narrator/accounts.ts';
 import { narrate } from '../../explanations/narrator/narrate.ts';
-import { meetingWords } from './meeting-words.ts';
 import { textOfParts } from '../wording/line.ts';
 import { explain } from '../../explanations/events/all.ts';
 import { foldRecord } from '../../fold/fold.ts';
@@ -26,7 +25,7 @@ const KEYS = ['ann', 'bob'];
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
 
 const reason = ({ world, conductor }: Lab): string | null =>
-  narrateKeys(world, conductor.now, KEYS).then;
+  narrateKeys(world, conductor.now, KEYS)?.then ?? null;
 
 const lastChip = ({ world }: Lab, client: string): string | undefined =>
   clientCard(world, client, world.at).steps.at(-1)?.words;
@@ -54,7 +53,7 @@ async function bank(apart: boolean, records: JournalRecord[] = []) {
   if (apart) await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
   await runAll(lab, ['wait 1s']);
   const now = () => bankOf(lab.world, lab.conductor.now, KEYS);
-  const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS).what;
+  const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS)?.what ?? '';
   /** Every sentence while so many milliseconds pass, each once. */
   const watch = async (ms: number, say = headline): Promise<string[]> => {
     const said = [say()];
@@ -83,7 +82,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
     return headline();
   });
   expect(said).toEqual([
-    'No transfer is under way, and the total is 200.',
+    '',
     'First, c1 reads both balances.',
     'c1 locks ann and bob.',
     'Both keys are locked.',
@@ -188,17 +187,14 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
 function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
   const { world } = lab;
   const shown = bankOf(world, lab.conductor.now, keys);
-  const { what, then } = narrateKeys(world, lab.conductor.now, keys);
+  const { what, then } = narrateKeys(world, lab.conductor.now, keys) ?? {};
   return [
     what,
     then,
     ...keys.map((key) => onTile(lab, key)),
     ...shown.transfers.flatMap((txn) => {
       const { doing, steps } = txnWork(world, txn);
-      return [
-        `${txn.client} ${doing}`,
-        ...[...steps, ...meetingWords(txn)].map(({ words }) => words),
-      ];
+      return [`${txn.client} ${doing}`, ...steps.map(({ words }) => words)];
     }),
   ].join('\n');
 }
@@ -226,9 +222,9 @@ test('an async commit is decided by all its locks, and whoever recovers it only 
   const later = await watch(4000, () => everythingSaid(lab));
   expect([...said, ...later].join('\n')).not.toMatch(OF_TWO_PHASES);
   expect(later.join('\n')).not.toMatch(/(c2|Both clients) moves? |A writer has to wait/);
-  expect(later.at(-1)).toContain('c2 checked every key of A and found them all locked');
+  expect(later.at(-1)).toContain('Every key was locked, so the transfer was committed.');
   const [txn] = bankOf(lab.world, lab.world.at, KEYS).transfers;
-  expect(meetingWords(txn!)[0]?.at).toBeGreaterThan(txn!.keys[0]!.expiresAt!);
+  expect(txn?.met[0]?.at).toBeGreaterThan(txn!.keys[0]!.expiresAt!);
   const lines = linesOf(records);
   expect(lines).toContain('committed bob: every key of A was locked');
   expect(lines).not.toContain('the primary of A is committed');

@@ -160,19 +160,6 @@ interface Waiting {
   readonly waits: { readonly lockTs: number } | null;
 }
 
-/** Who waits for whom in a circle, from one back to itself; null: nobody does. */
-export function circleOf(world: World, txn: Transaction): readonly Transaction[] | null {
-  const found: Transaction[] = [];
-  let at: Transaction | null = txn;
-  while (at !== null && !found.includes(at)) {
-    found.push(at);
-    const next: number | undefined =
-      at.waits?.lockTs ?? (isDeadlocked(at) ? at.deadlock?.lockTs : undefined);
-    at = next === undefined ? null : txnOf(world, next);
-  }
-  return at === txn && found.length > 1 ? found : null;
-}
-
 /** The values that its client was given for single keys. */
 export function valuesRead(
   world: World,

@@ -22,7 +22,7 @@ function placesOf(world: World, client: NodeId, accounts: readonly Bytes[]): Pla
   const last = world.transactions.list.findLast(
     (txn) => txn.client === client && (txn.buffer.length > 0 || txn.primary !== null),
   );
-  const open = last?.endedAt === null ? last : undefined;
+  const open = accounts.length === 0 && last?.endedAt === null ? last : undefined;
   const keys =
     accounts.length > 0 ? accounts.slice(0, 2) : (last?.buffer.map(([key]) => key) ?? []);
   const primary = open?.primary ?? keys.toSorted()[0] ?? last?.primary ?? '';

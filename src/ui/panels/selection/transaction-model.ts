@@ -22,6 +22,8 @@ export interface TransactionModel {
   readonly deciding: number;
   /** Empty unless it moves money. */
   readonly accounts: readonly Bytes[];
+  /** The transactions that it waits for, or that wait for it. */
+  readonly rivals: readonly Pick<Transaction, 'name' | 'startTs'>[];
   readonly reason: string | null;
   readonly keys: readonly { readonly key: Bytes; readonly cells: readonly string[] }[];
   readonly fields: readonly (readonly [name: string, value: string])[];
@@ -68,6 +70,9 @@ export function transactionModel(
     steps,
     deciding: txnStages(world, txn).findIndex(({ decides }) => decides),
     accounts: move === null ? [] : [move.from, move.to],
+    rivals: world.transactions.list
+      .filter((each) => each.startTs === txn.waits?.lockTs || each.waits?.lockTs === startTs)
+      .map((each) => ({ name: each.name, startTs: each.startTs })),
     reason: txnStory(world, now, txn).told.then,
     keys: [...new Set(touched)].toSorted().map((key) => ({ key, cells: cellsOf(world, txn, key) })),
     fields: Object.entries({

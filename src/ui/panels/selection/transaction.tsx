@@ -7,6 +7,7 @@ import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { select } from '../../state/selection/viewer-store.ts';
+import { usePinned } from '../../state/view/pins.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
 import { Rows } from './fact-parts.tsx';
@@ -14,16 +15,11 @@ import { transactionModel, type TransactionModel } from './transaction-model.ts'
 
 export function TransactionFacts({ startTs }: { readonly startTs: number }): ReactNode {
   const model = useModel((world, now) => transactionModel(world, now, startTs), [startTs]);
+  const pinned = usePinned();
   if (model === null) return null;
-  const { client, doing, steps, deciding, accounts, reason, keys, fields } = model;
+  const { client, doing, steps, deciding, accounts, rivals, reason, keys, fields } = model;
   return (
     <div className="txn-facts">
-      <p>
-        <Button look="text" onClick={() => select({ type: 'node', node: client })}>
-          {client}
-        </Button>{' '}
-        {doing}
-      </p>
       <ol className="txn-stages">
         {steps.map(({ words, state }, i) => (
           <Fragment key={i}>
@@ -38,17 +34,37 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
           </Fragment>
         ))}
       </ol>
-      <Totals keys={accounts} hasBoth />
-      {keys.length > 0 && <Keys keys={keys} />}
-      {reason !== null && <p>{reason}</p>}
+      {/* Pinned accounts have their totals below the picture. */}
+      {accounts.some((key) => !pinned.includes(key)) && <Totals keys={accounts} hasBoth />}
       <div className="txn-line">
+        {rivals.map((rival) => (
+          <Button
+            key={rival.startTs}
+            look="small"
+            onClick={() => select({ type: 'transaction', startTs: rival.startTs })}
+          >
+            {t('Transaction {name}', { name: rival.name })}
+          </Button>
+        ))}
         {deciding >= 0 && (
           <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
             {t('Kill {client} at a step', { client })}
           </Button>
         )}
-        <CompareButton startTs={startTs} />
       </div>
+      {keys.length > 0 && <Keys keys={keys} />}
+      <p>
+        <Button
+          look="text"
+          className="row-way"
+          onClick={() => select({ type: 'node', node: client })}
+        >
+          {client}
+        </Button>{' '}
+        {doing}
+      </p>
+      {reason !== null && <p>{reason}</p>}
+      <CompareButton startTs={startTs} />
       <p className="txn-line">
         {fields.map(([name, value]) => (
           <code key={name}>

@@ -11,6 +11,7 @@ import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { openedByClusterTab, useView, regionNow } from '../../state/view/use-view.ts';
+import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
@@ -81,15 +82,17 @@ function StepButton(): ReactNode {
   const live = useLive();
   const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);
-  if (action === undefined) return why !== null && <p className="job-note">{why}</p>;
+  const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };
+  const step = useBankStep() ?? usual;
+  if (step === undefined) return why !== null && <p className="job-note">{why}</p>;
   return (
     <Button
       className="job-button try-next"
       look="primary"
       // The second click of a double click would land on the next suggestion.
-      onClick={({ detail }) => detail < 2 && perform(live, action)}
+      onClick={({ detail }) => detail < 2 && void step.run(live)}
     >
-      {action.title ?? action.label}
+      {step.label}
     </Button>
   );
 }

@@ -30,8 +30,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const isInScene = useInScene();
   const isBank = pinned.length > 0 && about.topic === undefined;
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
-  // On a phone, the workbench's next step needs a line of its own.
-  const foot = !isBank ? 0 : !phone ? 72 : isInScene ? 44 : 88;
+  const foot = !isBank ? 0 : phone ? 44 : 72;
   const hasCorner = isWhole && !isBank && !about.topic?.heading && !phone && !isNarrow(width);
   const wholeHead = about.topic?.heading ? (
     <TopicHead topic={about.topic} />

@@ -1,0 +1,114 @@
+// The headline's step while keys are pinned: a transfer, two at once, or the wait for a dead client's locks.
+
+import { useEffect } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { bankOf } from '../../../projections/topics/bank/bank.ts';
+import { totalsOf } from '../../../projections/topics/bank/totals.ts';
+import { openOperations } from '../../../projections/topics/cluster/questions.ts';
+import { firstRepair } from '../../../projections/explanations/actions/repair.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { type Live, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { usePinned } from '../../state/view/pins.ts';
+import { moveTogether, startTransfer, tellersOf } from '../../actions/move-money.ts';
+import { openBank, useOpening } from '../../actions/open-bank.ts';
+import { runLine } from '../../actions/tools.ts';
+
+interface BankStep {
+  readonly label: string;
+  readonly run: (live: Live) => unknown;
+}
+
+/** Null leaves the step to the narrator. */
+export function useBankStep(): BankStep | null {
+  const live = useLive();
+  const { session, source } = live;
+  const keys = usePinned();
+  const { playing } = useSessionState();
+  const isOpening = useOpening((state) => state.isOpening);
+  const isHalf = useStageModel(
+    (world, now) => keys.length > 0 && isHalfway(world, now, keys),
+    [keys],
+  );
+  const label = useStageModel((world, now) => stepAt(world, now, keys)?.label, [keys]);
+  // The two totals take longer to read than they last, so time stops when they first appear.
+  useEffect(() => {
+    if (!isHalf || hasStopped || !session.state().playing) return;
+    hasStopped = true;
+    stopUntilAsked(live);
+  }, [isHalf, live, session]);
+  if (isHalf && !playing)
+    return { label: t('Paused so you can look. Go on'), run: () => session.play() };
+  if (isOpening || label === undefined) return null;
+  return { label, run: () => stepAt(source.world, source.shownAt(), keys)?.run(live) };
+}
+
+/** A client has heard “committed” while one of its keys is still locked. */
+function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
+  const bank = bankOf(world, now, keys);
+  return (
+    totalsOf(bank)?.verdict === 'differ' &&
+    bank.tellers.every(({ op, deadSince }) => op === null && deadSince === null)
+  );
+}
+
+let hasStopped = false;
+
+/** The visitor did not ask for this pause, so a new request ends it. */
+function stopUntilAsked({ session, source }: Live): void {
+  session.stop();
+  const check = (): void => {
+    const { playing } = session.state();
+    if (!playing && openOperations(source.live).length === 0) return;
+    for (const stop of stops) stop();
+    if (!playing) session.play();
+  };
+  const stops = [source.subscribe(check), session.subscribe(check)];
+}
+
+function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | null {
+  if (keys.length === 0 || Object.values(world.clients).some(({ load }) => load !== null))
+    return null;
+  const { accounts, transfers } = bankOf(world, now, keys);
+  const tellers = tellersOf(world, keys);
+  const alive = tellers.find(({ dead }) => !dead);
+  if (alive === undefined || tellers.some(({ busy }) => busy)) return null;
+  const expiries = accounts.flatMap(({ expiresAt }) => expiresAt ?? []);
+  // A reader has passed a dead client's locks while they were valid, so another read would change nothing.
+  const wasPassed = accounts.some(
+    ({ state, txn }) =>
+      state === 'locked' &&
+      txn?.phase === 'abandoned' &&
+      txn.committedAt === null &&
+      txn.met.length > 0,
+  );
+  if (wasPassed)
+    return {
+      label: t('Wait until the locks expire'),
+      run: (live) => letExpire(live, Math.max(...expiries)),
+    };
+  if (expiries.length > 0 || firstRepair(world) !== null) return null;
+  if (accounts.some(({ stored }) => stored === null))
+    return { label: t('Open ann and bob with 100 each'), run: openBank };
+  const { client, move } = alive;
+  if (move === null) return null;
+  if (tellers.length > 1 && transfers.some(({ committedAt }) => committedAt !== null))
+    return { label: t('Both clients at once'), run: moveTogether };
+  return {
+    label: t('Move 30 from {from} to {to}', { from: shown(move.from), to: shown(move.to) }),
+    run: (live) => startTransfer(live, client),
+  };
+}
+
+/** The wait is this much longer than the lock's life, because clocks differ. */
+const AFTER_MS = 100;
+
+async function letExpire({ session }: Live, at: Micros): Promise<void> {
+  const { playing } = session.state();
+  const ms = Math.ceil((at - session.shownAt()) / 1000) + AFTER_MS;
+  // Untranslated: this is a console line.
+  await runLine(session, `wait ${ms}ms`);
+  if (playing) session.play();
+}
