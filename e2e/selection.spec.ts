@@ -19,7 +19,7 @@ import { expect, test } from './support/test.ts';
 
 /** S1 leads Region 1, and S2 leads Region 1001. */
 async function openTwoRegions(page: Page): Promise<void> {
-  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  await openStopped(page, '?bench&seed=7&host=one');
   const lines =
     'wait 3s; try split; wait 2s; transfer-leader r1 s1; transfer-leader r1001 s2; wait 2s';
   for (const line of lines.split('; ')) await run(page, line);
@@ -71,6 +71,7 @@ test('the first facts of every kind of selection are whole on a laptop', async (
   await run(page, 'wait 400ms');
   await page.locator('main [data-txn]').first().click();
   await expectWhole(page, 'transaction', /^Transaction/);
+  await expect.soft(button(page, 'Kill c1 at a step')).toBeInViewport({ ratio: 1 });
   await button(page, 'ann').click();
   await expectWhole(page, 'key', 'Key ann');
   await button(page, 'Region 1001').click();
@@ -147,7 +148,7 @@ test('a selection gives the panel back after Esc or a command, and a list keeps 
 });
 
 test('PD’s panel, as an earlier release stored it, selects PD', async ({ page }) => {
-  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  await openStopped(page, '?bench&seed=7&host=one');
   await fromPanels(page, 'Events');
   await page.evaluate(() => {
     const stored = localStorage.getItem('loom.panels') ?? '';

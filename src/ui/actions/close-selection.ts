@@ -1,6 +1,8 @@
 // After a command, the selection gives the side panel back, so that the headline and the story show what came of it.
 
 import type { Command } from '../../sim/command.ts';
+import { isPhoneNow } from '../components/use-size.ts';
+import { closeSheet } from '../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../state/selection/viewer-store.ts';
 
 /** A message that is held or delayed is still there to release or deliver. */
@@ -13,6 +15,8 @@ export function selectionCloser(): (command: Command) => void {
   const { selection } = useViewer.getState();
   return (command) => {
     if (selection === null || selection !== useViewer.getState().selection) return;
-    if (!goesOn(selection, command)) select(null);
+    if (goesOn(selection, command)) return;
+    select(null);
+    if (isPhoneNow()) closeSheet();
   };
 }

@@ -19,7 +19,6 @@ import { operationStatus } from '../../../projections/topics/clients/operation-s
 import { answerWords } from '../../../projections/topics/clients/outcome-words.ts';
 import { operation as operationOf } from '../../../projections/topics/cluster/questions.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { nodeStatusWord } from '../../drawing/node-status.ts';
 import { elsewhereWord, servedWord } from '../../drawing/words.ts';
 import {
   field,
@@ -46,7 +45,7 @@ export function clientFacts(world: World, node: NodeId): Facts {
   ]);
   return {
     title: longName(node),
-    state: stoppedWords(world, node) ?? nodeStatusWord('up'),
+    state: stoppedWords(world, node) ?? '',
     parts: [
       { heads: [t('Operation'), t('Result')], rows },
       { heads: [t('Region'), t('cached leader')], ...routes },

@@ -22,7 +22,7 @@ export function Links({ ids }: { readonly ids: readonly string[] }): ReactNode {
       title={action.title}
       aria-pressed={action.isOn}
       onClick={() => {
-        closeSheet();
+        if (isFigure(action)) closeSheet();
         perform(live, action);
       }}
     >

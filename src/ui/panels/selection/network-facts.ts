@@ -131,7 +131,7 @@ const protoName = (name: string): string =>
 function spread(path: string, value: unknown, depth: number): Field[] {
   if (value === undefined) return [];
   // An id is a name, not an amount.
-  const isId = /(?:^|[._])id$/.test(path) && typeof value === 'number';
+  const isId = /(?:^|[._])(?:id|to|from)$/.test(path) && typeof value === 'number';
   const plain = isId ? `${value}` : plainWords(value, depth);
   if (plain !== null) return [protoField(path, plain)];
   return Object.entries(value as Record<string, unknown>).flatMap(([name, inner]) =>

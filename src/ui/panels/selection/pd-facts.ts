@@ -19,7 +19,6 @@ import { repairWords } from '../../../projections/topics/status/repair-words.ts'
 import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
-import { nodeStatusWord } from '../../drawing/node-status.ts';
 import { field, firstRows, toNode, toRegion, type Facts, type Field, type Table } from './facts.ts';
 import { stoppedWords } from './store-facts.ts';
 
@@ -29,7 +28,7 @@ export function pdFacts(world: World, node: NodeId, now: Micros): Facts {
     title: isGroup
       ? t('Placement driver {name}', { name: nameIn(world, node) })
       : t('Placement driver'),
-    state: stoppedWords(world, node) ?? (isGroup ? memberWords(world, node) : nodeStatusWord('up')),
+    state: stoppedWords(world, node) ?? (isGroup ? memberWords(world, node) : ''),
     remark: obstacleWords(world, now),
     parts: [
       storesTable(world),

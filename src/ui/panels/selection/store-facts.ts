@@ -126,7 +126,7 @@ function replicaParts(world: World, replica: Replica, now: Micros): Facts['parts
     },
     {
       title: t('Progress of its followers'),
-      heads: [t('Store'), t('state'), 'matched', 'next_idx', 'inflight', 'active'],
+      heads: [t('Store'), t('state'), 'matched', 'next', 'inflight', 'active'],
       rows: followers.map((line) => [toNode(line.store), ...progressCells(world, line)]),
     },
   ];

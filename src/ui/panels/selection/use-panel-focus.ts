@@ -45,7 +45,7 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isFresh = false;
       // After a click, the thing must not get the focus, because it would keep Space from stopping time.
-      hasFocus = panel.current?.contains(target) === true && target.matches(':focus-visible');
+      hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };
     const stop = new AbortController();
     watchKeys(onKey, stop.signal);
