@@ -12,6 +12,8 @@ import { useNotices } from '../platform/notices.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
 import { openBank } from './open-bank.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
+import { narrate } from '../../projections/explanations/narrator/narrate.ts';
+import { invitation } from '../../projections/explanations/narrator/accounts.ts';
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   'after %s the bank opens in a cluster of its own, and says so',
@@ -44,6 +46,8 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     };
     await openBank({ session, source } as unknown as Live);
     expect(lab.conductor.recording().commands.filter((each) => !isSetup(each))).toEqual([]);
+    const { kind } = narrate(lab.world, lab.world.at);
+    expect(invitation(lab.world, lab.world.at, ['ann', 'bob'], kind)).toContain('Move some money');
     expect(useViewer.getState().said).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
     expect(useNotices.getState().notices).toMatchObject([

@@ -34,7 +34,8 @@ export function invitation(
     last?.type === 'request'
       ? last.request.type === 'read' && !isStaleRead(last.request)
       : last?.type === 'admin' || last?.type === 'pd';
-  const isIdle = kind === 'calm' || (isOpened && (kind === 'answered' || kind === 'news'));
+  const isIdle =
+    kind === 'calm' || last === undefined || (isOpened && (kind === 'answered' || kind === 'news'));
   if (keys.length === 0 || !isIdle) return null;
   const { accounts, transfers, stored } = bankOf(world, at, keys);
   if (transfers.length > 0 || stored === null) return null;

@@ -40,11 +40,8 @@ export const operations = perLanguage((): readonly Operation[] => {
     { verb: 'get', means: t('read a value'), fields: [key] },
     // Untranslated: a verb is a word of the console.
     { verb: 'read --stale', means: t('read an old value from one replica'), fields: aged },
-    // Untranslated: a verb is a word of the console.
-    { verb: 'read --max-stale', means: t('the same, as fresh as it can'), fields: aged },
     { verb: 'delete', means: t('remove a key'), fields: [key] },
     { verb: 'scan', means: t('read a range'), fields: range },
-    { verb: 'cas', means: t('compare and swap'), fields: swap },
     {
       verb: 'move',
       means: t('move money in a transaction'),
@@ -56,5 +53,12 @@ export const operations = perLanguage((): readonly Operation[] => {
     { verb: 'lock', means: t('lock keys for the open transaction'), fields: [keys] },
     { verb: 'commit', means: t('commit the open transaction'), fields: [] },
     { verb: 'rollback', means: t('discard the open transaction'), fields: [] },
+    { verb: 'cas', means: t('compare and swap'), fields: swap },
+    // Untranslated: a verb is a word of the console.
+    {
+      verb: 'read --max-stale',
+      means: t('read as fresh as the nearest replica can'),
+      fields: aged,
+    },
   ];
 });
