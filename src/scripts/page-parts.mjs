@@ -31,7 +31,7 @@ const PARTS = {
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
   // The next two parts both need these words, and neither should wait for the other.
-  reasons: /\/failure-words\.ts$/,
+  'soon-reasons': /\/failure-words\.ts$/,
   judges: /\/soon-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
@@ -43,7 +43,7 @@ const PARTS = {
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
   ),
   explain: /\/lab\/explain\.ts$/,
-  second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
+  second: /\/(?:open-address|scene-address)\.tsx?$/,
   tools: /\/(?:bench|link-editor)\.tsx$/,
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
