@@ -6,7 +6,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { Point } from '../../drawing/geometry.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { keepSmooth } from './frame-loop.ts';
-import { useFrame, useShown } from './live.ts';
+import { useFrame, useLive, useShown } from './live.ts';
 
 /** With reduced motion, a picture is redrawn at most this often. */
 const CALM_MS = 250;
@@ -14,10 +14,13 @@ const CALM_MS = 250;
 /** Draws after every render, and in every frame unless the reader prefers reduced motion. */
 export function useMotion(draw: (now: Micros) => void): void {
   const source = useShown();
+  const live = useLive();
   const calm = useReducedMotion();
   const drawnAt = useRef(0);
   useFrame((now, wallMs) => {
-    if (calm && wallMs - drawnAt.current < CALM_MS) return;
+    // While time stands still, no later frame would make up for a skipped one.
+    const isMoving = live.source.looking?.replaying ?? live.session.state().playing;
+    if (calm && isMoving && wallMs - drawnAt.current < CALM_MS) return;
     drawnAt.current = wallMs;
     draw(now);
   });
