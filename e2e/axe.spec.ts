@@ -108,7 +108,7 @@ test('axe: the phone, with a sheet', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('axe: menu, settings of a link, messages, status line', async ({ page }) => {
+test('axe: menu, settings of a link, messages, notices', async ({ page }) => {
   await openStand(page);
   for (const line of ['kill s2', 'cut s1 s3', 'hold MsgAppend', 'put a 1', 'wait 100ms'])
     await run(page, line);

@@ -159,7 +159,7 @@ if (folder !== undefined) {
       if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
-      // A warning about the file takes the status line from the news that it is open.
+      // A warning about the file replaces the news that it is open.
       await expect(page.getByText(right[1] ?? 'It runs in its own cluster.').first()).toBeVisible();
       const hash = /^hash\s+(\w+)/m.exec(run.stdout)?.[1];
       await expect.poll(() => page.evaluate(() => window.lab.hash()), { message: name }).toBe(hash);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { activityLines } from '../projections/explanations/events/activity-words.ts';
+import { storyOf } from '../projections/explanations/story/story.ts';
 import { narrate } from '../projections/explanations/narrator/narrate.ts';
 import { openRowsOf } from '../projections/pictures/cluster/cards.ts';
 import { packRecords, unpackRecords } from '../sim/packed-records.ts';
@@ -52,9 +52,7 @@ test('raw ann is 100 until an action converts the samples, and again after its U
   const { length } = lab.conductor.commands;
   await runAll(lab, ['try conflict', 'wait 5s']);
   expect(drawnKeys(lab)).toEqual(['ann', 'bob', 'joe']);
-  expect(
-    activityLines(lab.world).flatMap(({ text }) => (/Loom|setup/.test(text) ? text : [])),
-  ).toEqual([
+  expect(storyOf(lab.world).flatMap(({ text }) => (/Loom|setup/.test(text) ? text : []))).toEqual([
     'Loom started c2. Loom made ann, bob and joe transactional.',
     'Loom wrote ann, bob and joe.',
   ]);
@@ -114,7 +112,7 @@ test.each([1, 3, 7])(
     expect(await ask(both, 'read ann bob')).toBe('ann 50 bob 150');
     expect(both.world.transactions.list.some(({ conflict }) => conflict !== null)).toBe(true);
     expect(
-      activityLines((await after('kill')).world).some(({ text }) => text.endsWith(', the leader.')),
+      storyOf((await after('kill')).world).some(({ text }) => text.endsWith(', the leader.')),
     ).toBe(true);
     expect(Object.keys((await after('store')).world.pd.stores)).toHaveLength(stores + 1);
   },

@@ -10,7 +10,7 @@ import { listRecord, newEventList, type EventList } from './explanations/events/
 import { doomWords } from './topics/network/loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from './state/format.ts';
 import { lineKey, lineText } from './topics/wording/line.ts';
-import { activityLines } from './explanations/events/activity-words.ts';
+import { storyOf } from './explanations/story/story.ts';
 import { statusPhrase } from './topics/status/status-words.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { ruleWords } from './topics/rules/rule-words.ts';
@@ -85,7 +85,7 @@ describe('the picture "ring", in words', () => {
       const event = { type: 'command/given', command, op: null } as const;
       const id = { node: WORLD, n: 0 };
       foldRecord(after, { n: after.records, at: after.at, id, cause: null, event });
-      return activityLines(after)[0]?.text;
+      return storyOf(after)[0]?.text;
     };
     const split = { type: 'split-region', policy: 'approximate', keys: [], space: 'raw' } as const;
     expect(says({ type: 'pd', request: { ...split, region: 1 } })).toMatch(

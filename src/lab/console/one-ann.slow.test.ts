@@ -5,7 +5,7 @@ import { orderedMap, rangeWords } from '../../projections/topics/pd/ordered-map.
 import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../../projections/pictures/cluster/client-card.ts';
 import { endsOf, tableOf } from '../../projections/pictures/cluster/rows.ts';
-import { activityLines } from '../../projections/explanations/events/activity-words.ts';
+import { storyOf } from '../../projections/explanations/story/story.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -80,7 +80,7 @@ test.each(['try get ann', 'try get ann --path lease', 'try scan a b'])(
   '%s finds a transactional key, and its answer is the last word',
   async (line) => {
     const { world } = await labAfter(`try prepare; ${line}`);
-    expect(activityLines(world)[0]?.text).toContain('ann = 100');
+    expect(storyOf(world)[0]?.text).toContain('ann = 100');
     expect(clientCard(world, 'c1', world.at).steps[0]?.words).toContain('100');
   },
 );
@@ -129,7 +129,7 @@ test('a raw border among transactional keys says that it is raw', async () => {
   expect(orderedMap(world).regions.map(rangeWords)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
   expect(endsOf(world, world.regions[1]!.region).from).toBe('raw r');
   expect(
-    activityLines(world)
+    storyOf(world)
       .map(({ text }) => text)
       .join(),
   ).toContain('To see it, type: read ann');

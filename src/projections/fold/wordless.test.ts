@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
-import { activityLines } from '../explanations/events/activity-words.ts';
+import { storyOf } from '../explanations/story/story.ts';
 
 test('folding writes no sentence', async () => {
   const written: string[] = [];
@@ -18,7 +18,7 @@ test('folding writes no sentence', async () => {
     await conductor.give({ type: 'mutate', rule: 'raft/vote-once', on: true });
     await conductor.give({ type: 'destroy', node: 's1' });
     expect(written).toEqual([]);
-    expect(activityLines(world).map(({ text }) => text)).toContain('c1 wrote a = 1.');
+    expect(storyOf(world).map(({ text }) => text)).toContain('c1 wrote a = 1.');
     expect(written).not.toEqual([]);
   } finally {
     setLanguage(ENGLISH);

@@ -50,7 +50,7 @@ export function showNotOpened(name: string, reason: string): void {
   showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
 }
 
-/** Closes Why or What if, because its address names something that this run does not have. The status line says so. */
+/** Closes Why or What if, because its address names something that this run does not have. A notice says so. */
 export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
   const route: Route = { ...routeNow(), [layer]: undefined };
   replaceRoute(route.screen === 'first' ? { ...route, screen: 'bench' } : route);

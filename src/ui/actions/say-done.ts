@@ -1,4 +1,4 @@
-// What the menus and dialogs do when they are done: a notice in the status line, or a file.
+// What the menus and dialogs do when they are done: a notice, or a file.
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
@@ -6,7 +6,7 @@ import { copy } from '../platform/copy.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
-/** Says in the status line what came of it. */
+/** Says in a notice what came of it. */
 export function say(line: string, done: Done, words: string): void {
   if (!done.ok) return showStatus(line, done.reason, true);
   setViewer({ selection: null, tool: null });

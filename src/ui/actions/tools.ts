@@ -115,7 +115,7 @@ function showLook(look: Look): void {
 function saidOf(line: string, answer: RunAnswer): SaidLine {
   const plain = { line, refused: false };
   if (!answer.ok && answer.kind === 'cannot-try') {
-    // The reason may soon cease to hold, and the status line keeps it.
+    // The reason may soon cease to hold, and a notice keeps it.
     const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
     return { ...plain, answer: paragraph([when, answer.reason]), refused: true };
   }

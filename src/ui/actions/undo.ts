@@ -28,7 +28,7 @@ export async function undoAction(session: Session, given: GivenAt): Promise<void
   return noteDone(session, 'undone', await session.histories.undo(given));
 }
 
-/** Undoes what the status line offers, else the newest command, else the start over. */
+/** Undoes what a notice offers, else the newest command, else the start over. */
 export async function undoNewest({ session }: Live): Promise<void> {
   const undo = passingNotice()?.undo;
   if (undo !== undefined) {

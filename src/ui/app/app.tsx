@@ -52,7 +52,7 @@ export function Starting() {
 }
 
 function Stalled() {
-  // The status line would say the same.
+  // A notice would say the same.
   useOwnPlace();
   return <ScreenNotLoaded />;
 }

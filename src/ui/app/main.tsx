@@ -109,7 +109,7 @@ async function draw(live: Live, render: () => void): Promise<void> {
 }
 
 async function start(root: Root, headStart: HeadStart): Promise<void> {
-  // Until the page is drawn, there is no status line that could offer Try again.
+  // Until the page is drawn, there is no notice that could offer Try again.
   const stopWatching = useUpdates.subscribe(({ isStalled }) => {
     if (!isStalled) return;
     removeEarlyScreen();

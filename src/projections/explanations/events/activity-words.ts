@@ -1,4 +1,4 @@
-// "What happened" in words: a sentence for each item, and an explanation for the first item of each kind.
+// The activity in words: a sentence for each item, and an explanation for each kind.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -9,44 +9,15 @@ import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { duration, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import type { ActivityItem, Single, Topic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
-import { brokenWords } from '../../topics/rules/broken-words.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutStop } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
-import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
+import { actorSubject, OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly at: Micros;
-}
-
-export interface ActivityLine {
-  readonly at: Micros;
-  readonly text: string;
-  /** Null where an earlier line has explained it, or nothing needs explaining. */
-  readonly why: string | null;
-}
-
-/** Newest first. */
-export function activityLines(
-  world: World,
-  broken: readonly BrokenInvariant[] = [],
-  voiceAt: VoiceAt = () => OWN_VOICE,
-): ActivityLine[] {
-  const explained = new Set<string>();
-  const lines = world.history.map((item): ActivityLine => {
-    const isNew = !explained.has(kindOf(item));
-    explained.add(kindOf(item));
-    const why = isNew ? explanationOf(world, item) : null;
-    return { at: item.at, text: itemText(item, voiceAt(item.at)), why };
-  });
-  const violations = broken.map(({ name, at }) => ({
-    at,
-    text: asSentence(brokenWords(name)),
-    why: null,
-  }));
-  return [...lines, ...violations].toSorted((a, b) => a.at - b.at).toReversed();
 }
 
 export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
@@ -143,7 +114,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
 };
 
 /** The commands that beginners give most have plainer sentences here than in the event list. */
-export function commandSentence(
+function commandSentence(
   { given, hitsLeader }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
   voice: Voice,
 ): string {
@@ -160,6 +131,14 @@ export function commandSentence(
       : t('{actor} paused {node}.', { actor, node });
   if (command.type === 'restart') return t('{actor} restarted {node}.', { actor, node });
   if (command.type === 'load') return t('{actor} started a load.', { actor });
+  if (command.type === 'kill-at' && command.step !== null)
+    return t('{actor} set {node} to die mid-commit.', { actor, node });
+  if (command.type === 'partition' && !command.oneWay && command.groups.length === 2) {
+    const [nodes = '', others = ''] = command.groups.map((group) =>
+      listed(group.map((each) => nameIn(given, each))),
+    );
+    return asSentence(t('{actor} cut {nodes} off from {others}', { actor, nodes, others }));
+  }
   if (command.type === 'join') return t('{actor} added {node}.', { actor, node });
   if (command.type === 'pd' && command.request.type === 'delete-store') {
     const store = nodeName(storeNode(command.request.store));

@@ -6,7 +6,7 @@ import { narrate } from './narrate.ts';
 import { costOfLosing, shortfallsOf } from '../../topics/status/availability.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { costWords } from '../../topics/status/cost-words.ts';
-import { activityLines } from '../events/activity-words.ts';
+import { storyOf } from '../story/story.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../../../lab/lab.ts';
 
@@ -17,7 +17,7 @@ async function ready(): Promise<Lab> {
 }
 
 const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
-const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
+const listed = (lab: Lab) => storyOf(lab.world).map(({ text }) => text);
 
 test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
@@ -45,13 +45,12 @@ test('the activity has each event once, at its own time, however late it is read
   const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom;
   await runAll(lab, ['put a 1', 'wait 1s', 'put a 1', 'wait 1s', 'put b 2', 'wait 10s']);
   const times = lab.world.timeline.writes.map(({ endedAt }) => endedAt);
-  expect(activityLines(lab.world)).toEqual([
-    { at: times[2], text: 'c1 wrote b = 2.', why: null },
-    { at: times[1], text: 'c1 wrote a = 1 (2 times).', why: expect.stringContaining('majority') },
+  expect(storyOf(lab.world).filter(({ kind }) => kind === 'outcome')).toMatchObject([
+    { at: times[2], text: 'c1 wrote b = 2.' },
+    { at: times[1], text: 'c1 wrote a = 1 (2 times).' },
     {
       at: elected,
       text: expect.stringMatching(/^S\d was elected/),
-      why: expect.stringContaining('heartbeats'),
     },
   ]);
 });

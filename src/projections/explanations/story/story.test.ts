@@ -9,7 +9,23 @@ test('each click is one action, and no setup is among them', async () => {
   const lab = await firstVisit(5);
   const clicks = ['write', 'split', 'move', 'conflict', 'read ann --stale 1s', 'write', 'kill'];
   for (const click of clicks) await runAll(lab, [`try ${click}`, 'wait 3s']);
-  await runAll(lab, ['load uniform']);
+  await runAll(lab, [
+    'restart s2',
+    'wait 5s',
+    'try tie',
+    'wait 5s',
+    'try snapshot',
+    'wait 5s',
+    'try cut',
+    'wait 5s',
+    'heal',
+    'wait 9s',
+    'try abandon',
+    'wait 2s',
+    'try reader',
+    'restart c1',
+    'load uniform',
+  ]);
   const rows = storyOf(lab.world).toReversed();
   const actions = rows.filter(({ kind }) => kind === 'action');
   expect(actions.map(({ text }) => text)).toMatchInlineSnapshot(`
@@ -18,9 +34,17 @@ test('each click is one action, and no setup is among them', async () => {
       "You asked PD to split the Region at joe.",
       "You sent 30 from ann to zoe.",
       "You sent 2 transfers at once.",
-      "You set resolved-ts.enable to true. You asked to read ann as of 1.0 s ago.",
+      "You asked to read ann as of 1.0 s ago.",
       "You asked to write eve = 100.",
       "You killed S2.",
+      "You restarted S2.",
+      "You killed S3. You started 2 elections at once.",
+      "You asked S1 to compact its log up to entry 22. You restarted S3.",
+      "You asked to write max = 100. You cut S1 off from S2 and S3.",
+      "You healed the network.",
+      "You set c1 to die mid-commit. You sent 30 from bob to zoe.",
+      "You asked to read zoe.",
+      "You restarted c1.",
       "You started a load.",
     ]
   `);

@@ -3,22 +3,16 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { askedIn } from '../../../sim/recording.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { ActivityItem } from '../../state/activity.ts';
 import { shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
-import { commandMark } from '../../topics/commands/all.ts';
 import { isVisitorsCommand } from '../../topics/commands/given.ts';
 import { brokenWords } from '../../topics/rules/broken-words.ts';
 import { asSentence } from '../../topics/wording/line.ts';
-import {
-  actorSubject,
-  givesAway,
-  OWN_VOICE,
-  type Voice,
-  type VoiceAt,
-} from '../../topics/wording/voice.ts';
+import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
 import { itemText, type BrokenInvariant } from '../events/activity-words.ts';
 import type { Claim } from '../narrator/told.ts';
 
@@ -77,55 +71,58 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   }
   steps.sort((a, b) => a.record - b.record);
   for (const action of new Set(steps.map((step) => step.action)))
-    rows.push(
-      ...actionRow(world, askedIn(steps.filter((step) => step.action === action)), voiceAt),
-    );
+    rows.push(...actionRow(askedIn(steps.filter((step) => step.action === action)), voiceAt));
   return rows.toSorted(
     (a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records),
   );
 }
 
-function actionRow(world: World, steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
+function actionRow(steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
   const [first] = steps;
   if (first === undefined) return [];
   const { at, record, op } = first;
   const voice = voiceAt(at);
   const own = voice.actor === 'you' ? steps.map(({ command }) => command) : [];
-  return [{ kind: 'action', at, record, op, own, text: actionText(world, steps, voice) }];
+  return [{ kind: 'action', at, record, op, own, text: actionText(steps, voice) }];
 }
 
-/** A longer action is summed up. */
-const STEPS_TOLD = 2;
+/** A row has room for this many sentences, and counts the rest. */
+const SENTENCES = 2;
 
-function actionText(world: World, steps: readonly Step[], voice: Voice): string {
+function actionText(steps: readonly Step[], voice: Voice): string {
   const actor = actorSubject(voice.actor);
   const requests = steps.flatMap(({ command }) =>
     command.type === 'request' ? [command.request] : [],
   );
-  if (requests.length > 1 && requests.every(({ type }) => type === 'move'))
-    return t('{actor} sent {count} transfers at once.', { actor, count: requests.length });
-  const [only] = steps.length === 1 ? requests : [];
-  if (only?.type === 'move') {
-    const { amount, from, to } = only;
-    return t('{actor} sent {amount} from {from} to {to}.', {
-      actor,
-      amount,
-      from: shown(from),
-      to: shown(to),
-    });
-  }
-  const items = steps.flatMap(({ item }) => item ?? []);
-  if (items.length > STEPS_TOLD && !steps.some(({ command }) => givesAway(command, voice))) {
-    const commands = firstFew(steps, STEPS_TOLD, ({ command }) => commandMark(command, world).text);
-    return t('{actor} gave {count} commands: {commands}.', {
-      actor,
-      count: steps.length,
-      commands,
-    });
-  }
-  const operation = firstFew(requests, STEPS_TOLD, requestWords);
+  const count = steps.filter(({ command }) => command.type === 'campaign').length;
+  const sentenceOf = ({ command, item }: Step): string => {
+    if (item === undefined) return requestsText(actor, requests);
+    return command.type === 'campaign' && count > 1
+      ? t('{actor} started {count} elections at once.', { actor, count })
+      : itemText(item, voice);
+  };
+  const sentences = [...new Set(steps.map(sentenceOf))];
+  const more = sentences.length - SENTENCES;
   return paragraph([
-    ...items.map((item) => itemText(item, voice)),
-    requests.length === 0 ? null : t('{actor} asked to {operation}.', { actor, operation }),
+    ...sentences.slice(0, SENTENCES),
+    more > 0 ? t('({more, number} more)', { more }) : null,
   ]);
+}
+
+function requestsText(actor: string, requests: readonly ClientRequest[]): string {
+  const [first, second] = requests;
+  if (first?.type !== 'move')
+    return t('{actor} asked to {operation}.', {
+      actor,
+      operation: firstFew(requests, 2, requestWords),
+    });
+  if (second !== undefined)
+    return t('{actor} sent {count} transfers at once.', { actor, count: requests.length });
+  const { amount, from, to } = first;
+  return t('{actor} sent {amount} from {from} to {to}.', {
+    actor,
+    amount,
+    from: shown(from),
+    to: shown(to),
+  });
 }

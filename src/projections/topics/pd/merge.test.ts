@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { mergedOn, mergesInSight } from './merge.ts';
 import { mapRegions } from '../cluster/region-map.ts';
-import { activityLines } from '../../explanations/events/activity-words.ts';
+import { storyOf } from '../../explanations/story/story.ts';
 import { mergeSentence } from './merge-words.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 
@@ -27,7 +27,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
   expect([ids(mapRegions(world)), mark?.source.id]).toEqual([[1], 1001]);
   expect(world.regions[1]?.data.map(([key]) => key)).toEqual(['ann', 'zoe']);
   expect(mark && mergedOn(world, mark)).not.toContain(follower);
-  expect(activityLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
+  expect(storyOf(world)[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
   expect(mergesInSight(lab.world)).toEqual([]);
   await runAll(lab, [`restart ${follower}`, 'wait 3s']);
@@ -50,7 +50,7 @@ test('a merge whose target changes first is told as rolled back', async () => {
   expect(lab.world.timeline.merges.map(mergeSentence)).toEqual([
     'The merge was rolled back. R1001 is serving again.',
   ]);
-  expect(activityLines(lab.world, []).map(({ text }) => text)).toContain(
+  expect(storyOf(lab.world).map(({ text }) => text)).toContain(
     'Region 1001’s merge was rolled back.',
   );
 });

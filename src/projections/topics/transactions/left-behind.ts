@@ -11,4 +11,3 @@ export function isLeft(world: World, txn: Transaction): boolean {
   const lostAt = isAlive(world, txn.client) ? bootedAt : since;
   return txn.phase === 'abandoned' || (lostAt > txn.begunAt && lostAt < (overAt(txn) ?? Infinity));
 }
-

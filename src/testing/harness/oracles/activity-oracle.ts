@@ -1,4 +1,4 @@
-// Checks the lines of "What happened" against the journal: each has to be true at exactly the time that it shows.
+// Checks the lines of the story against the journal: each has to be true at exactly the time that it shows.
 
 import type { Command } from '../../../sim/command.ts';
 import {
@@ -294,6 +294,6 @@ const PAST: Claims = [
   ],
 ];
 
-/** Whether a line of "What happened" is true, at the time that it shows. */
+/** Whether a line of the story is true, at the time that it shows. */
 export const isTrueLine = (facts: JournalFacts, text: string, at: number): boolean =>
   verdict(PAST, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;

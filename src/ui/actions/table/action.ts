@@ -58,7 +58,7 @@ export interface Action {
   readonly run: (live: Live) => void;
 }
 
-/** Runs an action, or says in the status line why it cannot be done now. */
+/** Runs an action, or says in a notice why it cannot be done now. */
 export function perform(live: Live, { unavailable, run }: Action): void {
   if (unavailable === undefined) run(live);
   else showStatus('', unavailable, true);

@@ -98,7 +98,7 @@ const ownClusterActions = (canUndo: boolean): Action[] => [
   },
   {
     ...MANAGE,
-    // The status line offers it only until the next notice, so the menu keeps it for as long as it works.
+    // A notice offers it only until the next notice, so the menu keeps it for as long as it works.
     place: canUndo ? 'cluster' : 'own',
     id: 'undo-start-over',
     label: t('Undo start over'),

@@ -9,7 +9,7 @@ import { membersIn, storesOf } from '../../../projections/topics/cluster/questio
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/topics/status/cost-words.ts';
-import { activityLines } from '../../../projections/explanations/events/activity-words.ts';
+import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { nodeActions } from './node-actions.ts';
@@ -42,7 +42,7 @@ test('each change works, or says why it would not', async () => {
     expect(unavailable).toBeUndefined();
     await runAll(lab, line === undefined ? commands.map(printCommand) : [line]);
     await runAll(lab, [`wait ${then}`]);
-    return activityLines(lab.world)
+    return storyOf(lab.world)
       .map(({ text }) => text)
       .join(' ');
   };

@@ -1,4 +1,4 @@
-// The actions of the timeline and the status line: running, stepping, the speed, looking back, and Undo.
+// The actions of the timeline and the story: running, stepping, the speed, looking back, and Undo.
 
 import { t } from '../../../language/translate.ts';
 import { INTERESTS } from '../../../projections/topics/cluster/interest.ts';
@@ -171,7 +171,7 @@ function stepActions(): Action[] {
   ].map((action) => ({ ...action, under: [t('Step by')] }));
 }
 
-/** The playhead, the speed slider and the status line have controls for these. */
+/** The playhead, the speed slider and the story have controls for these. */
 function keyActions({ session, source }: Live): Action[] {
   const move = (shortcut: string, key: string, label: string, icon: IconName): Entry => ({
     id: `playhead-${shortcut}`,

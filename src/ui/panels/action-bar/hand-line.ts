@@ -1,4 +1,4 @@
-// What the status line says while a tool is in hand. The picture shows the cost, beside the target.
+// The notice while a tool is in hand. The picture shows the cost, beside the target.
 
 import { t } from '../../../language/translate.ts';
 import { nameIn } from '../../../projections/state/format.ts';

@@ -1,4 +1,4 @@
-// Free play by mouse, with every sentence of Now checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
+// Free play by mouse, with every headline and row checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
 // time is played, LOOM_GUIDE_SEED which game, and LOOM_GUIDE_PDS how many members PD has.
 
 import fc from 'fast-check';
@@ -9,7 +9,7 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
 import { withPds } from '../../../sim/cluster-config.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
-import { activityLines } from '../../../projections/explanations/events/activity-words.ts';
+import { storyOf } from '../../../projections/explanations/story/story.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -26,7 +26,7 @@ import { tryNext } from './try-next.ts';
 const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 2);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
 const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
-/** After each click Now is read at these intervals, in milliseconds: at once, during an election, and after it. */
+/** After each click the page is read at these intervals, in milliseconds: at once, during an election, and after it. */
 const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
 const GESTURES = [
   'tool',
@@ -89,7 +89,7 @@ function click(
   }
 }
 
-test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }, async () => {
+test('every headline and row is true in free play', { timeout: 60_000 * MINUTES }, async () => {
   const facts = new JournalFacts();
   const oracle = new NarrationOracle();
   const lab = await labOf(SEED, { clients: 1, settings: withPds({}, PDS) }, (records) => {
@@ -111,14 +111,12 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
   let sentences = 0;
   const read = () => {
     const at = lab.conductor.now;
-    const lines = activityLines(lab.world).filter((line) => line.at > begin);
+    const lines = storyOf(lab.world).filter((line) => line.at > begin && line.op === null);
     for (const line of lines) {
       const key = `${line.at} ${line.text}`;
       if (!checked.has(key) && !isTrueLine(facts, line.text, line.at)) wrong.add(key);
       checked.add(key);
     }
-    const whys = lines.flatMap(({ why }) => why ?? []);
-    expect(whys).toEqual([...new Set(whys)]);
     const narration = narrate(lab.world, at);
     const { what, then, kind, claims } = narration;
     for (const problem of oracle.check(narration, at)) wrong.add(problem);
@@ -141,7 +139,7 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
     for (const command of click(lab, gesture, a, b)) {
       if (!(await lab.give(command)).ok || command.type === 'request') continue;
       given += 1;
-      expect(activityLines(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
+      expect(storyOf(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
         lab.conductor.now,
       );
     }
@@ -152,7 +150,7 @@ test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }
   }
   if (MINUTES > 2)
     process.stdout.write(
-      `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of activity\n`,
+      `${given} commands, ${facts.regions.size} Regions, ${sentences} headlines, ${checked.size} lines of activity\n`,
     );
   expect([...wrong].slice(0, 25)).toEqual([]);
   expect(lab.conductor.now).toBeGreaterThan(MINUTES * 60e6);

@@ -57,7 +57,7 @@ export function pinnedTimeline(
     commits,
     words: commits
       .slice(-1)
-      .map(({ key, at }) => ({ key, at, wordings: [t('commit point')], kind: 'commit' })),
+      .map(({ key, at }) => ({ key, at, text: t('commit point'), kind: 'commit' })),
   };
 }
 

@@ -1,22 +1,18 @@
 // The timeline's top row: the commands, with faults in red, and the splits of Regions.
 
-import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { around, placeTexts, px, type Extent, type Rows } from './timeline-layout.ts';
-import { borderWords, commandLabels, type CommandModel, type PartProps } from './timeline-model.ts';
+import type { CommandModel, PartProps } from './timeline-model.ts';
 
 export interface TimelineWord {
   readonly key: string;
   readonly at: Micros;
-  /** The first one that fits is shown. */
-  readonly wordings: readonly string[];
-  readonly kind: CommandModel['kind'] | 'split' | 'commit';
+  readonly text: string;
+  readonly kind: CommandModel['kind'] | 'commit';
 }
 
 interface LabelsProps extends PartProps {
@@ -29,45 +25,20 @@ interface LabelsProps extends PartProps {
 
 /** Labels move out of the playhead's way in steps of this many pixels. */
 const HEAD_STEP = 4;
-const LONGEST_LABEL = 200;
 /** No more labels than this have room. */
 const MOST_LABELS = 24;
 
-/** A click on a command opens What if. The keyboard has the same in the status line and under `I`. */
+/** A click on a command opens What if. The keyboard has the same in the story and under `I`. */
 export function Labels({ model, layout, rows, more, obstacles, size }: LabelsProps) {
-  const { session, source } = useLive();
-  const scene = useScene();
+  const { session } = useLive();
   const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
-  const own = useMemo(
-    (): TimelineWord[] => [
-      ...model.splits.slice(-MOST_LABELS).map((split) => ({
-        key: `${split.at} ${split.other} ${split.region}`,
-        at: split.at,
-        wordings: [borderWords(split)],
-        kind: 'split' as const,
-      })),
-      ...model.commands.slice(-MOST_LABELS).map(({ key, at, command, kind }) => ({
-        key,
-        at,
-        wordings: commandLabels(command, source.live, voiceAt(scene, at)).filter(
-          (text, i, all) => i === all.length - 1 || textWidth(text, size) < LONGEST_LABEL,
-        ),
-        kind,
-      })),
-    ],
-    [model, scene, size, source],
-  );
-  const words = [...own, ...more];
+  const words = [...model.commands.slice(-MOST_LABELS), ...more];
   const places = placeTexts(
-    words.map(({ key, at, wordings }) => ({
-      key,
-      x: layout.x(at),
-      widths: wordings.map((text) => textWidth(text, size)),
-    })),
+    words.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
     { from: Math.min(layout.left, 32), to: layout.right },
     [around(head, 11), ...obstacles],
   );
-  return words.map(({ key, at, wordings, kind }) => {
+  return words.map(({ key, at, text, kind }) => {
     const place = places.find((each) => each.key === key);
     const given = model.commands.find((each) => each.key === key);
     if (place === undefined && given === undefined) return null;
@@ -82,7 +53,7 @@ export function Labels({ model, layout, rows, more, obstacles, size }: LabelsPro
         style={{ left: px(x), width: px(width), top: px(rows.marks) }}
         onClick={given && (() => openWhatIf(session, { at, command: given.command }))}
       >
-        {place && wordings[place.wording]}
+        {place && text}
       </span>
     );
   });

@@ -14,7 +14,7 @@ test('an instant and its place belong together, also where time is squeezed', ()
 });
 
 test('words never overlap, and the newest is kept', () => {
-  const wishes = [100, 110, 120, 130].map((x, i) => ({ key: `${i}`, x, widths: [60] }));
+  const wishes = [100, 110, 120, 130].map((x, i) => ({ key: `${i}`, x, width: 60 }));
   const places = placeTexts(wishes, bounds, []);
   expect(places.map((place) => place.key)).toContain('3');
   places.forEach((a, i) => {
@@ -23,14 +23,13 @@ test('words never overlap, and the newest is kept', () => {
   });
 });
 
-test('words give way to the playhead, and get shorter before they go', () => {
-  const placed = (x: number, head: number, ...widths: number[]) =>
-    placeTexts([{ key: 'kill', x, widths }], bounds, [around(head, 12)])[0];
+test('words give way to the playhead', () => {
+  const placed = (x: number, head: number, width: number) =>
+    placeTexts([{ key: 'kill', x, width }], bounds, [around(head, 12)])[0];
   expect(placed(100, 300, 60)).toMatchObject({ x: 33 });
   expect(placed(100, 60, 60)).toMatchObject({ x: 107 });
   expect(placed(100, 100, 60)).toMatchObject({ x: 88 - 60 });
   expect(placed(30, 70, 60)).toBeUndefined();
-  expect(placed(30, 70, 60, 20)).toMatchObject({ wording: 1 });
 });
 
 test('numbered marks never overlap, stay in view, and move only if they must', () => {
@@ -58,13 +57,7 @@ test('a touch beside a mark means the mark; elsewhere it means its own instant',
 });
 
 test('two commands of one instant read in the order in which they were given', () => {
-  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, widths: [80] }));
+  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, width: 80 }));
   const places = placeTexts(wishes, { from: 0, to: 600 }, []).toSorted((a, b) => a.x - b.x);
-  expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
-});
-
-test('they keep that order where only the shorter wording fits on the right', () => {
-  const wishes = ['kill', 'restart'].map((key) => ({ key, x: 300, widths: [120, 50] }));
-  const places = placeTexts(wishes, { from: 0, to: 380 }, []).toSorted((a, b) => a.x - b.x);
   expect(places.map(({ key }) => key)).toEqual(['kill', 'restart']);
 });

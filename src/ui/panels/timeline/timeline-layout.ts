@@ -115,8 +115,7 @@ export const boxOver = ({ from, to }: Extent): Box => ({
 interface TextWish {
   readonly key: string;
   readonly x: number;
-  /** Of its wordings, the best one first. */
-  readonly widths: readonly number[];
+  readonly width: number;
 }
 
 const GAP = 7;
@@ -129,12 +128,12 @@ export function placeTexts(
 ) {
   const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
   const placer = new Placer(boxOver(bounds), taken.map(boxOver));
-  return wishes.toReversed().flatMap(({ key, x, widths }) => {
+  return wishes.toReversed().flatMap(({ key, x, width }) => {
     // Words make way for what stands on their own mark.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
     const from = Math.min(x, ...onMark.map((each) => each.from + GAP));
     const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
-    const choices = widths.map((width, wording) => ({ key, wording, width, height: 1 }));
+    const choices = [{ key, width, height: 1 }];
     // Of two words on one mark, the later one goes right, so that they read in their order.
     const isLater = wishes.find((other) => other.x === x)?.key !== key;
     const mark = boxOver({ from, to });

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { commandMark } from '../../../projections/topics/commands/all.ts';
-import { OWN_VOICE } from '../../../projections/topics/wording/voice.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 import { layoutTimeline } from './timeline-layout.ts';
-import { borderWords, commandLabels, markAt, timelineModel } from './timeline-model.ts';
+import { borderWords, markAt, timelineModel } from './timeline-model.ts';
 
 const layoutFrom = (from: number) =>
   layoutTimeline({ from, to: from + 16_000_000 }, { width: 1040, left: 100, rightMargin: 40 });
@@ -32,24 +31,9 @@ describe('the timeline of the first picture', () => {
     expect(bands).toMatchObject([{ kind: 'nobody', from: 12_528_578, to: null }]);
   });
 
-  test('a load’s label leaves out its rate', () => {
-    const load = { kind: 'hot', rate: 20, duration: null } as const;
-    expect(
-      commandLabels({ type: 'load', client: 'c1', load }, world, OWN_VOICE).join(),
-    ).not.toContain('20');
-  });
-
   test('one campaign is open, and a store was killed', () => {
     expect(model.campaigns).toMatchObject([{ store: 's2' }]);
-    expect(model.commands.at(-1)).toMatchObject({ at: 12_528_578, kind: 'fault' });
-  });
-
-  test('a command is labeled in the voice of who gave it', () => {
-    const kill = { type: 'kill', node: 's1' } as const;
-    expect(commandLabels(kill, world, OWN_VOICE)).toEqual(['You killed S1', 'kill S1']);
-    expect(commandLabels(kill, world, { ...OWN_VOICE, actor: 'lesson' })[0]).toBe(
-      'The lesson killed S1',
-    );
+    expect(model.commands.at(-1)).toMatchObject({ at: 12_528_578, kind: 'fault', text: 'kill S1' });
   });
 
   test('what lies outside the window is left out', () => {

@@ -2,14 +2,9 @@
 // the splits and the commands. Pure.
 
 import { t } from '../../../language/translate.ts';
-import { commandLine, commandMark } from '../../../projections/topics/commands/all.ts';
-import { givenAlone } from '../../../projections/topics/commands/given.ts';
-import { commandSentence } from '../../../projections/explanations/events/activity-words.ts';
+import { commandMark } from '../../../projections/topics/commands/all.ts';
 import { duration, nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { textOfParts, withoutStop } from '../../../projections/topics/wording/line.ts';
-import type { Voice } from '../../../projections/topics/wording/voice.ts';
-import type { Command } from '../../../sim/command.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { bucketOf, histogram } from './histogram.ts';
 import type { Rows, TimelineLayout } from './timeline-layout.ts';
@@ -76,7 +71,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
   };
 }
 
-/** A border that closes has the same tick as one that opens. `words` stand at the tick, and `text` in its tooltip. */
+/** A border that closes has the same tick as one that opens. */
 function bordersOf({ timeline }: World, named: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => named === null || region === named || made === named)
@@ -94,20 +89,6 @@ export function borderWords({ region, other, border }: TimelineModel['splits'][n
   return border === null
     ? t('R{region} merged into R{other}', { region, other })
     : t('R{region} split at {border}', { region, border });
-}
-
-/** A command's label in the voice of who gave it, and then shorter ones for where that has no room. */
-export function commandLabels(command: Command, world: World, voice: Voice): string[] {
-  const given = givenAlone(command, world);
-  const { text } = commandMark(command, world);
-  const line = commandLine(given, voice);
-  if (line === null) return [text];
-  const deed = textOfParts(line.parts.filter(({ tone }) => tone === 'strong'));
-  const sentence = withoutStop(commandSentence({ given, hitsLeader: false }, voice));
-  // The client's card has a load's rate.
-  if (command.type === 'load') return [deed, text];
-  // “You asked PD” says less than the mark does.
-  return [...new Set(command.type === 'pd' ? [sentence, text] : [sentence, deed, text])];
 }
 
 /** Everything that has an instant of its own, for the pointer to snap to. */

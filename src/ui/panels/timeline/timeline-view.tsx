@@ -140,8 +140,8 @@ export const TimelineView = memo(function TimelineView({
 
 function commitWords(txn?: { name: string; committedAt: number | null }): TimelineWord[] {
   if (txn === undefined || txn.committedAt === null) return [];
-  const wordings = [t('{txn}’s commit point', { txn: txn.name })];
-  return [{ key: 'commit', at: txn.committedAt, wordings, kind: 'commit' }];
+  const text = t('{txn}’s commit point', { txn: txn.name });
+  return [{ key: 'commit', at: txn.committedAt, text, kind: 'commit' }];
 }
 
 interface RegionRowsProps extends PartProps {

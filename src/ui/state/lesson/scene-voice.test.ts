@@ -7,7 +7,7 @@ import { forgottenPromise } from '../../../lessons/stories/forgotten-promise.ts'
 import { commandLine } from '../../../projections/topics/commands/all.ts';
 import { givenAlone } from '../../../projections/topics/commands/given.ts';
 import { listRecord, newEventList } from '../../../projections/explanations/events/event-list.ts';
-import { activityLines } from '../../../projections/explanations/events/activity-words.ts';
+import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { stepInVoice } from '../../../projections/explanations/why/answer/deed-words.ts';
@@ -51,7 +51,7 @@ function toldIn(state: SceneState) {
   const voice = (at: number) => voiceAt(state, at);
   const recording = played.lab.conductor.recording();
   return {
-    activity: activityLines(played.lab.world, [], voice).map(({ text }) => text),
+    activity: storyOf(played.lab.world, { voiceAt: voice }).map(({ text }) => text),
     guide: [Object.values(narrate(justBroken, justBroken.at)).join(' ')],
     events: linesInSceneVoice(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>

@@ -187,7 +187,7 @@ export function setTheme(theme: ViewerState['theme']): void {
   setViewer({ theme });
 }
 
-/** Says in the status line what came of a line, or why something is refused. */
+/** Says in a notice what came of a line, or why something is refused. */
 export function showStatus(line: string, answer: string, refused = false): void {
   setViewer({ said: { line, answer, refused } });
   showAnswer(answer, refused);
