@@ -56,3 +56,32 @@ test('the headline, its action and five rows are whole, and a row leads to its m
   await side.getByRole('button', { name: 'All events' }).click();
   await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
 });
+
+test('the offered steps lead to turning points, and the links to their figure and their Why', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await openStopped(page, '?seed=5&host=one&storage=memory');
+  const side = sidePanel(page);
+  const headline = side.getByRole('heading');
+  const links = side.locator('.headline-links');
+  const take = async (name: string | RegExp, ending: RegExp): Promise<void> => {
+    await page.getByRole('button', { name }).first().click();
+    await settled(page);
+    await page.evaluate(() => window.lab.run('wait 5s'));
+    await expect(headline).toHaveText(ending);
+  };
+  await page.evaluate(() => window.lab.run('wait 3s'));
+  await take('Write a key', /A write counts|is committed/);
+  await take('Cut off the leader mid-write', /is committed/);
+  await take('Heal the network', /discarded its write/);
+  await links.getByRole('button', { name: 'See the logs' }).click();
+  await expect(page.locator('.figure')).toBeVisible();
+  await links.getByRole('button', { name: 'Back to the cluster' }).click();
+  await expect(page.locator('.figure')).toHaveCount(0);
+  await take('Move money', /Both changed/);
+  await take('Kill the client mid-transfer', /c1 died/);
+  await take('Send a reader', /The reader undoes/);
+  await links.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('lock');
+});

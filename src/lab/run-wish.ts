@@ -33,7 +33,7 @@ import { microsOf } from '../tikv/config.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
 const LOOK_EVERY: Micros = 10_000;
-/** A last command may have to catch a message on its way. */
+/** A command may have to catch a message on its way. */
 const WITHIN_A_HOP: Micros = 1000;
 /** Followers apply an entry one message after their leader. */
 const SETTLED: Micros = 100_000;
@@ -50,7 +50,7 @@ async function carryOut(lab: LabCore, wish: Wish): Promise<RunAnswer> {
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
   // A request that PD refuses would stay in the recording.
   const mayFail =
-    offer.setup !== null || offer.isLastDue !== undefined || ['split', 'zone'].includes(wish.type);
+    offer.setup !== null || offer.waits !== undefined || ['split', 'zone'].includes(wish.type);
   const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
   const tried = copy && (await new ActionRun(copy).run(offer));
   if (tried?.ok === false)
@@ -79,15 +79,15 @@ class ActionRun {
 
   /** The answer is that of the action's last command that is not setup. */
   async run(plan: ActionPlan): Promise<RunAnswer> {
-    const { hint, clients, setup, commands, isLastDue } = plan;
+    const { hint, clients, setup, commands, waits } = plan;
     try {
       await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
       for (const command of commands) {
         if (command.type === 'request' && isStaleRead(command.request))
           await this.#ripen(command.request);
-        if (isLastDue && command === commands.at(-1))
-          await this.#waitFor(() => isLastDue(this.#lab.world), WITHIN_A_HOP);
+        if (command.type === waits?.before)
+          await this.#waitFor(() => waits.until(this.#lab.world), WITHIN_A_HOP);
         const role = roleIn(plan, command);
         const given = await this.#give(command, role);
         if (role !== 'setup') answer = given;

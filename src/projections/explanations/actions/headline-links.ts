@@ -105,6 +105,8 @@ function subjectOf(
   const event = claims.find((claim) => claim.type === 'event');
   const item = event && world.history.findLast(({ at }) => at === event.at);
   if (item) return { type: 'event', key: `${item.record}` };
+  // Why about a Region explains its leader, which is not the subject of a move or a split.
+  if (claims.some(({ type }) => type === 'operator' || type === 'entry')) return null;
   if (region !== null) return { type: 'region', region };
   const node = claims.find((claim) => 'node' in claim)?.node;
   return node === undefined ? null : { type: 'node', node };

@@ -42,7 +42,8 @@ export function nextStep(world: World, { kind, pace }: Told): Step | null {
   if (urgent !== null || Object.values(world.clients).some(({ load }) => load !== null))
     return urgent;
   if (kind === 'joined') return replicaMove(world);
-  if (kind === 'back' || kind === 'discarded') return isNew('tie') ? staged('tie') : null;
+  const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
+  if (kind === 'back' || kind === 'discarded') return hasTied ? null : staged('tie');
   if (kind !== 'written' && kind !== 'finished') return null;
   if (asked?.request.type === 'move') return staged('abandon');
   return isNew('discarded') ? staged('cut') : null;

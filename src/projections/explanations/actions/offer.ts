@@ -51,8 +51,8 @@ export interface ActionPlan {
   readonly clients: readonly NodeId[];
   readonly setup: Setup | null;
   readonly commands: readonly Command[];
-  /** Time passes unseen until this holds, and only then is the last command given. */
-  readonly isLastDue?: (world: World) => boolean;
+  /** Before each command of this type, time passes unseen until the condition holds. */
+  readonly waits?: { readonly before: Command['type']; readonly until: (world: World) => boolean };
   /** Its raw write makes one more sample key. */
   readonly isSample?: boolean;
   /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */

@@ -46,13 +46,18 @@ export function tieOffer(world: World): Offer {
   for (const { id: region } of mapRegions(world)) {
     const [leader, ...others] = replaceable(world, region);
     if (leader === undefined) continue;
-    return planOf(t('Try for a tied election'), [
+    const plan = planOf(t('Try for a tied election'), [
       { type: 'kill', node: leader },
       ...others.map((node): Command => ({ type: 'campaign', node, region })),
     ]);
+    // A heartbeat that is still on its way would turn a candidate back into a follower.
+    const until = ({ flights }: World): boolean => flights.every(({ from }) => from !== leader);
+    return { ...plan, waits: { before: 'campaign', until } };
   }
   return tooFew();
 }
+
+const isLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
 
 /** The write is a transaction, because a client does not repeat a raw write that got no answer. */
 export function cutOffer(world: World): Offer {
@@ -82,9 +87,7 @@ export function cutOffer(world: World): Offer {
     commands,
   });
   // A leader that is already cut off would not log a prewrite, which begins with a read.
-  return offer.ok
-    ? { ...offer, isLastDue: ({ deeds }) => deeds.list.at(-1)?.entry !== undefined }
-    : offer;
+  return offer.ok ? { ...offer, waits: { before: 'partition', until: isLogged } } : offer;
 }
 
 /** Keys in one Region are committed together, so there the client has to die before the commit to leave a lock. */
@@ -145,7 +148,6 @@ export function snapshotOffer(world: World): Offer {
     { type: 'restart', node: away.store },
   ]);
   const offer = withSetup(world, plan, { create: [key] });
-  const isLastDue = (later: World): boolean =>
-    (leaderOf(later, region)?.log.firstIndex ?? 0) > index;
-  return offer.ok ? { ...offer, isLastDue } : offer;
+  const until = (later: World): boolean => (leaderOf(later, region)?.log.firstIndex ?? 0) > index;
+  return offer.ok ? { ...offer, waits: { before: 'restart', until } } : offer;
 }

@@ -13,8 +13,9 @@ import type { World } from '../../state/world.ts';
 import { replicaCount } from './faults.ts';
 import { moveStep, operatorsOf } from './moves.ts';
 import { despite, leaderAwaited } from './obstacles.ts';
-import { claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
+import { itemClaims, claiming, going, telling, type Claim, type Story, type Told } from './told.ts';
 import { isVacant, missingStores, outClaims, pdOut, regionClaims } from './troubles.ts';
+import { newestItem } from '../../state/activity.ts';
 
 /** PD and the leaders act within this time, if they act at all. */
 const PATIENCE: Micros = 3_000_000;
@@ -169,11 +170,10 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
       ),
     );
   if (count > 0) {
-    const told = telling(
-      'filled',
-      'rest',
-      claims,
-    )(
+    const told = telling('filled', 'rest', [
+      ...claims,
+      ...itemClaims(newestItem(world.history, 'replica-moves', (item) => item.at > since)),
+    ])(
       t('{store} now keeps {number} {count, plural, one {Region} other {Regions}}.', {
         store,
         count,
