@@ -13,6 +13,7 @@ import { readLine } from './console.ts';
 import { meantBy, otherKindNote } from './meant-line.ts';
 import type { InMemory } from '../in-memory.ts';
 import type { Lab } from '../lab.ts';
+import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 
 async function labAfter(lines: string, onRecords?: InMemory['onRecords']): Promise<Lab> {
   const lab = await labOf(7, {}, onRecords);
@@ -128,9 +129,5 @@ test('a raw border among transactional keys says that it is raw', async () => {
   const { world } = await labAfter('try prepare; split r; get ann');
   expect(orderedMap(world).regions.map(rangeWords)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
   expect(endsOf(world, world.regions[1]!.region).from).toBe('raw r');
-  expect(
-    storyOf(world)
-      .map(({ text }) => text)
-      .join(),
-  ).toContain('To see it, type: read ann');
+  expect(narrate(world, world.at).then).toContain('To see it, type: read ann');
 });

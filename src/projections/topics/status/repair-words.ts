@@ -16,7 +16,7 @@ const SECOND = 1_000_000;
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
 
 /** PD works, but every store that it can use already has a replica of each of these Regions. */
-export function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
+function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
   const pd = pdLeader(world);
   if (pd === null || regions.length === 0) return false;
   const free = Object.values(world.pd.stores).filter(

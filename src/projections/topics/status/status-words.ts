@@ -15,7 +15,7 @@ import {
 } from './region-status.ts';
 
 /** A shorter time is not worth a number. */
-export const NOTICED: Micros = 10_000;
+const NOTICED: Micros = 10_000;
 
 interface Asked {
   readonly world: StableWorld;

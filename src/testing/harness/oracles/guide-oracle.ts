@@ -52,6 +52,15 @@ export const storesIn = ({ steps }: OperatorPlan, type: string): string[] =>
     return `s${'toStore' in step ? step.toStore : 'fromStore' in step ? step.fromStore : 0}`;
   });
 
+const membersOfPd = (facts: JournalFacts): string[] =>
+  [...facts.status.keys()].filter((each) => each.startsWith('pd'));
+
+function canElectPd(facts: JournalFacts): boolean {
+  const all = membersOfPd(facts);
+  const up = all.filter((each) => facts.status.get(each) === 'up');
+  return up.some((a) => up.filter((b) => a === b || facts.talk(a, b)).length > all.length / 2);
+}
+
 const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
 const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
 
@@ -73,6 +82,19 @@ const NOW: Claims = [
     (f, [why]) => troubles(f, why, f.stopped()),
   ],
   [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
+  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (f) => f.pd() === null],
+  [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
+  [
+    /^It needs (\d) of its (\d) members, running and connected/,
+    (f, [needed, of]) =>
+      !canElectPd(f) &&
+      count(of) === membersOfPd(f).length &&
+      count(needed) === (count(of) >> 1) + 1,
+  ],
+  [
+    /^(PD\d) won the election, and waits until the lease of (PD\d|the old leader) /,
+    (f, [who]) => f.pd() === null && f.all('pd/lease-awaited').at(-1)?.node === node(who),
+  ],
   [
     /^PD is changing (Region \d+|\d+ Regions)\.$/,
     (f, [who]) =>

@@ -198,21 +198,7 @@ export class JournalFacts {
   works = (region: number, lost = ''): boolean =>
     this.holders(region).some((store) => this.couldLead(region, store, lost));
 
-  mostReached = (region: number): number =>
-    Math.max(...this.holders(region, 'Learner').map((store) => this.reached(region, store).length));
-
-  isShort = (region: number): boolean =>
-    this.mostReached(region) < this.holders(region, 'Learner').length;
-
   stopped = (): number[] => this.ids().filter((id) => !this.works(id));
-
-  noSpare = (): number[] =>
-    this.ids().filter(
-      (id) =>
-        this.works(id) &&
-        this.isShort(id) &&
-        this.holders(id).some((lost) => !this.works(id, lost)),
-    );
 
   /** The store that leads the newest term. */
   leader(region: number): string | undefined {
@@ -222,10 +208,4 @@ export class JournalFacts {
     });
     return leaders.toSorted((a, b) => b.term - a.term)[0]?.store;
   }
-
-  leaderless = (): number[] =>
-    this.ids().filter((id) => {
-      const hasLed = this.all('raft/became-leader').some(({ event }) => event.region === id);
-      return this.works(id) && !this.couldLead(id, this.leader(id) ?? '') && (hasLed || id === 1);
-    });
 }
