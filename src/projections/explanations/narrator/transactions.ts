@@ -331,7 +331,7 @@ export function lockMet(world: World, { op, client }: Operation): string | null 
     const key = met.findLast((each) => each.op === op)?.key;
     if (key !== undefined)
       return t(
-        '{client} found {key} locked by {txn}, and has to ask its primary what became of it.',
+        '{client} found {key} locked by {txn}, so it asks the primary whether {txn} is committed.',
         { client, key: shown(key), txn },
       );
   }

@@ -10,7 +10,7 @@ test('each transaction is one bar that says how far it is, with its waits for lo
   const { txns } = timelineTxns(world, at, waiter.startTs)!;
   expect(txns.map(({ name, bars }) => [name, ...bars.map(({ words }) => words)])).toEqual([
     ['A', 'committed, joe follows'],
-    ['B', 'committing max'],
+    ['B', 'Commit max'],
     ['C', '', 'waits for B'],
   ]);
   expect(txns[2]?.bars).toMatchObject([

@@ -53,7 +53,9 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
       // This figure is about conflicts, which an optimistic transaction finds only here.
-      return attempt.isPessimistic ? [verb] : [t('Check and lock'), t('Check\nand lock'), verb];
+      return attempt.isPessimistic
+        ? [verb, t('Write')]
+        : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)
         return [t('Commit: in progress'), t('Commit\nin progress'), verb];
