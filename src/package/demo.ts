@@ -147,7 +147,6 @@ export class Demo {
     if (this.#hasHeadlines && (await this.loom.locator('.present-words').count()) === 0)
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
-    this.#lastGist = '';
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
     // Such a caption stays on while the cluster and its words move on.
     if (!this.#isExact) await this.#stage.voice('all');

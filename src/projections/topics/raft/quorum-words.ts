@@ -4,11 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { Majority } from '../../state/membership.ts';
 
 const shareOf = ({ needed, voters }: Majority): string =>
-  t('{needed} of {voters}', { needed, voters: voters.length });
-
-/** `2`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
-export const neededCount = (majorities: readonly Majority[]): string =>
-  majorities.length === 1 ? String(majorities[0]?.needed) : neededWords(majorities);
+  t('{needed} of {voters}', { needed: String(needed), voters: String(voters.length) });
 
 /** `2 of 3`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
 export function neededWords(majorities: readonly Majority[]): string {

@@ -1,33 +1,25 @@
 // Finds the Regions that need attention, the most urgent first, so that a picture of hundreds of Regions cannot hide them.
 
 import { assertNever } from '../../../base/assert.ts';
-import type { Bytes } from '../../../base/bytes.ts';
-import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { expiryOf } from '../transactions/transaction.ts';
 import type { Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
-import { lastLeadership, regionStatus, type StatusOfKind } from './region-status.ts';
+import { lastLeadership, regionStatus } from './region-status.ts';
 import { versionsNow } from '../transactions/key-home.ts';
 
 /** An alarm is a Region's status, if that is not well, or else a problem that a Region can have under a working leader. */
-export type Alarm = { readonly region: RegionId } & (
-  | StatusOfKind<'no-majority' | 'forced' | 'impaired' | 'electing' | 'rivals'>
-  | { readonly kind: 'leaderless'; readonly lastLeader: NodeId }
-  | { readonly kind: 'old-lock'; readonly key: Bytes; readonly expiredFor: Micros }
-  | {
-      readonly kind: 'lag';
-      readonly store: NodeId;
-      readonly leader: NodeId;
-      readonly behind: number;
-    }
-);
+interface Alarm {
+  readonly region: RegionId;
+  readonly kind: (typeof BY_URGENCY)[number];
+  /** Among alarms of one kind, the larger number comes first. */
+  readonly size: number;
+}
 
-export type AlarmKind = Alarm['kind'];
-
-const BY_URGENCY: readonly AlarmKind[] = [
+const BY_URGENCY = [
   'no-majority',
   'forced',
   'leaderless',
@@ -36,7 +28,7 @@ const BY_URGENCY: readonly AlarmKind[] = [
   'rivals',
   'old-lock',
   'lag',
-];
+] as const;
 
 /** A replica that is this many entries behind its leader needs attention. */
 export const LAG_THAT_ALARMS = 10;
@@ -60,16 +52,7 @@ function findAlarms(world: World, now: Micros): Alarm[] {
     return lock ?? alarm ?? [];
   });
   const rank = (alarm: Alarm) => BY_URGENCY.indexOf(alarm.kind);
-  return found.toSorted((a, b) => rank(a) - rank(b) || sizeOf(b) - sizeOf(a));
-}
-
-/** Among alarms of one kind, the larger number comes first. */
-function sizeOf(alarm: Alarm): number {
-  if (alarm.kind === 'no-majority') return alarm.alive.length;
-  if (alarm.kind === 'electing') return alarm.candidates[0].campaign.term;
-  if (alarm.kind === 'rivals') return alarm.leader.term;
-  if (alarm.kind === 'old-lock') return alarm.expiredFor;
-  return alarm.kind === 'lag' ? alarm.behind : 0;
+  return found.toSorted((a, b) => rank(a) - rank(b) || b.size - a.size);
 }
 
 /** Unlike a lock, these alarms do not age, so they are kept until the world changes. */
@@ -80,21 +63,23 @@ const raftAlarms = untilChange((world) =>
 function raftAlarm(world: StableWorld, mapped: MappedRegion): Alarm | null {
   const region = mapped.id;
   const status = regionStatus(world, region);
+  const alarm = (kind: Alarm['kind'], size = 0): Alarm => ({ region, kind, size });
   switch (status.kind) {
     case 'starting':
     case 'absent':
       return null;
     case 'forced':
-    case 'no-majority':
-    case 'electing':
     case 'impaired':
+      return alarm(status.kind);
+    case 'no-majority':
+      return alarm(status.kind, status.alive.length);
+    case 'electing':
+      return alarm(status.kind, status.candidates[0].campaign.term);
     case 'rivals':
-      return { ...status, region };
-    case 'leaderless': {
+      return alarm(status.kind, status.leader.term);
+    case 'leaderless':
       // A Region that waits for its first election has not lost a leader.
-      const last = lastLeadership(world, region);
-      return last === null ? null : { kind: 'leaderless', region, lastLeader: last.store };
-    }
+      return lastLeadership(world, region) && alarm(status.kind);
     case 'led':
       return lagAlarm(world, mapped, status.leader);
   }
@@ -114,19 +99,17 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
   }
   const behind = leader.log.lastIndex - worst.log.lastIndex;
   if (behind < LAG_THAT_ALARMS) return null;
-  return { kind: 'lag', region: id, store: worst.store, leader: leader.store, behind };
+  return { kind: 'lag', region: id, size: behind };
 }
 
-type OldLock = Extract<Alarm, { kind: 'old-lock' }>;
-
 /** For each Region, the lock that expired first. A replica that is down or behind may still have one that is long gone. */
-function oldLocks(world: World, now: Micros): Map<RegionId, OldLock> {
-  const found = new Map<RegionId, OldLock>();
-  for (const { key, region, lock } of versionsNow(world)) {
+function oldLocks(world: World, now: Micros): Map<RegionId, Alarm> {
+  const found = new Map<RegionId, Alarm>();
+  for (const { region, lock } of versionsNow(world)) {
     if (lock === null) continue;
     const expiredFor = now - expiryOf(world, lock);
-    if (expiredFor > (found.get(region)?.expiredFor ?? 0))
-      found.set(region, { kind: 'old-lock', region, key, expiredFor });
+    if (expiredFor > (found.get(region)?.size ?? 0))
+      found.set(region, { kind: 'old-lock', region, size: expiredFor });
   }
   return found;
 }

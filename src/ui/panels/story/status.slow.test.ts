@@ -13,7 +13,6 @@ import {
 } from '../../../projections/topics/status/region-status.ts';
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { alarmWords } from '../../../projections/topics/status/alarm-words.ts';
 import { statusLabel, statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
 import { runToBreach } from '../../../storm/profiles/kinds.ts';
@@ -58,7 +57,7 @@ interface Reader {
   readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
 }
 
-const NO_ALARM = /^$|has an old lock|behind/;
+const NO_ALARM = /^$|old-lock|lag/;
 const GUIDE_VACANT = /^(leader-out|electing|tied|unled)$/;
 const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|tied|unled)$)/;
 const BAND_NOBODY = /^no (working )?leader$/;
@@ -83,17 +82,17 @@ const READERS: Readonly<Record<string, Reader>> = {
   alarm: {
     read(world, region) {
       const alarm = alarmsOf(world, world.at).find((each) => each.region === region);
-      return alarm === undefined ? '' : alarmWords(world, alarm).title;
+      return alarm?.kind ?? '';
     },
     claims: {
       starting: NO_ALARM,
       absent: NO_ALARM,
-      forced: /has a forced leader/,
-      'no-majority': /is unavailable/,
-      electing: /is electing/,
-      leaderless: /has no leader/,
-      impaired: /leader in trouble/,
-      rivals: /has two leaders/,
+      forced: /forced/,
+      'no-majority': /no-majority/,
+      electing: /electing/,
+      leaderless: /leaderless/,
+      impaired: /impaired/,
+      rivals: /rivals/,
       led: NO_ALARM,
     },
   },
