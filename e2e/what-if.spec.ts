@@ -91,7 +91,7 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   for (const line of ['put zoe 1', 'wait 1s', 'put zoe 2', 'wait 1s']) await run(page, line);
   await nodeOf(page, 's1').click();
   const hash = await page.evaluate(() => window.lab.hash());
-  await story(page).getByRole('button', { name: 'What if' }).click();
+  await page.keyboard.press('i');
   const view = page.getByRole('dialog');
   const tiles = view.getByRole('button', { name: /^zoe, 1/ });
   await expect(tiles).toHaveCount(3);
