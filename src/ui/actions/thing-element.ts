@@ -1,9 +1,9 @@
-// Things carry their identity in the document, so one listener serves every view, and a bar can find its thing.
+// Things carry their identity in the document, so one listener serves every view, and the focus can return to a thing.
 
 import { isSameThing, keyThing } from '../state/selection/things.ts';
 import type { Target } from '../state/selection/viewer-store.ts';
 
-export const THINGS =
+const THINGS =
   '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';
 
 /** The live cluster's thing at an element. Menus, tools and drags all ask here, so none of them acts from a detached picture. */

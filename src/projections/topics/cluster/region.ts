@@ -22,6 +22,6 @@ export function peerName(world: World, region: RegionId, peer: PeerId): string {
 /** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */
 export const rangeWords = (region: Region): string => endsWords(mapped(region));
 
-export function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
   return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
 }

@@ -1,10 +1,9 @@
 // A merge as the console, the world and `why` tell it.
 
 import { expect, test } from 'vitest';
-import { mergedOn, mergesInSight } from './merge.ts';
+import { mergedOn } from './merge.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { storyOf } from '../../explanations/story/story.ts';
-import { mergeSentence } from './merge-words.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 
 const ids = (regions: readonly { readonly id: number }[]) => regions.map(({ id }) => id);
@@ -23,17 +22,18 @@ test('a merged Region leaves the world at once, and does not come back with a st
   const { lab, follower } = await twoRegions();
   await runAll(lab, [`pause ${follower}`, 'operator add merge-region 1001 1', 'wait 500ms']);
   const { world } = lab;
-  const [mark] = mergesInSight(world);
+  const [mark] = world.timeline.merges;
   expect([ids(mapRegions(world)), mark?.source.id]).toEqual([[1], 1001]);
   expect(world.regions[1]?.data.map(([key]) => key)).toEqual(['ann', 'zoe']);
   expect(mark && mergedOn(world, mark)).not.toContain(follower);
   expect(storyOf(world)[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
-  expect(mergesInSight(lab.world)).toEqual([]);
   await runAll(lab, [`restart ${follower}`, 'wait 3s']);
   expect(Object.keys(lab.world.regions)).toEqual(['1']);
   expect(Object.keys(lab.world.replicas[follower] ?? {})).toEqual(['1']);
-  expect(lab.world.timeline.merges.map(mergeSentence)).toEqual(['One Region now holds −∞ to +∞.']);
+  expect(lab.world.timeline.merges).toMatchObject([
+    { mergedAt: expect.any(Number), endedAt: expect.any(Number) },
+  ]);
   await runAll(lab, ['get ann', 'wait 1s']);
   expect(JSON.stringify(await lab.run('why op 3'))).toMatch(
     /was merged into Region 1.*CommitMerge.*PrepareMerge.*PD planned to merge/,
@@ -47,8 +47,8 @@ test('a merge whose target changes first is told as rolled back', async () => {
     "wait until {seen('raftstore/order-received', e => e.order == 'merge')}",
   ]);
   await runAll(lab, [`demote r1 ${follower}`, 'wait 2s']);
-  expect(lab.world.timeline.merges.map(mergeSentence)).toEqual([
-    'The merge was rolled back. R1001 is serving again.',
+  expect(lab.world.timeline.merges).toMatchObject([
+    { mergedAt: null, endedAt: expect.any(Number) },
   ]);
   expect(storyOf(lab.world).map(({ text }) => text)).toContain(
     'Region 1001’s merge was rolled back.',

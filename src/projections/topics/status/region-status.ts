@@ -106,7 +106,7 @@ const isNetworkAndStoresWhole = untilChange(
     ),
 );
 
-export function impairmentOf(world: StableWorld, { store, region }: Replica): Impairment | null {
+function impairmentOf(world: StableWorld, { store, region }: Replica): Impairment | null {
   if (isNetworkAndStoresWhole(world)) return null;
   const { status, diskFault } = world.nodes[store] ?? {};
   if (status === 'paused') return 'paused';

@@ -16,7 +16,6 @@ import type { Action } from './action.ts';
 import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
-import { select } from '../../state/selection/viewer-store.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
@@ -119,16 +118,8 @@ function collect(world: StableWorld): Offer {
   };
 }
 
-function addClient({ clients }: World): Offer & Partial<Pick<Action, 'run'>> {
+function addClient({ clients }: World): Offer {
   const node = nextClient(Object.keys(clients));
   if (node === null) return { unavailable: t('The cluster has all the clients it can have.') };
-  const commands = [{ type: 'join', node, labels: [] }] as const;
-  return {
-    commands,
-    run(live) {
-      // An open form would cover the new client's card.
-      select(null);
-      give(live, commands);
-    },
-  };
+  return { commands: [{ type: 'join', node, labels: [] }] };
 }

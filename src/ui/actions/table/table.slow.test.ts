@@ -360,6 +360,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
 test('every control of the earlier layout has its actions', () => {
   const actions = (Object.keys(CLUSTERS) as Name[]).flatMap((name) => everyAction(open(name)));
   const live = open('the bank');
+  actions.push(...allActions(live));
   show({ screen: 'first' });
   const verbs = new Set([...actions, ...generalActions(live)].map(({ id }) => id.split(':')[0]));
   const missing = Object.entries(FORMER_CONTROLS).flatMap(([control, ids]) =>

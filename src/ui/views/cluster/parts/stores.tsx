@@ -41,7 +41,6 @@ export function StoreFrames({ overview, layout: { plan, boxes, cards } }: Drawn)
           data-tone={remark?.kind === 'disk' ? remark.tone : undefined}
           data-names={`store:${node}`}
           data-selected={node === selected || undefined}
-          data-passing
         >
           {isEmpty(node) && (
             <p>{status === 'destroyed' ? t('Its keys are gone.') : t('no replica')}</p>

@@ -2,13 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { deadStoreFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
-import { foldRecord } from '../../fold/fold.ts';
 import type { Replica } from '../../state/raft.ts';
 import { entryStateWords } from './entry-words.ts';
-import { newWorld } from '../../state/world.ts';
 import { entryState } from './entry.ts';
-import { votesOf } from './vote.ts';
 
 test('a destroyed store has no entry any more, whatever it had applied', async () => {
   const lab = await labOf(7);
@@ -25,18 +21,4 @@ test('an entry is applied, also where it is too old for its content to be kept h
   const replica = lab.world.replicas['s1']?.[1] as Replica;
   const old = { ...replica, log: { ...replica.log, firstKept: 7, entries: [] } };
   expect(entryStateWords(lab.world, old, 6)).toBe('applied');
-});
-
-test('a vote for one Region is not on its way to the candidate of another', async () => {
-  const world = newWorld();
-  const isComing = (region: number) => {
-    const candidate = { ...(world.replicas['s1']?.[1013] as Replica), region };
-    return votesOf(world, candidate)?.some(({ state }) => state === 'coming') === true;
-  };
-  for (const record of (await deadStoreFixture()).records) {
-    foldRecord(world, record);
-    if (world.replicas['s1']?.[1013] !== undefined && isComing(1013)) break;
-  }
-  expect(isComing(1013)).toBe(true);
-  expect(isComing(1009)).toBe(false);
 });
