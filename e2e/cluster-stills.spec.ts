@@ -82,7 +82,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
 
 test('a Region is looked at, opened, and the way leads back', async ({ page }) => {
   await show(page, deadStoreFixture());
-  await page.getByRole('button', { name: /^S1,/ }).focus();
+  await page.getByRole('main').getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
   const name = page.getByRole('button', { name: 'Region 1009', exact: true });
   await name.click();

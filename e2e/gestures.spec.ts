@@ -430,6 +430,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
     'If you kill S3, Region 1 stops: 1 of 3 is not a majority.',
   );
   await onBar(page, 'More').click();
+  await menuEntry(page, 'Remove').click();
   await menuEntry(page, 'Retire').hover({ force: true });
   await expect(page.getByRole('tooltip')).toContainText('Add a store first.');
   expect(await axeFindings(page, page.getByRole('menu'))).toEqual([]);

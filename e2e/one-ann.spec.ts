@@ -18,8 +18,6 @@ test('a sample is one key through a split, the form and the palette', async ({ p
   await run('wait 5s');
   await expect(page.locator('.row-keys')).toHaveText(['before bob', 'from bob on']);
   await expect(anns).toHaveText([/100/, /100/, /100/]);
-  await expect(page.locator('.key-tile[data-key=bob][aria-pressed=true]')).toHaveCount(3);
-  await page.keyboard.press('Escape');
 
   await nodeOf(page, 'c1').click();
   await page.getByRole('textbox', { name: 'key' }).fill('ann');

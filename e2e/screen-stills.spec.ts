@@ -24,7 +24,7 @@ test('the picture shows what the journal says, and Logs add Raft’s numbers', a
   await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
 
-test('selecting a store moves nothing, and a double-click inspects it', async ({ page }) => {
+test('selecting a store moves nothing, and shows its facts', async ({ page }) => {
   await showStaticPage(page, still);
   const store = page.getByRole('button', { name: /^S3, follower/ });
   const places = () =>

@@ -10,11 +10,17 @@ const goesOn = ({ type, isInList }: Selection, command: Command): boolean =>
   isInList === true ||
   (type === 'message' && ['hold', 'hold-kind', 'delay'].includes(command.type));
 
+function isStillSelected(before: Selection): boolean {
+  const now = useViewer.getState().selection;
+  // A sample key is selected again when the command's setup changes its kind.
+  return now === before || (now?.type === 'key' && before.type === 'key' && now.key === before.key);
+}
+
 /** Call the result once the command is accepted. Whatever was selected meanwhile stays. */
 export function selectionCloser(): (command: Command) => void {
   const { selection } = useViewer.getState();
   return (command) => {
-    if (selection === null || selection !== useViewer.getState().selection) return;
+    if (selection === null || !isStillSelected(selection)) return;
     if (goesOn(selection, command)) return;
     select(null);
     if (isPhoneNow()) closeSheet();

@@ -38,7 +38,7 @@ function useSampleStaysSelected(thing: Target | null): void {
     [thing],
   );
   useEffect(() => {
-    if (moved !== null) select(moved);
+    if (moved !== null && useViewer.getState().selection !== null) select(moved);
   }, [moved]);
 }
 

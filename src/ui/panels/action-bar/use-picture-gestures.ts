@@ -18,7 +18,7 @@ const CONTROLS =
 export const useGesture = create<{ readonly isTapping: boolean }>()(() => ({ isTapping: false }));
 
 // Untranslated: this is a selector.
-const BESIDE_CLOSED_PANEL = '[data-side="closed"] .stage';
+const BESIDE_CLOSED_PANEL = '[data-side="closed"] main';
 const DOUBLE_TAP_MS = 300;
 
 const endTapping = (): void => useGesture.setState({ isTapping: false });

@@ -3,6 +3,7 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
+import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
 import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
 import { usePalette } from '../../state/selection/palette-store.ts';
 import { useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
@@ -18,7 +19,8 @@ export function Drawer() {
   const parts = usePanels(({ drawer }) => drawer);
   const height = usePanels(({ drawerHeight }) => drawerHeight ?? USUAL_HEIGHT);
   const isCovered = useCoveringSelection() !== null;
-  const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || isCovered;
+  const isTapping = useGesture((gesture) => gesture.isTapping);
+  const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || (isCovered && !isTapping);
   const isTyping = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
   // A phone has room for only what was opened last: the sheet, the palette, or one part.

@@ -123,12 +123,14 @@ function Head({
     <div className="store-card-head inside-head">
       <strong data-names={`store:${store}`}>{name}</strong>
       {hasChoice && (
-        <Choice
-          label={t('Region')}
-          value={`${region}`}
-          options={regions}
-          onChoose={(chosen) => lookInside({ store, region: Number(chosen) })}
-        />
+        <span data-names={`region:r${region}`}>
+          <Choice
+            label={t('Region')}
+            value={`${region}`}
+            options={regions}
+            onChoose={(chosen) => lookInside({ store, region: Number(chosen) })}
+          />
+        </span>
       )}
       {!hasChoice && keys !== null && (
         <RegionName keys={keys} region={region} data-names={`region:r${region}`} />
