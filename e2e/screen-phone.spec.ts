@@ -66,7 +66,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await send.tap();
   await expect(send).toBeHidden();
   await run(page, 'wait 4s');
-  await expect(nodeOf(page, 'c1')).toContainText('wrote eve = 50');
+  await expect(nodeOf(page, 'c1')).toContainText('write eve = 50');
 
   await page.getByRole('button', { name: /Why so slow/ }).tap();
   await expect(sidePanel(page)).toContainText(/You killed S\d, the leader/);

@@ -1,7 +1,7 @@
 // Where a headline leads: what Why is asked about, and the figure that explains it. Both follow from its kind and its claims.
 
 import { t } from '../../../language/translate.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { operation } from '../../topics/cluster/questions.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
@@ -77,7 +77,12 @@ export interface HeadlineLinks {
     | { readonly type: 'region'; readonly region: RegionId }
     | { readonly type: 'node'; readonly node: NodeId }
     | null;
-  readonly figure: { readonly name: Figure; readonly label: string } | null;
+  /** A figure with an instant opens in the past, because a discarded entry is in no log anymore. */
+  readonly figure: {
+    readonly name: Figure;
+    readonly label: string;
+    readonly at: Micros | null;
+  } | null;
   /** The Region that the headline is about, if it names one. */
   readonly region: RegionId | null;
 }
@@ -88,11 +93,16 @@ export function headlineLinks(world: World, told: Told): HeadlineLinks {
     if (claim.type === 'operator') return world.pd.operators[claim.id]?.plan.regionId ?? [];
     return 'region' in claim ? claim.region : [];
   });
+  const [discardedAt] = claims.flatMap((claim) =>
+    claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
+  );
   const name = figureOf(world, told);
   const asked = operation(world, claims.find((claim) => claim.type === 'op')?.op ?? -1);
   return {
     why: asked ? { type: 'operation', op: asked.op } : subjectOf(world, claims, region),
-    figure: name ? { name, label: LABELS[name]() } : null,
+    figure: name
+      ? { name, label: LABELS[name](), at: discardedAt === undefined ? null : discardedAt - 1 }
+      : null,
     region: region ?? asked?.region ?? null,
   };
 }

@@ -342,7 +342,7 @@ function catchingUp(world: World, since: Micros): Told | null {
       ? tell(t('{store} needs a snapshot.', { store: nodeName(store) }), catchUpReason(true))
       : tell(
           t('{store} is behind the others.', { store: nodeName(store) }),
-          t('The leader finds the last entry that their logs share, and sends what follows.'),
+          t('The leader first finds out which entries it lacks.'),
         );
   }
   const item = newestItem(world.history, 'caught-up', ({ at }) => at >= since);

@@ -137,7 +137,11 @@ function requestWork(world: World, operation: Operation): Work {
   const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
     const steps = [
-      stepOf(t('waits for {holder}', { holder: lock.holder.name }), 'blocked', t('waiting')),
+      stepOf(
+        t('waits for {client}’s lock', { client: lock.holder.client }),
+        'blocked',
+        t('waiting'),
+      ),
     ];
     return {
       ...work,
@@ -179,23 +183,22 @@ function staleWork(world: World, operation: Operation): Work {
   };
 }
 
-function requestDoing({ request, endedAt, outcome }: Operation): string {
+/** A request that has ended is only named, because the headline or the story tells how it went. */
+function requestDoing({ request, endedAt }: Operation): string {
   const isOpen = endedAt === null;
-  if (isOpen || outcome?.status === 'ok') {
-    if (request.type === 'put') {
-      const key = brief(request.key);
-      const value = brief(request.value);
-      return isOpen
-        ? t('writes {key} = {value}', { key, value })
-        : t('wrote {key} = {value}', { key, value });
-    }
-    if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
-      const keys = fewKeys(keysNamed(request));
-      if (isStaleRead(request)) return t('stale read: {keys}', { keys });
-      return isOpen ? t('reads {keys}', { keys }) : t('has read {keys}', { keys });
-    }
+  if (request.type === 'put') {
+    const key = brief(request.key);
+    const value = brief(request.value);
+    return isOpen
+      ? t('writes {key} = {value}', { key, value })
+      : t('write {key} = {value}', { key, value });
   }
-  return t('asked to {operation}', { operation: requestWords(request) });
+  if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
+    const keys = fewKeys(keysNamed(request));
+    if (isStaleRead(request)) return t('stale read: {keys}', { keys });
+    return isOpen ? t('reads {keys}', { keys }) : t('read {keys}', { keys });
+  }
+  return requestWords(request);
 }
 
 function requestStep(operation: Operation): Step {

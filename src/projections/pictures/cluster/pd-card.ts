@@ -68,12 +68,9 @@ function doingOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   ];
 }
 
-function operatorWords({ plan, step }: OperatorState, others: number): string {
+function operatorWords({ plan }: OperatorState, others: number): string {
   const doing = planLabel(plan);
-  const steps = plan.steps.length;
-  if (others > 0) return t('{doing} (+{others} more)', { doing, others });
-  if (steps === 1) return doing;
-  return t('{doing}: step {step} of {steps}', { doing, step: Math.min(step + 1, steps), steps });
+  return others > 0 ? t('{doing} (+{others} more)', { doing, others }) : doing;
 }
 
 function planLabel(plan: OperatorPlan): string {

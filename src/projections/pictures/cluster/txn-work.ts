@@ -12,7 +12,6 @@ import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import {
   attemptsOf,
-  isTorn,
   keysEnded,
   lockedKeys,
   valuesRead,
@@ -243,15 +242,13 @@ function progressOf(world: World, subject: Subject, stage: Stage): Progress {
   return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
-function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
+function moveDoing(move: MoveRequest, { operation }: Subject): string {
   const amount = move.amount;
   const from = brief(move.from);
   const to = brief(move.to);
-  if (txn !== null && txn.committedAt !== null && !isTorn(txn))
-    return t('moved {amount} from {from} to {to}', { amount, from, to });
   return operation?.endedAt === null
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
-    : t('tried to move {amount} from {from} to {to}', { amount, from, to });
+    : t('move {amount} from {from} to {to}', { amount, from, to });
 }
 
 function txnDoing(transaction: Transaction | null): string {

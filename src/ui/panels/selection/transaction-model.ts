@@ -16,7 +16,6 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 
 export interface TransactionModel {
   readonly client: NodeId;
-  readonly doing: string;
   readonly steps: readonly Step[];
   /** The index of the step that ends at the commit point, or −1 if it writes nothing. */
   readonly deciding: number;
@@ -61,12 +60,11 @@ export function transactionModel(
   const txn = txnOf(world, startTs);
   if (txn === null) return null;
   const { client, commitTs, primary, path, buffer, reads, keys } = txn;
-  const { doing, steps } = txnWork(world, txn);
+  const { steps } = txnWork(world, txn);
   const move = txn.move ?? transferOf(world, txn);
   const touched = [...buffer.map(([key]) => key), ...[...keys, ...reads].map(({ key }) => key)];
   return {
     client,
-    doing,
     steps,
     deciding: txnStages(world, txn).findIndex(({ decides }) => decides),
     accounts: move === null ? [] : [move.from, move.to],

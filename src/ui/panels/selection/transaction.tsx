@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { shown } from '../../../projections/state/format.ts';
+import { longName, shown } from '../../../projections/state/format.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
@@ -17,7 +17,7 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
   const model = useModel((world, now) => transactionModel(world, now, startTs), [startTs]);
   const pinned = usePinned();
   if (model === null) return null;
-  const { client, doing, steps, deciding, accounts, rivals, reason, keys, fields } = model;
+  const { client, steps, deciding, accounts, rivals, reason, keys, fields } = model;
   return (
     <div className="txn-facts">
       <ol className="txn-stages">
@@ -46,6 +46,9 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
             {t('Transaction {name}', { name: rival.name })}
           </Button>
         ))}
+        <Button look="small" onClick={() => select({ type: 'node', node: client })}>
+          {longName(client)}
+        </Button>
         {deciding >= 0 && (
           <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
             {t('Kill {client} at a step', { client })}
@@ -53,16 +56,6 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
         )}
       </div>
       {keys.length > 0 && <Keys keys={keys} />}
-      <p>
-        <Button
-          look="text"
-          className="row-way"
-          onClick={() => select({ type: 'node', node: client })}
-        >
-          {client}
-        </Button>{' '}
-        {doing}
-      </p>
       {reason !== null && <p>{reason}</p>}
       <CompareButton startTs={startTs} />
       <p className="txn-line">

@@ -10,12 +10,12 @@ import { type Action, perform } from '../../actions/table/action.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
-import { openedByClusterTab, useView, regionNow } from '../../state/view/use-view.ts';
+import { openedByClusterTab, regionNow } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
-import { familyOf } from '../../../projections/pictures/views/names.ts';
+import { leadTo } from '../../actions/lead-to.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
@@ -40,28 +40,30 @@ const listSuggestion = (live: Live): Action[] =>
     ) ?? [],
   ].flat();
 
-export const NextStep = (): ReactNode => (
+interface Props {
+  readonly isFigure: boolean;
+}
+
+export const NextStep = (props: Props): ReactNode => (
   <>
-    <Links />
-    <StepButton />
+    <Links {...props} />
+    <StepButton {...props} />
   </>
 );
 
-function Links(): ReactNode {
+function Links({ isFigure }: Props): ReactNode {
   const live = useLive();
   const broken = useBrokenInvariants();
-  const isFigure = familyOf(useView()) === 'figure';
   const { why, figure, region } = useModel(
     (world, now) => headlineLinks(world, narrate(world, now, broken)),
     [broken],
   );
   // One button leads there and back, so that it keeps the focus.
-  const toggle = (): void =>
-    setViewer(
-      isFigure || figure === null
-        ? { view: openedByClusterTab(live) }
-        : { view: figure.name, ...(region !== null && { region }) },
-    );
+  const toggle = (): void => {
+    if (isFigure || figure === null) return setViewer({ view: openedByClusterTab(live) });
+    setViewer({ view: figure.name, ...(region !== null && { region }) });
+    if (figure.at !== null) leadTo(live, figure.at);
+  };
   return (
     <p className="headline-links">
       {why !== null && (
@@ -78,7 +80,7 @@ function Links(): ReactNode {
   );
 }
 
-function StepButton(): ReactNode {
+function StepButton({ isFigure }: Props): ReactNode {
   const live = useLive();
   const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);
@@ -90,7 +92,12 @@ function StepButton(): ReactNode {
       className="job-button try-next"
       look="primary"
       // The second click of a double click would land on the next suggestion.
-      onClick={({ detail }) => detail < 2 && void step.run(live)}
+      onClick={({ detail }) => {
+        if (detail > 1) return;
+        // The figure explained the last headline, and may show nothing of this step.
+        if (isFigure) setViewer({ view: openedByClusterTab(live) });
+        void step.run(live);
+      }}
     >
       {step.label}
     </Button>

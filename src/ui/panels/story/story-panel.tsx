@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { familyOf } from '../../../projections/pictures/views/names.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
@@ -22,7 +23,9 @@ export function StoryPanel(): ReactNode {
   const [isHeld, setHeld] = useState(false);
   const head = useRef<HTMLDivElement>(null);
   const note = useScene(({ watched }) => watched?.note ?? null);
-  const { Panel, EventPanel } = VIEW_PARTS[useView()];
+  const view = useView();
+  const isFigure = familyOf(view) === 'figure';
+  const { Panel, EventPanel } = VIEW_PARTS[view];
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
   return (
@@ -30,7 +33,8 @@ export function StoryPanel(): ReactNode {
       <WholeLines className="job-body">
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
-          <Words what={what} then={then} isHeld={isHeld} />
+          {/* A figure's own verdict is the explanation. */}
+          <Words what={what} then={isFigure ? null : then} isHeld={isHeld} />
           {ViewPanel === undefined && (
             <div
               className="next-step"
@@ -39,7 +43,7 @@ export function StoryPanel(): ReactNode {
               // On a phone, the sheet gives way to what the step does.
               onClick={() => closeSide('now')}
             >
-              {note === null && <NextStep />}
+              {note === null && <NextStep isFigure={isFigure} />}
             </div>
           )}
         </div>
@@ -80,8 +84,8 @@ interface WordsProps {
   readonly isHeld: boolean;
 }
 
-/** Longer words are set smaller while their height is held. The last size keeps the smallest type at 12 px. */
-const SIZES = [1, 0.93, 0.86, 0.8];
+/** Longer words are set smaller while their height is held. If the last size is too large, the button moves after all. */
+const SIZES = [1, 0.93, 0.87];
 
 function Words({ what, then, isHeld }: WordsProps) {
   const ref = useRef<HTMLDivElement>(null);
@@ -98,6 +102,7 @@ function Words({ what, then, isHeld }: WordsProps) {
       box.style.setProperty('--fit', String(size));
       if (box.scrollHeight <= box.clientHeight) return;
     }
+    box.style.height = `${box.scrollHeight}px`;
   });
   return (
     <div className="headline-words" ref={ref}>
