@@ -12,6 +12,7 @@ import { answerItem } from './news.ts';
 import { claiming, going, itemClaims, telling, type Story, type Words } from './told.ts';
 import { txnStory } from './transactions.ts';
 import { isSound, isVacant } from './troubles.ts';
+import { newestItem } from '../../state/activity.ts';
 
 /** Null leaves a failure or a missing leader to the story that every request has. */
 export function readerStory(world: World, at: Micros, asked: Operation): Story | null {
@@ -31,6 +32,7 @@ export function readerStory(world: World, at: Micros, asked: Operation): Story |
     ? telling(status === null ? 'lock-met' : 'lock-settled', 'watch', [
         { type: 'died', node: txn.client, since: txn.begunAt },
         { type: 'asked', op, holder: txn.startTs, status },
+        ...itemClaims(newestItem(world.history, 'lock-settled', (item) => item.at === meeting.at)),
       ])(what, then)
     : txnStory(world, at, txn).told;
   if (outcome === null || endedAt === null)

@@ -94,7 +94,13 @@ describe.each(
   });
 
   test('a transfer leads to a reader that asks the primary', async () => {
-    const { readable, ending, story } = await visit(seed, [...first, 'try move', NEXT, NEXT]);
+    const { readable, ending, story, beside } = await visit(seed, [
+      ...first,
+      'try move',
+      NEXT,
+      NEXT,
+    ]);
+    expect(beside).not.toMatch(/the lock on|c2 read/);
     expect(readable).toMatch(/c1 died.*meets a dead client’s lock/);
     expect(ending).toMatch(
       first.length === 0

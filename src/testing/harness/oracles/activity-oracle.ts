@@ -118,7 +118,7 @@ const PAST: Claims = [
       given(f, at, (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value),
   ],
   [
-    /^You (killed|paused|resumed|restarted|added|cut(?! the link between)|healed the links of) (\w+)/,
+    /^You (killed|paused|resumed|restarted|added|cut(?! the link between| .+ off from S)|healed the links of) (\w+)/,
     (f, [verb = '', who], at) =>
       given(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
   ],
@@ -127,7 +127,7 @@ const PAST: Claims = [
     (f, _, at) => given(f, at, (c) => c.type === 'heal' && c.node === null),
   ],
   [
-    /^You (?:partitioned the network:|cut the link between) (.+)/,
+    /^You (?:partitioned the network:|cut) (.+)/,
     (f, [who], at) =>
       given(f, at, (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join()),
   ],
