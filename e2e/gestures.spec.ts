@@ -345,7 +345,7 @@ const MESSAGES: readonly Action[] = [
     ...ofAKind('Hold every MsgHeartbeat'),
     wait: '1s',
     event: { type: 'network/held' },
-    look: said(/MsgHeartbeat/),
+    look: (page) => page.locator('.message-row[data-state=held]').first(),
   },
   { name: 'hold a kind of one store', ...ofAKind('Hold every MsgHeartbeat from S3') },
   { name: 'hold a kind to one store', ...ofAKind('Hold every MsgHeartbeat to S1') },

@@ -2,7 +2,7 @@
 // journal is the one that Node computes, also after a reload.
 
 import type { Recording } from '../src/sim/recording.ts';
-import { sidePanel, thingBar } from './support/bench.ts';
+import { sidePanel, selection, thingBar } from './support/bench.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { inNode } from './support/recordings.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -93,9 +93,10 @@ test.describe('on a phone', () => {
     const touchPoints = [{ x: box.x + box.width / 2, y: box.y + box.height / 2 }];
     await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
     const lead = page.getByRole('menuitem', { name: 'Make it PD’s leader' });
-    await expect(lead).toBeVisible();
+    await expect(page.getByRole('menu')).toBeVisible();
     await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await shootThemes(page, 'pd-phone-menu');
+    await page.getByRole('menuitem', { name: 'More' }).tap();
     await lead.tap();
     await run(page, 'wait 2s');
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
@@ -103,7 +104,7 @@ test.describe('on a phone', () => {
     await member(page, 'pd2').tap();
     const kill = thingBar(page).getByRole('button', { name: 'Kill' });
     await kill.tap();
-    await expect(page.locator('main')).toContainText('If you kill PD2, PD elects a new leader.');
+    await expect(selection(page)).toContainText('If you kill PD2, PD elects a new leader.');
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
     await kill.tap();
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, down');

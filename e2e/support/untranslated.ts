@@ -95,7 +95,7 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^keys-(?:pill|step)$/, /^(?:Seek|Next)$/],
   // TiKV's names for the fields of a lock and of a peer, and PD's for the states of a store.
   [/^locks-record$/, /^(?:primary|secondaries)$/],
-  [/^field-pair$/, /^(?:term|applied|tick)$/],
+  [/^field-pair$/, /^(?:term|applied|tick|tso)$/],
   [/^fact-table$/, /^(?:Up|Disconnected|Down|Offline|Tombstone)$/],
   // The lines that a drill's console offers.
   [/^input/, /^(?:store|region|operator|scheduler|config|unsafe|join)\b/],
