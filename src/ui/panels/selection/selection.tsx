@@ -7,6 +7,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { CloseButton } from '../../components/close-button.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { useModel } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
 import { thingOf, useFormWanted } from '../../state/selection/things.ts';
 import { select, type Selection } from '../../state/selection/viewer-store.ts';
 import { quorumModel } from '../../views/logs/quorum-model.ts';
@@ -90,8 +91,9 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const thing = useMemo(() => thingOf(selection), [selection]);
   const node = selection.type === 'node' ? selection.node : '';
   const isClient = useModel((world) => node.startsWith('c') && isAlive(world, node), [node]);
+  const isLesson = useInScene() && isPlain;
   // A lesson keeps its keys as they are, unless you ask to write one.
-  const hasForm = useFormWanted(({ pair }) => !isPlain || pair !== undefined) && isClient;
+  const hasForm = useFormWanted(({ pair }) => !isLesson || pair !== undefined) && isClient;
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (thing === null)
     return (
