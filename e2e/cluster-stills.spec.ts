@@ -111,7 +111,6 @@ test('a torn network fits every size, and says which side can write', async ({ p
   await show(page, partitionFixture());
   await fitsEverySize(page, 'partition');
   await backToDesk(page);
-  await expect(page.getByText('S1 and S4 reach each other, but no other store.')).toBeVisible();
   await expect(page.locator('.store-group')).toHaveText([
     /a majority in 2 of 8 Regions/,
     /a majority in 6 of 8 Regions/,
@@ -123,7 +122,7 @@ test('a torn network fits every size, and says which side can write', async ({ p
 
 test('a split says who has applied it, and fits every size', async ({ page }) => {
   await show(page, splitFixture());
-  await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
+  await expect(page.getByText(/not split yet/).first()).toBeVisible();
   await fitsEverySize(page, 'split');
 });
 

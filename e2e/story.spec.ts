@@ -79,6 +79,7 @@ test('the offered steps lead to turning points, and the links to their figure an
   await expect(page.locator('.figure')).toBeVisible();
   await links.getByRole('button', { name: 'Back to the cluster' }).click();
   await expect(page.locator('.figure')).toHaveCount(0);
+  await expect(statusLine(page)).not.toContainText('past');
   await take('Move money', /Both changed/);
   await take('Kill the client mid-transfer', /c1 died/);
   await take('Send a reader', /The reader undoes/);

@@ -5,10 +5,10 @@ import { transactionsInSight } from '../../projections/topics/transactions/trans
 import type { World } from '../../projections/state/world.ts';
 import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
 import { doomWords } from '../../projections/topics/network/loss-words.ts';
-import { nodeName, withStop } from '../../projections/state/format.ts';
+import { nodeName } from '../../projections/state/format.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { regionStatus } from '../../projections/topics/status/region-status.ts';
-import { statusLabel, statusPhrase } from '../../projections/topics/status/status-words.ts';
+import { statusLabel } from '../../projections/topics/status/status-words.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
 import {

@@ -54,6 +54,12 @@ test('each click is one action, and no setup is among them', async () => {
   expect(staged.filter(({ own, text }) => own.length > 0 || text.includes('You'))).toEqual([]);
 });
 
+test('setups that follow each other share a row', async () => {
+  const lab = await firstVisit(5);
+  await runAll(lab, ['try move']);
+  expect(storyOf(lab.world).map(({ kind }) => kind)).toEqual(['action', 'setup', 'outcome']);
+});
+
 test('a row names its own record, and an outcome waits until the headline has moved on', async () => {
   const records: JournalRecord[] = [];
   const lab = await labOf(7, {}, (more) => void records.push(...more));

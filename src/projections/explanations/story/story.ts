@@ -72,9 +72,17 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   steps.sort((a, b) => a.record - b.record);
   for (const action of new Set(steps.map((step) => step.action)))
     rows.push(...actionRow(askedIn(steps.filter((step) => step.action === action)), voiceAt));
-  return rows.toSorted(
-    (a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records),
-  );
+  rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
+  return withJoinedSetup(rows);
+}
+
+function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
+  const joined: StoryRow[] = [];
+  for (const row of rows) {
+    const later = row.kind === 'setup' && joined.at(-1)?.kind === 'setup' && joined.pop();
+    joined.push(later ? { ...later, text: paragraph([row.text, later.text]) } : row);
+  }
+  return joined;
 }
 
 function actionRow(steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
@@ -96,6 +104,18 @@ function actionText(steps: readonly Step[], voice: Voice): string {
   );
   const count = steps.filter(({ command }) => command.type === 'campaign').length;
   const sentenceOf = ({ command, item }: Step): string => {
+    // The words for these requests speak of the client's own transaction.
+    if (
+      command.type === 'request' &&
+      ['begin', 'commit', 'rollback'].includes(command.request.type)
+    ) {
+      const operation = requestWords(command.request);
+      return t('{actor} asked {client} to {operation}.', {
+        actor,
+        client: command.client,
+        operation,
+      });
+    }
     if (item === undefined) return requestsText(actor, requests);
     return command.type === 'campaign' && count > 1
       ? t('{actor} started {count} elections at once.', { actor, count })

@@ -58,6 +58,10 @@ export interface Action {
   readonly run: (live: Live) => void;
 }
 
+/** A titled group under More, or a submenu in that group. */
+export const inMore = (heading: string, ...under: string[]) =>
+  ({ place: 'more', section: heading, heading, under }) as const;
+
 /** Runs an action, or says in a notice why it cannot be done now. */
 export function perform(live: Live, { unavailable, run }: Action): void {
   if (unavailable === undefined) run(live);

@@ -11,9 +11,9 @@ import { showSnapshot } from '../../state/selection/versions-store.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { openTrace } from '../open-trace.ts';
-import { byTool, inMore, ON_BAR, section, whyActions, type Entries } from './thing-action.ts';
+import { byTool, ON_BAR, section, whyActions, type Entries } from './thing-action.ts';
 import { offerKillSteps } from '../offer-kill-steps.ts';
 
 export function clientEntries(world: World, client: NodeId): Entries {

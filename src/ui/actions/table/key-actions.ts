@@ -23,9 +23,9 @@ import {
   noClient,
 } from '../key-requests.ts';
 import { openForm } from '../touch.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { lookAtRows } from '../open-inside.ts';
-import { inMore, ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
+import { ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
 import { thingName } from './thing-name.ts';
 import { tryEntry } from './try-actions.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';

@@ -12,9 +12,9 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { setViewer, type Target } from '../../state/selection/viewer-store.ts';
 import { isCut } from '../../state/cluster/readings.ts';
 import { cutCommands, DELAY, slowed } from '../tool-work.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { thingName } from './thing-name.ts';
-import { byTool, inMore, ON_BAR, REPAIR, section, whyActions, type Entry } from './thing-action.ts';
+import { byTool, ON_BAR, REPAIR, section, whyActions, type Entry } from './thing-action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 
 export function linkActions(world: World, thing: Extract<Target, { type: 'link' }>): Action[] {

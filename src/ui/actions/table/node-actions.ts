@@ -14,13 +14,12 @@ import { isIsolated } from '../../state/cluster/readings.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { lossOf, SKEW, toolKind } from '../tool-work.ts';
 import { takeTool } from '../touch.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { clientEntries } from './client-actions.ts';
 import { lookInside } from '../open-inside.ts';
 import { moveEntries, recoveryEntries, replicaEntries } from './replica-actions.ts';
 import {
   byTool,
-  inMore,
   ON_BAR,
   REPAIR,
   section,

@@ -12,7 +12,7 @@ import { select, setViewer, useViewer } from '../../state/selection/viewer-store
 import type { Live } from '../../state/cluster/live.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { raceSwitch } from './view-actions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
@@ -22,7 +22,6 @@ import { settledRead } from '../../../projections/topics/transactions/read-at.ts
 import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
-import { inMore } from './thing-action.ts';
 
 const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
   ...action,

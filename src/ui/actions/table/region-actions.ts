@@ -8,9 +8,9 @@ import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
-import type { Action } from './action.ts';
+import { inMore, type Action } from './action.ts';
 import { showRegion } from './one-region-actions.ts';
-import { inMore, ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
+import { ON_BAR, section, whyActions, type Entries, type Entry } from './thing-action.ts';
 import { tryEntry } from './try-actions.ts';
 
 export function regionActions(world: World, region: RegionId): Action[] {

@@ -32,10 +32,6 @@ export function section(
 
 export const ON_BAR = { place: 'bar', section: 'act' } as const;
 
-/** A titled group under More, or a submenu in that group. */
-export const inMore = (heading: string, ...under: string[]) =>
-  ({ place: 'more', section: heading, heading, under }) as const;
-
 /** What a tool does to this thing. `words` has the label, and whatever else differs from the tool. */
 export function byTool(
   world: World,

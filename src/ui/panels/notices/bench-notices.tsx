@@ -6,13 +6,22 @@ import { actionById } from '../../actions/table/table.ts';
 import type { Notice } from '../../platform/notices.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+import { usePinned } from '../../state/view/pins.ts';
+import { useView } from '../../state/view/use-view.ts';
 import { useHandLine } from '../action-bar/hand-line.ts';
 import { PictureNotices } from './picture-notices.tsx';
 
-/** A phone's picture has no margin that a notice could cover. */
-export const BenchNotices = ({ phone }: { readonly phone: boolean }): ReactNode => (
-  <PictureNotices first={useToolNotice()} room={phone ? undefined : 'floats'} />
-);
+export function BenchNotices(): ReactNode {
+  const { narrow } = useScreenKind();
+  const isCluster = ['ring', 'weave'].includes(useView());
+  const isBank = usePinned().length > 0;
+  const hasDrawer = usePanels(({ drawer }) => drawer.length > 0);
+  // Everywhere else, words or data reach down to the picture's edge.
+  const hasMargin = isCluster && !narrow && !isBank && !hasDrawer;
+  return <PictureNotices first={useToolNotice()} room={hasMargin ? 'floats' : undefined} />;
+}
 
 function useToolNotice(): Notice | null {
   const live = useLive();

@@ -143,9 +143,9 @@ function timerFields(world: World, replica: Replica, now: Micros): Field[] {
     fields.push(field(t('heartbeat'), interval, TERMS['heartbeat']?.().is, '2\u00a0s'));
   } else if (timer !== null) {
     const timeout = duration(timer.ticks * timer.tickMicros);
-    fields.push(
-      field(t('election timeout'), timeout, TERMS['election timeout']?.().is, t('10 to 20\u00a0s')),
-    );
+    // Untranslated: it is the term's id.
+    const meaning = TERMS['election timeout']?.().is;
+    fields.push(field(t('election timeout'), timeout, meaning, t('10 to 20\u00a0s')));
   }
   if (role === 'leader' && lease) {
     const { state, until } = lease;

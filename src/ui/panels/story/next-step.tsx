@@ -1,6 +1,6 @@
 // What the headline leads to: Why, the figure that explains it, and the one step that fits the moment.
 
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
 import { replicasOf } from '../../../projections/topics/cluster/questions.ts';
@@ -15,7 +15,6 @@ import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
-import { leadTo } from '../../actions/lead-to.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
@@ -58,11 +57,14 @@ function Links({ isFigure }: Props): ReactNode {
     (world, now) => headlineLinks(world, narrate(world, now, broken)),
     [broken],
   );
+  const hasLedBack = useRef(false);
   // One button leads there and back, so that it keeps the focus.
   const toggle = (): void => {
+    if (hasLedBack.current && isFigure) live.source.lookBack.backToNow();
+    hasLedBack.current = !isFigure && figure !== null && figure.at !== null;
     if (isFigure || figure === null) return setViewer({ view: openedByClusterTab(live) });
     setViewer({ view: figure.name, ...(region !== null && { region }) });
-    if (figure.at !== null) leadTo(live, figure.at);
+    if (figure.at !== null) live.source.lookBack.to(figure.at);
   };
   return (
     <p className="headline-links">

@@ -1,7 +1,7 @@
 // What the visitor did and what came of it, newest first. A row leads to its moment, and then offers its Why.
 
 import { useState, type ReactNode } from 'react';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Claim } from '../../../projections/explanations/narrator/told.ts';
 import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
 import { shortClock } from '../../../projections/state/format.ts';
@@ -94,10 +94,17 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
   };
   return (
     <li data-kind={kind} aria-current={isCurrent || undefined}>
-      <time>{shortClock(at)}</time>
+      {/* The words are outside the button, so that the links can share their last line. */}
+      <button
+        type="button"
+        className="story-moment"
+        aria-label={paragraph([shortClock(at), text])}
+        onClick={lead}
+      >
+        <time>{shortClock(at)}</time>
+      </button>
       <div>
-        <button type="button" className="story-moment" aria-label={text} onClick={lead} />
-        <span className="story-words" aria-hidden="true">
+        <span className="story-words" aria-hidden="true" onClick={lead}>
           {kind === 'setup' && !isCurrent ? t('setup') : unbroken(text)}
         </span>
         <span className="story-links">

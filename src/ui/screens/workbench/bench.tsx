@@ -77,7 +77,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <Drawer />
         </main>
         <Loading area="notices">
-          <BenchNotices phone={phone} />
+          <BenchNotices />
         </Loading>
         {phone && side === 'closed' && <NewestAction />}
         {(!phone || side === 'closed') && !isInScene && <SixActions />}
