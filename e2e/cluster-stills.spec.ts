@@ -174,6 +174,6 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
 
 test('two transactions that wait for each other are a circle', async ({ page }) => {
   await show(page, deadlockFixture());
-  await expect(page.getByText('B closed the circle, so B has to give way.')).toBeVisible();
+  await expect(page.getByRole('heading', { name: /deadlock, so B has to give way/ })).toBeVisible();
   await fitsEverySize(page, 'deadlock');
 });

@@ -32,7 +32,7 @@ test('acting in the past starts a history, and the old one is kept', async ({ pa
   });
   await fromBar(nodeOf(page, 's2'), 'Kill');
   await expect(note).toContainText(/History 2 begins at .* History 1 is kept/);
-  await expect(note.getByRole('button')).toHaveText(['Back to History 1']);
+  await expect(note.locator('.notice-label')).toHaveText(['Back to History 1']);
   await expect(page.getByTestId('clock')).toHaveText(clock);
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, down/ })).toBeHidden();

@@ -121,10 +121,10 @@ test('a long press opens a menu, a square cuts a link, and the count of faults h
   const box = await card.boundingBox();
   const at = { clientX: (box?.x ?? 0) + 20, clientY: (box?.y ?? 0) + 20 };
   await card.dispatchEvent('pointerdown', { pointerType: 'touch', ...at });
-  await menuEntry(page, 'Skew its clock').waitFor();
+  await menuEntry(page, 'More').waitFor();
   // The finger is lifted, which chooses nothing.
   await card.dispatchEvent('click', at);
-  await menuEntry(page, 'Skew its clock').tap();
+  for (const entry of ['More', 'Clock', 'Skew']) await menuEntry(page, entry).tap();
 
   await fromPanels(page, 'Links');
   await square(page, 's2>s3').tap();

@@ -112,8 +112,7 @@ export async function runChanged(
   recording: Recording,
   change: Change,
   replaced: Replaced,
-  options: RebaseOptions,
-  run: typeof rebase = rebase,
+  { run = rebase, ...options }: RebaseOptions & { readonly run?: typeof rebase | undefined },
 ): Promise<Rebased> {
   const own = ownPartOf(recording.commands, change.index);
   const kept = commandsWith(recording, replaced).filter(

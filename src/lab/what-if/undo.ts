@@ -18,7 +18,10 @@ export async function runWithout(
   const { from, to } = actionAround(recording.commands, index);
   const gone = Array.from({ length: to - from }, (_, i) => [from + i, []] as const);
   const run = (fitted: Replaced, options: RebaseOptions, on?: typeof rebase): Promise<Rebased> =>
-    runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...gone]), options, on);
+    runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...gone]), {
+      ...options,
+      run: on,
+    });
   const { replaced, leftOut } = await fitConversion(recording, {
     isFree: (later) => later >= to,
     run,

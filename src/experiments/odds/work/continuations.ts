@@ -98,8 +98,10 @@ async function proceed<Timed extends TimedCommand>(
   conductor: Conductor,
   commands: readonly Timed[],
   end: Place,
-  isDone = (): boolean => false,
-  onGiving?: (timed: Timed) => void,
+  {
+    isDone = () => false,
+    onGiving,
+  }: { isDone?: () => boolean; onGiving?: (timed: Timed) => void } = {},
 ): Promise<boolean> {
   const reach = async (place: Place): Promise<boolean> => {
     if (isDone() || (await conductor.advance(place.at - 1, isDone, 'window'))) return false;
@@ -149,7 +151,7 @@ async function fitted(
       const later = commandsWith(recording, tried).slice(moment.commands);
       // A conversion that is merely slower must not count as failed when the recording ends.
       const last = { at: (end ?? horizon).at + GRACE, after: null };
-      await proceed(conductor, later, last, undefined, ({ index }) => options.onGiving?.(index));
+      await proceed(conductor, later, last, { onGiving: ({ index }) => options.onGiving?.(index) });
     },
   });
   const later = commandsWith(recording, replaced).slice(moment.commands);
@@ -179,7 +181,9 @@ export async function continueRuns({ question, moment, runs }: Batch): Promise<C
       isHashed: false,
       onRecords: (records) => watch.take(records),
     });
-    const hasSkipped = await proceed(conductor, later, horizon, () => watch.known !== null);
+    const hasSkipped = await proceed(conductor, later, horizon, {
+      isDone: () => watch.known !== null,
+    });
     const result = resultOf(watch, conductor.now);
     return { holds: result.ok ? result.holds : null, hasSkipped, until: conductor.now };
   };

@@ -54,8 +54,7 @@ export function cardLog(
   world: World,
   replica: Replica,
   group: readonly Replica[],
-  cells: number,
-  isBrief: boolean,
+  { cells, isBrief }: { readonly cells: number; readonly isBrief: boolean },
 ): LogCell[] {
   return indexesShown(world, group, cells, isBrief).map((index) => {
     const state = entryState(world, replica, index);

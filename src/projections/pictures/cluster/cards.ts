@@ -276,7 +276,9 @@ function faceOf(
   const { term, lastIndex: index } = replica.disk;
   const onDisk =
     detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
-  const whole = initialized ? cardLog(world, replica, group, cells, detail === 'usual') : [];
+  const whole = initialized
+    ? cardLog(world, replica, group, { cells, isBrief: detail === 'usual' })
+    : [];
   const log = hidesDoom ? whole.map((cell) => ({ ...cell, isDoomed: false })) : whole;
   const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
   const fate = detail === 'logs' ? lossWords(world, replica, doomed) : [];

@@ -6,7 +6,7 @@ import {
   deadStoreFixture,
 } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
+import type { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import { groupsOf, mapRegions, reachesMajority, holdsMajority } from './region-map.ts';
 import { isJoint } from '../../state/membership.ts';

@@ -51,6 +51,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
     ) : null;
   const isLesson = isInScene && job === 'now' && !isTrace;
   const usual = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
+  const invitesActions = job === 'messages' || (job === 'now' && usual !== undefined);
   // A trace's panel is Why's brief, and is laid out as Why is.
   const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
@@ -60,7 +61,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
           <SidePanel now={isTrace ? TRACE : usual} />
         </Loading>
       </div>
-      {job === 'now' && usual !== undefined && !phone && <NewestAction />}
+      {invitesActions && !phone && <NewestAction />}
       {phone && !isLesson && (
         <button
           type="button"
