@@ -15,8 +15,8 @@ test('a follower answers a key’s stale read, before and after a reload', async
     await expect(story(page).getByRole('listitem').first()).toContainText('You asked to read ann');
     await run('wait 500ms');
     await expect(nodeOf(page, 'c1')).toContainText(/100, after \d+\sms/);
-    await expect(sidePanel(page)).toContainText(/S\d answered alone/);
-    const store = /(S\d) answered alone/.exec(await sidePanel(page).innerText())?.[1] ?? '';
+    await expect(sidePanel(page)).toContainText(/needed only S\d/);
+    const store = /needed only (S\d)/.exec(await sidePanel(page).innerText())?.[1] ?? '';
     await expect(nodeOf(page, store.toLowerCase())).toHaveAccessibleName(/follower/);
   };
   const ann = page.locator('.key-tile[data-key=ann]').first();

@@ -46,7 +46,7 @@ test.each([
   'try begin; wait 1s; try read ann --stale 3s',
 ])('a follower answers with the value: %s', async (lines) => {
   const lab = await after(lines);
-  expect(told(lab)).toMatch(/^S\d answered alone, in \d+\sms\. c1 read ann = 100/);
+  expect(told(lab)).toMatch(/^The stale read needed only S\d\. c1 read ann = 100/);
   expect(steps(lab)).toMatch(/^100, after \d+\sms$/);
   expect(card(lab).waits.map(({ node }) => lab.world.replicas[node]?.[1]?.role)).toEqual([
     'follower',

@@ -87,6 +87,9 @@ const LONGEST_ANSWER = 200;
 
 function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
   if (!answer.ok) return true;
+  // The figure that has just opened has the same verdict.
+  if (answer.kind === 'text' && answer.look?.type === 'figure' && isOnBench(routeNow()))
+    return false;
   return (
     (answer.kind === 'text' || answer.kind === 'link') &&
     lengthInLetters(said.answer) <= LONGEST_ANSWER &&

@@ -43,7 +43,8 @@ export function nextStep(world: World, { kind, pace }: Told): Step | null {
     return urgent;
   if (kind === 'joined') return replicaMove(world);
   const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
-  if (kind === 'back' || kind === 'discarded') return hasTied ? null : staged('tie');
+  if (kind === 'calm' || kind === 'back' || kind === 'discarded')
+    return hasTied ? null : staged('tie');
   if (kind !== 'written' && kind !== 'finished') return null;
   if (asked?.request.type === 'move') return staged('abandon');
   return isNew('discarded') ? staged('cut') : null;

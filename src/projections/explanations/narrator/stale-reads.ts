@@ -38,7 +38,7 @@ export function staleReadStory(world: World, asked: Operation): Story | null {
     });
   const told = telling('answered', 'rest')(
     alone.length > 0
-      ? t('{stores} answered alone, in {time}.', { stores: nodeNames(alone), time })
+      ? t('The stale read needed only {stores}.', { stores: nodeNames(alone) })
       : t('The stale read fell back, and took {time}.', { time }),
     paragraph([endedSentence(client, { ...asked, outcome }), remark]),
   );

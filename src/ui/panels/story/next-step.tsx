@@ -62,7 +62,8 @@ function Links({ isFigure }: Props): ReactNode {
   const toggle = (): void => {
     if (hasLedBack.current && isFigure) live.source.lookBack.backToNow();
     hasLedBack.current = !isFigure && figure !== null && figure.at !== null;
-    if (isFigure || figure === null) return setViewer({ view: openedByClusterTab(live) });
+    if (isFigure || figure === null)
+      return setViewer({ view: openedByClusterTab(live), region: null });
     setViewer({ view: figure.name, ...(region !== null && { region }) });
     if (figure.at !== null) live.source.lookBack.to(figure.at);
   };
@@ -97,7 +98,7 @@ function StepButton({ isFigure }: Props): ReactNode {
       onClick={({ detail }) => {
         if (detail > 1) return;
         // The figure explained the last headline, and may show nothing of this step.
-        if (isFigure) setViewer({ view: openedByClusterTab(live) });
+        if (isFigure) setViewer({ view: openedByClusterTab(live), region: null });
         void step.run(live);
       }}
     >
