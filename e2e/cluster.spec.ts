@@ -1,7 +1,7 @@
 // The picture of the cluster, live: its gestures, its table, its cost while idle, and its text in a crowded cluster.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
-import { nodeOf, statusLine, story, thingBar } from './support/bench.ts';
+import { nodeOf, noticeBar, story, thingBar } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -35,7 +35,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   await expect(picture).toHaveAttribute('data-shape', 'ring');
   // With one Region, a count of leaders would only crowd out each card's role.
   await page.keyboard.press('k');
-  await expect(statusLine(page)).toContainText('Kill: choose');
+  await expect(noticeBar(page)).toContainText('Kill: choose');
   await expect(page.locator('.store-head')).toHaveText(['S1', 'S2', 'S3']);
   await page.keyboard.press('Escape');
 

@@ -11,7 +11,7 @@ import { THIS_THREAD } from '../src/experiments/jobs.ts';
 import { runExperiment } from '../src/experiments/run-experiment.ts';
 import { builtInExperiment } from '../src/lessons/experiments/all.ts';
 import { experimentWith } from '../src/testing/fixtures/experiment-fields.ts';
-import { fromBar, menuEntry, nodeOf, statusLine } from './support/bench.ts';
+import { fromBar, menuEntry, nodeOf, noticeBar } from './support/bench.ts';
 import { dropOn } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
 import { itemRow, openItem } from './support/road.ts';
@@ -95,7 +95,7 @@ test('the page has Node’s runs, and a dot opens its run without storing a clus
   for (const { x, y, run } of dots.filter((_, i) => i % 37 === 25)) {
     await chartOn(page).click({ position: { x, y } });
     await button(page, 'Watch this run').click();
-    await expect(statusLine(page)).toContainText('You are looking at the past.');
+    await expect(noticeBar(page)).toContainText('You are looking at the past.');
     const condition = `pow(${plotted.measure.value} - ${plotted.valueOf(run)}, 2) < 0.0000001`;
     const answer = await page.evaluate(
       (holds) => window.lab.until(holds, { within: '1ms' }),
@@ -172,7 +172,7 @@ test('a dropped file keeps the runs that did not fail, and a bad one says what i
 
   writeFileSync(file, writeExperimentText({ file: { ...experiment.file, seeds: 'many' } }));
   await dropOn(page, page.locator('main'), [file]);
-  await expect(statusLine(page)).toContainText(/small\.yaml.*Line \d+/);
+  await expect(noticeBar(page)).toContainText(/small\.yaml.*Line \d+/);
   for (const [address, reason] of [
     ['&experiment=replica', /Use one of: .*replicas/],
     ['&experiment=week/2.yaml', /no experiment at \/week\/2\.yaml/],

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { importPart } from '../src/browser/protocol/downloads.ts';
 import { root } from '../src/scripts/house.mjs';
-import { fromShareMenu, showView, sidePanel, statusLine } from './support/bench.ts';
+import { fromShareMenu, showView, sidePanel, noticeBar } from './support/bench.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
 import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -73,7 +73,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
   await test.step('the worker’s console', async () => {
     const writing = complete(page, 'put precious 1');
     expect(await savedCluster(page)).toContain('"seed"');
-    await mend('later-code', statusLine(page));
+    await mend('later-code', noticeBar(page));
     expect(await writing).toMatchObject({ status: 'ok' });
   });
   await test.step('a dialog', async () => {

@@ -7,7 +7,7 @@ import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/fil
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
-import { statusLine } from './support/bench.ts';
+import { noticeBar } from './support/bench.ts';
 
 test('a dropped file opens on any screen, or the page says why not', async ({ page }, info) => {
   const drop = async (name: string, text: string, copies = 1): Promise<void> => {
@@ -19,11 +19,11 @@ test('a dropped file opens on any screen, or the page says why not', async ({ pa
     `format: loom/1\nid: ${title}\ntitle: ${title}\nseed: 1\ncluster: { stores: 1 }\nscript: [{ id: a, say: Hello. }]`;
   await openStopped(page, '?teachers&host=one&storage=memory');
   await drop('notes.txt', 'no command');
-  await expect(statusLine(page)).toContainText('could not open notes.txt');
+  await expect(noticeBar(page)).toContainText('could not open notes.txt');
   await drop('rule.yaml', 'format: loom-rule/1\nname: A');
-  await expect(statusLine(page)).toContainText(/rule.yaml.*lowercase/);
+  await expect(noticeBar(page)).toContainText(/rule.yaml.*lowercase/);
   await drop('twice.yaml', lesson('twice'), 2);
-  await expect(statusLine(page)).toContainText('Drop a single file');
+  await expect(noticeBar(page)).toContainText('Drop a single file');
   for (const title of ['first', 'second']) {
     await drop('lesson.yaml', lesson(title));
     await expect(page.locator('.learn-title')).toContainText(title);

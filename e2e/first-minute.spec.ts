@@ -1,6 +1,6 @@
 // The first screen's four acts with real workers and disks, and the workbench's six actions.
 
-import { statusLine, story } from './support/bench.ts';
+import { noticeBar, story } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { complete, openLoom, reload, run } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -74,7 +74,7 @@ test('each action takes one click and one Undo, also in the past, or says why no
   await page.evaluate(() => window.lab.stop());
   await button(page, 'Workbench').click();
   const six = page.getByRole('region', { name: 'Try' });
-  const status = statusLine(page);
+  const status = noticeBar(page);
   const commands = () =>
     page.evaluate(async () => JSON.parse(await window.lab.export()).commands.length);
   for (const [name, said] of [

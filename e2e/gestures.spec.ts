@@ -11,7 +11,7 @@ import {
   menuEntry,
   showView,
   sidePanel,
-  statusLine,
+  noticeBar,
   story,
   thingBar,
 } from './support/bench.ts';
@@ -154,7 +154,7 @@ const LINKS: readonly Action[] = [
     ...onLink('Cut', ''),
     key: async (page) => {
       await chooseByKey(page, card(page, 's1'), 'Cut a link to…');
-      await expect(statusLine(page)).toContainText('choose the other end of the link from S1');
+      await expect(noticeBar(page)).toContainText('choose the other end of the link from S1');
       await press(page, '2');
     },
     event: { type: 'network/cut', from: 's2', to: 's1' },
@@ -449,7 +449,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   await fromBar(card(page, 'c1'), 'Why?');
   await expect(thingBar(page)).toBeHidden();
   await press(page, 'k');
-  await expect(statusLine(page)).toContainText('Kill: choose a store, a client or PD.');
+  await expect(noticeBar(page)).toContainText('Kill: choose a store, a client or PD.');
   await card(page, 's1').hover();
   await expect(page.locator('main')).toContainText('If you kill S1, Region 1 stops');
   await press(page, 'Escape');

@@ -4,7 +4,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
-import { fromBar, nodeOf, statusLine } from './support/bench.ts';
+import { fromBar, nodeOf, noticeBar } from './support/bench.ts';
 
 const commands = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
@@ -18,7 +18,7 @@ test('acting in the past starts a history, and the old one is kept', async ({ pa
   await openStopped(page, '?seed=7&host=one');
   for (const line of ['wait 3s', 'kill s1', 'wait 500ms']) await run(page, line);
   const hash = await page.evaluate(() => window.lab.hash());
-  const note = statusLine(page);
+  const note = noticeBar(page);
   const menu = page.getByRole('button', { name: /^Histories/ });
   await expect(menu).toBeHidden();
 

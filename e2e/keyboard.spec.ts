@@ -8,7 +8,7 @@ import {
   showView,
   fromPanels,
   selection,
-  statusLine,
+  noticeBar,
   thingBar,
 } from './support/bench.ts';
 import { card, commands, pressWhileComposing, promptOf } from './support/gestures.ts';
@@ -92,15 +92,15 @@ test('a run by keyboard alone', async ({ page }) => {
 
   // A tool in hand is pointed at a number; Esc would put it down.
   await page.keyboard.press('x');
-  await expect(statusLine(page)).toContainText('Cut:');
+  await expect(noticeBar(page)).toContainText('Cut:');
   await page.keyboard.press('3');
   await recorded(page, 'isolate s3');
   await page.keyboard.press('h');
   await recorded(page, 'heal');
   await page.keyboard.press('f');
-  await expect(statusLine(page)).toContainText('Freeze:');
+  await expect(noticeBar(page)).toContainText('Freeze:');
   await page.keyboard.press('Escape');
-  await expect(statusLine(page)).not.toContainText('Freeze:');
+  await expect(noticeBar(page)).not.toContainText('Freeze:');
 
   // The console, then help.
   await page.keyboard.press('/');
@@ -141,7 +141,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   const leader = await page.evaluate(() => window.lab.run('get a'));
   expect(leader).toMatchObject({ ok: true });
   await page.keyboard.press('k');
-  await expect(statusLine(page)).toContainText('Kill:');
+  await expect(noticeBar(page)).toContainText('Kill:');
   await page.keyboard.press('1');
   await recorded(page, 'kill s1');
 
@@ -194,7 +194,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await recorded(page, 'heal', 'restart s1', 'resume s2');
 
   // Look back, and come back to now.
-  const back = statusLine(page).getByRole('button', { name: 'Back to now' });
+  const back = noticeBar(page).getByRole('button', { name: 'Back to now' });
   await page.keyboard.press(',');
   await back.press('Enter');
   await expect(back).toBeHidden();

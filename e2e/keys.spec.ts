@@ -18,7 +18,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
     }, lines);
 
   await page.keyboard.press('Alt+4');
-  await expect(page.getByText('No keys yet.')).toBeVisible();
+  await expect(page.getByText('No keys yet.').first()).toBeVisible();
   await run(...Array.from({ length: 40 }, (_, i) => `put k${i + 10} ${i}`));
   await seek.fill('k475');
   await expect(found).toHaveText(['k48']);

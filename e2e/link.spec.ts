@@ -9,7 +9,7 @@ import { closeClipboard } from './support/gestures.ts';
 import { openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { fromShareMenu, statusLine } from './support/bench.ts';
+import { fromShareMenu, noticeBar } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
@@ -88,7 +88,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   };
   for (const key of ['Shift+ArrowLeft', 'Shift+ArrowLeft', ',']) {
     await page.keyboard.press(key);
-    await expect(statusLine(page)).toContainText('You are looking at the past');
+    await expect(noticeBar(page)).toContainText('You are looking at the past');
     await settled(page);
   }
   await page.keyboard.press('c');
@@ -141,10 +141,10 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   for (const [text, reason] of bad) {
     await page.evaluate((to) => (location.hash = to), text);
     await waitForNotice(page, 'link-refused');
-    await expect(statusLine(page)).toContainText(reason);
+    await expect(noticeBar(page)).toContainText(reason);
     expect(await place(page)).toMatchObject({ name: before.name, clusters: before.clusters });
     await page.getByRole('button', { name: 'Close this notice' }).click();
-    await expect(statusLine(page)).not.toContainText('Loom could not open this link');
+    await expect(noticeBar(page)).not.toContainText('Loom could not open this link');
   }
   // Loaded with the page, too: what was open last is opened.
   await page.goto(`/?seed=7&again=1${link.slice(0, 80)}`);
@@ -152,7 +152,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   await waitForNotice(page, 'link-refused');
   await page.evaluate(() => window.lab.stop());
   expect((await place(page)).clusters).toEqual(before.clusters);
-  expect(await axeFindings(page, statusLine(page))).toEqual([]);
+  expect(await axeFindings(page, noticeBar(page))).toEqual([]);
   expect(await scrolls(page)).toBe(false);
 });
 
@@ -165,7 +165,7 @@ test('a link whose history is another one here says so', async ({ page }) => {
   if (!made.ok) throw new Error(made.reason);
   await page.evaluate((to) => (location.hash = to), made.fragment);
   await waitForNotice(page, 'link-differs');
-  await expect(statusLine(page)).toContainText('may show a different history');
+  await expect(noticeBar(page)).toContainText('may show a different history');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the original' }).click();
   expect((await saved).suggestedFilename()).toBe('history-original.loom.json');
@@ -188,7 +188,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
   });
   await openStopped(page, '?seed=7&host=one');
   await fromShareMenu(page, 'Share this moment');
-  await expect(statusLine(page)).toContainText(/Copied a link to [\d.]+\ss/);
+  await expect(noticeBar(page)).toContainText(/Copied a link to [\d.]+\ss/);
   const copied = await page.evaluate(() => (globalThis as unknown as { copied: string[] }).copied);
   expect(readLink(copied[0] ?? '')).toMatchObject({ ok: true });
   await page.evaluate(() => Object.assign(globalThis, { shut: true }));

@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
-import { sidePanel, statusLine } from './support/bench.ts';
+import { sidePanel, noticeBar } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 import { axeFindings } from './support/screen-page.ts';
 
@@ -51,7 +51,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   const status = page.getByRole('status', { name: 'Latest events' });
   await expect(status).not.toBeEmpty();
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
   await settled(page);
   await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());
   await page.keyboard.press('End');
@@ -74,7 +74,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   expect(await active()).toContain('S3 became the leader of term 6');
   await page.keyboard.press('Home');
   await page.keyboard.press('Enter');
-  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
   expect(await axeFindings(page, page.getByRole('region', { name: 'Event log' }))).toEqual([]);
 
   // Filters: a node by the head of its column, words.

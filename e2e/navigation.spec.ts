@@ -1,6 +1,6 @@
 // Addresses, Back, Forward and reloads between the screens.
 
-import { clusterCrumb, showView, statusLine } from './support/bench.ts';
+import { clusterCrumb, showView, noticeBar } from './support/bench.ts';
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { itemRow, openCourse, openItem } from './support/road.ts';
@@ -135,7 +135,7 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
     ['what-if=99', 'no command 99'],
   ] as const) {
     await page.goto(`/?bench&${layer}${rest}`);
-    await expect(statusLine(page)).toContainText(said);
+    await expect(noticeBar(page)).toContainText(said);
     await expectAddress(page, `?bench${rest}`);
   }
 

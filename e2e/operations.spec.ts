@@ -25,7 +25,7 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   expect([await axeFindings(page), await scrolls(page)]).toEqual([[], false]);
   await page.getByLabel('Command', { exact: true }).fill('store delete 3');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Every Region has three replicas again.')).toBeVisible({
+  await expect(page.getByText('Every Region has three replicas again.').first()).toBeVisible({
     timeout: 120_000,
   });
   await page.getByRole('button', { name: 'For operators' }).click();

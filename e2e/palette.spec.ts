@@ -73,6 +73,7 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
 
   // A button's command is among the last commands too, and the selection's actions come first.
   await fromBar(nodeOf(page, 's1'), 'Freeze');
+  await nodeOf(page, 's1').click();
   await page.keyboard.press('/');
   await expect(answers(page)).toHaveText(/kill s2 You killed S2.*pause s1 You paused S1/);
   await expect(rowsOf(page, 'For the selection').first()).toContainText('S1');
@@ -208,7 +209,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
 }) => {
   await openBench(page);
   await button(page, 'Course').click();
-  await page.getByRole('button', { name: 'Search or type a command' }).click();
+  await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
   // The manual arrives after the lessons, and its definition of a term then goes above them.
   await expect(highlighted(page)).toContainText('A transaction that locks a key');

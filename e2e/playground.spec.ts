@@ -16,7 +16,7 @@ import {
   fromShareMenu,
   showView,
   sidePanel,
-  statusLine,
+  noticeBar,
 } from './support/bench.ts';
 import { press } from './support/gestures.ts';
 
@@ -129,7 +129,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await expect(page.getByText('The connection to the playground has ended.')).toBeVisible();
 
     await openLoom(page, '?playground');
-    await expect(page.getByText('A browser tab can’t accept connections.')).toBeVisible();
+    await expect(page.getByText('A browser tab can’t accept connections.').first()).toBeVisible();
     await page.evaluate(() => window.lab.stop());
     expect(await page.evaluate((text) => window.lab.import(text), file)).toEqual({ ok: true });
     expect(await hashOf(page)).toBe(hash);
@@ -171,7 +171,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
     short = await pauseAfter('bob');
     expect(short.calls).toHaveLength(4);
     await share();
-    await expect(statusLine(page)).toContainText(/Copied a link .*ends with the playground\./);
+    await expect(noticeBar(page)).toContainText(/Copied a link .*ends with the playground\./);
     link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 
     await press(page, 'Space');

@@ -4,7 +4,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { axeFindings, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
-import { statusLine } from './support/bench.ts';
+import { noticeBar } from './support/bench.ts';
 
 const { records } = ringFixture();
 const at = 13_705_000;
@@ -65,9 +65,9 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
   await expect(page.getByText('4× slower than asked')).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Replayed' })).toBeVisible();
   const stage = await page.locator('.stage').boundingBox();
-  const notices = await statusLine(page).boundingBox();
+  const notices = await noticeBar(page).boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((notices?.y ?? 0) + 1);
-  await statusLine(page).getByRole('button', { name: '3 notices' }).click();
+  await noticeBar(page).getByRole('button', { name: '3 notices' }).click();
   await expect(page.getByText('This cluster is only in memory.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Restart Store 2' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);

@@ -6,7 +6,7 @@ import {
   menuEntry,
   nodeOf,
   sidePanel,
-  statusLine,
+  noticeBar,
   story,
   thingBar,
 } from './support/bench.ts';
@@ -71,11 +71,11 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await page.getByRole('button', { name: /Why so slow/ }).tap();
   await expect(sidePanel(page)).toContainText(/You killed S\d, the leader/);
   expect.soft(await smallTargets(page), 'Why').toEqual([]);
-  await statusLine(page).getByRole('button', { name: 'Back to now' }).tap();
+  await noticeBar(page).getByRole('button', { name: 'Back to now' }).tap();
+  await page.getByRole('button', { name: 'Close the sheet' }).tap();
   await page.getByRole('button', { name: 'Menu', exact: true }).tap();
   expect.soft(await smallTargets(page), 'the menu').toEqual([]);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Close the sheet' }).tap();
 
   await sidePanel(page)
     .getByRole('button', { name: /^A write counts/ })
@@ -101,7 +101,7 @@ test('the timeline is scrubbed by a finger', async ({ page }) => {
   await touch('touchStart', timeline.x + 120);
   for (let x = 115; x >= 60; x -= 5) await touch('touchMove', timeline.x + x);
   await touch('touchEnd', timeline.x + 60);
-  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
   const shown = Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
   expect(shown).toBeGreaterThan(0.3);
   expect(shown).toBeLessThan(1.7);
@@ -172,7 +172,7 @@ test('the event log is one list: whose lines, what led to what, and the way to a
   expect(await scrolls(page)).toBe(false);
   await expect.poll(() => smallTexts(page)).toEqual([]);
   await log.getByRole('button', { name: /^Look at / }).tap();
-  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
 });
 
 test('commands are typed, and a scene is played, by taps', async ({ page }) => {

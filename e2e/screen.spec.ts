@@ -8,7 +8,7 @@ import {
   fromPanels,
   nodeOf,
   sidePanel,
-  statusLine,
+  noticeBar,
   story,
 } from './support/bench.ts';
 import { answers, press, type } from './support/gestures.ts';
@@ -149,9 +149,9 @@ test('starting over can be undone', async ({ page }) => {
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   const before = await page.evaluate(() => window.lab.now());
   await fromClusterMenu(page, 'Start over');
-  await expect(statusLine(page)).toContainText('started over');
-  await statusLine(page).getByRole('button', { name: 'Undo start over' }).click();
-  await expect(statusLine(page)).toContainText('is back');
+  await expect(noticeBar(page)).toContainText('started over');
+  await noticeBar(page).getByRole('button', { name: 'Undo start over' }).click();
+  await expect(noticeBar(page)).toContainText('is back');
   expect(await page.evaluate(() => window.lab.now())).toBeGreaterThanOrEqual(before);
 });
 

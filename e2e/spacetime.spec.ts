@@ -101,7 +101,7 @@ test('Messages shows what had to happen first', async ({ page }) => {
   await from.fill('3');
   await to.fill('4.5');
   await to.press('Enter');
-  await expect(page.getByText('Only routine messages were sent')).toBeVisible();
+  await expect(page.getByText('Only routine messages were sent').first()).toBeVisible();
   await button('Heartbeats').click();
   await expect(item(/heartbeat/).first()).toBeAttached();
   await button('Heartbeats').click();

@@ -1,6 +1,6 @@
 // The headline and the story on a laptop.
 
-import { sidePanel, statusLine, story } from './support/bench.ts';
+import { sidePanel, noticeBar, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test } from './support/test.ts';
@@ -36,13 +36,13 @@ test('the headline, its action and five rows are whole, and a row leads to its m
     }
   }
   await expect(story(page).getByRole('button', { name: 'Undo' })).toHaveCount(1);
-  await expect(statusLine(page)).toHaveText('');
+  await expect(noticeBar(page)).toHaveText('');
 
   const picture = await page.getByRole('main').boundingBox();
   const split = rows.filter({ hasText: /Region\s\d+ split/ });
   await split.getByRole('button').click();
   await expect(page.getByTestId('clock')).toContainText(await split.locator('time').innerText());
-  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
   expect(await page.getByRole('main').boundingBox()).toEqual(picture);
   await split.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(/You asked PD to split/i);
@@ -50,9 +50,9 @@ test('the headline, its action and five rows are whole, and a row leads to its m
 
   // A refusal stays until the next action.
   await page.getByRole('button', { name: 'Move money' }).click();
-  await expect(statusLine(page)).toContainText('Not possible');
+  await expect(noticeBar(page)).toContainText('Not possible');
   await side.locator('.try-next').click();
-  await expect(statusLine(page)).toHaveText('');
+  await expect(noticeBar(page)).toHaveText('');
   await side.getByRole('button', { name: 'All events' }).click();
   await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
 });
@@ -79,7 +79,7 @@ test('the offered steps lead to turning points, and the links to their figure an
   await expect(page.locator('.figure')).toBeVisible();
   await links.getByRole('button', { name: 'Back to the cluster' }).click();
   await expect(page.locator('.figure')).toHaveCount(0);
-  await expect(statusLine(page)).not.toContainText('past');
+  await expect(noticeBar(page)).not.toContainText('past');
   await take('Move money', /Both changed/);
   await take('Kill the client mid-transfer', /c1 died/);
   await take('Send a reader', /The reader undoes/);

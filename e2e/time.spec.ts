@@ -1,7 +1,8 @@
 // Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
 
+import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { fromSpeedMenu, menuEntry, sidePanel, statusLine, story } from './support/bench.ts';
+import { fromSpeedMenu, menuEntry, sidePanel, noticeBar, story } from './support/bench.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
@@ -52,7 +53,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   await page.mouse.down();
   await page.mouse.move(timeline.x + 160, y, { steps: 12 });
   await page.mouse.up();
-  await expect(statusLine(page)).toContainText(PAST);
+  await expect(noticeBar(page)).toContainText(PAST);
   expect(await clockOf(page)).toBeLessThan(1.2);
   await expect(page.getByRole('button', { name: /^S3, follower/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toHaveCount(0);
@@ -61,7 +62,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   expect(await axeFindings(page)).toEqual([]);
 
   await page.keyboard.press('End');
-  await expect(statusLine(page)).not.toContainText(PAST);
+  await expect(noticeBar(page)).not.toContainText(PAST);
   expect(await clockOf(page)).toBeCloseTo(now / 1000, 1);
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
@@ -98,7 +99,7 @@ test('keys move through the past, which stays while the cluster runs and can be 
 
   await slider.blur();
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(statusLine(page)).toContainText(PAST);
+  await expect(noticeBar(page)).toContainText(PAST);
   const shown = await clockOf(page);
   const present = () => page.evaluate(() => window.lab.now());
   const stoppedAt = await present();
@@ -109,7 +110,7 @@ test('keys move through the past, which stays while the cluster runs and can be 
   await page.evaluate(() => window.lab.play(2000));
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Play from here' }).first().click();
-  await expect(statusLine(page)).not.toContainText(PAST, { timeout: 30_000 });
+  await expect(noticeBar(page)).not.toContainText(PAST, { timeout: 30_000 });
 });
 
 test('N runs to the next event that is looked for, Shift N looks back at the one before', async ({
@@ -151,7 +152,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
   await field.fill("leader('r1') != null");
   await field.press('Enter');
-  await expect(statusLine(page)).toContainText('This is true now');
+  await expect(noticeBar(page)).toContainText('This is true now');
   expect(
     await page.evaluate(() => window.lab.until("leader('r1') != null", { within: 0 })),
   ).toMatchObject({
@@ -161,7 +162,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await fromSpeedMenu(page, 'Run until');
   await field.fill('region(1).term > 900');
   await field.press('Enter');
-  await expect(statusLine(page)).toContainText('did not happen within', { timeout: 60_000 });
+  await expect(noticeBar(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
 test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
@@ -169,14 +170,19 @@ test('Undo takes a fault out of the history, by key and by button', async ({ pag
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S3, (follower|starting)/ })).toBeVisible();
+  await page.keyboard.press('3');
+  await settled(page);
   await page.keyboard.press('x');
   await expect(story(page)).toContainText('You cut S3 off');
   await page.keyboard.press('Control+z');
-  await expect(statusLine(page)).toContainText('Undone: isolate s3');
+  await expect(noticeBar(page)).toContainText('Undone: isolate s3');
   await expect(story(page)).not.toContainText('You cut S3 off');
+  await page.keyboard.press('3');
+  await settled(page);
   await page.keyboard.press('f');
+  await expect(story(page)).toContainText('You paused S3');
   await page.getByRole('button', { name: /^Undo/ }).click();
-  await expect(statusLine(page)).toContainText('Undone: pause s3');
+  await expect(noticeBar(page)).toContainText('Undone: pause s3');
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as {
     commands: { command: { type: string } }[];
   };
@@ -187,7 +193,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
-  const status = statusLine(page);
+  const status = noticeBar(page);
   const bar = page.getByRole('option', { name: /write a = 1/ });
   const question = page.getByRole('button', { name: 'Why so slow?' });
   for (const line of ['wait 3s', 'kill leader', 'put a 1', 'wait 600ms']) await run(page, line);

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { chooseEntry, fromMore, nodeOf, statusLine, story } from './support/bench.ts';
+import { chooseEntry, fromMore, nodeOf, noticeBar, story } from './support/bench.ts';
 
 const KILL = [
   'put bob 70',
@@ -70,7 +70,7 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await button('Earlier').press('Enter');
   await expect(view).toHaveAccessibleName(/^What if you had killed S2 100\sms earlier\?/);
   await button('Keep this history').click();
-  await expect(statusLine(page)).toContainText('History 1 is kept');
+  await expect(noticeBar(page)).toContainText('History 1 is kept');
   const kept = JSON.parse(await page.evaluate(() => window.lab.export())) as {
     commands: { at: number; command: { type: string } }[];
   };

@@ -1,13 +1,6 @@
 // Why and the trace behind it: what they show, and what opening and closing them do to time and to the address.
 
-import {
-  clusterCrumb,
-  fromBar,
-  fromPanels,
-  nodeOf,
-  statusLine,
-  thingBar,
-} from './support/bench.ts';
+import { clusterCrumb, fromBar, fromPanels, nodeOf, noticeBar, thingBar } from './support/bench.ts';
 import { answers, palette, type } from './support/gestures.ts';
 import { complete, openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -59,7 +52,7 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
 
   await expect(steps(page)).toHaveCount(5);
   await expect(steps(page).nth(1)).toHaveAttribute('aria-current', 'step');
-  await expect(statusLine(page)).toContainText('step 2, in the past');
+  await expect(noticeBar(page)).toContainText('step 2, in the past');
   await expect(page.locator('main')).toContainText('“I am not the leader.”');
   await steps(page).nth(3).click();
   await expect(page.getByTestId('clock')).toHaveText(
@@ -82,7 +75,7 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await expect(why(page)).toBeVisible();
   await page.goBack();
   await expect(why(page)).toBeHidden();
-  await expect(statusLine(page)).not.toContainText('in the past');
+  await expect(noticeBar(page)).not.toContainText('in the past');
   expect(await isPlaying(page)).toBe(false);
   await page.goForward();
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
@@ -106,14 +99,14 @@ test('a trace opens from Why, unfolds by keys, and plays a step in the cluster',
   for (const key of ['End', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   const selected = page.getByRole('treeitem', { selected: true });
   await expect(selected).toHaveAttribute('aria-level', '2');
-  await expect(statusLine(page)).toContainText('looking at the past');
+  await expect(noticeBar(page)).toContainText('looking at the past');
   expect(await axeFindings(page, page.locator('.bench-side, main'))).toEqual([]);
   const step = await selected.innerText();
 
   await page.getByRole('button', { name: 'Watch the selected step' }).click();
   await expect(nodeOf(page, 's2')).toBeVisible();
   await expect(page).toHaveURL(/\?bench&trace=op-2&host/);
-  await expect(statusLine(page)).toContainText('looking at the past');
+  await expect(noticeBar(page)).toContainText('looking at the past');
   await expect(page.getByRole('button', { name: 'Back to the trace' })).toBeFocused();
   await page.goBack();
   await expect(selected).toHaveText(step, { useInnerText: true });
@@ -124,7 +117,7 @@ test('a trace opens from Why, unfolds by keys, and plays a step in the cluster',
   await rows(page).first().click();
   await clusterCrumb(page).click();
   await expect(tracePanel(page)).toBeHidden();
-  await expect(statusLine(page)).not.toContainText('past');
+  await expect(noticeBar(page)).not.toContainText('past');
 });
 
 test('a trace follows an open operation, and opens from the console and from an address', async ({
@@ -183,7 +176,7 @@ test('Why pauses time and clears the selection, and every way of closing it lets
     expect(await isPlaying(page)).toBe(false);
     await close();
     await expect(why(page)).toBeHidden();
-    await expect(statusLine(page)).not.toContainText('in the past');
+    await expect(noticeBar(page)).not.toContainText('in the past');
     await expect.poll(() => isPlaying(page)).toBe(true);
   }
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { below, between, newRng, pick, type Rng } from '../../src/base/rng.ts';
 import { Demo } from '../../src/package/demo.ts';
 import { anyLine, runDemoText } from '../../src/testing/fixtures/free-play.ts';
-import { fromShareMenu, statusLine } from '../support/bench.ts';
+import { fromShareMenu, noticeBar } from '../support/bench.ts';
 import { press } from '../support/gestures.ts';
 import { frames, openLoom, reload, run } from '../support/live-page.ts';
 import { expect, loadOnDemand, test, type Page } from '../support/test.ts';
@@ -80,7 +80,7 @@ for (let seed = first; seed <= last; seed++) {
     await click(page, 'Playwright demo');
     const file = info.outputPath((await saving).suggestedFilename());
     await (await saving).saveAs(file);
-    await expect(statusLine(page)).toContainText('npx playwright test');
+    await expect(noticeBar(page)).toContainText('npx playwright test');
     const hash = await page.evaluate(() => window.lab.hash());
     await page.close();
 

@@ -8,7 +8,7 @@ type Name = string | RegExp;
 export const sidePanel = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Side panel' });
 
-export const statusLine = (page: Page): Locator =>
+export const noticeBar = (page: Page): Locator =>
   page.getByRole('region', { name: 'Notices', exact: true });
 
 /** The rows of the story, or the newest action where only that has room. */

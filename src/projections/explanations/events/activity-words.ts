@@ -133,7 +133,12 @@ function commandSentence(
   if (command.type === 'load') return t('{actor} started a load.', { actor });
   if (command.type === 'kill-at' && command.step !== null)
     return t('{actor} set {node} to die mid-commit.', { actor, node });
-  if (command.type === 'partition' && !command.oneWay && command.groups.length === 2) {
+  if (
+    command.type === 'partition' &&
+    !command.oneWay &&
+    command.groups.length === 2 &&
+    command.groups.flat().length > 2
+  ) {
     const [nodes = '', others = ''] = command.groups.map((group) =>
       listed(group.map((each) => nameIn(given, each))),
     );

@@ -6,6 +6,7 @@ import { t } from '../../../language/translate.ts';
 import { moveWords, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { useOpening } from '../../actions/open-bank.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
@@ -21,6 +22,8 @@ export function BankHead({ keys, phone }: Props): ReactNode {
   const tellers = useModel((world) => tellersOf(world, keys), [keys]);
   const isOpening = useOpening((state) => state.isOpening);
   const [first] = tellers;
+  const { narrow } = useScreenKind();
+  const killWords = first && t('Kill {client} at a step', { client: first.client });
   return (
     <PictureHead title={phone ? undefined : t('The bank')}>
       {tellers.map(
@@ -40,10 +43,11 @@ export function BankHead({ keys, phone }: Props): ReactNode {
         <Button
           look="small"
           icon="kill"
+          hint={narrow ? killWords : undefined}
           disabled={isOpening}
           onClick={() => offerKillSteps(first.client)}
         >
-          {t('Kill {client} at a step', { client: first.client })}
+          {narrow ? undefined : killWords}
         </Button>
       )}
       <AccountsMenu />
