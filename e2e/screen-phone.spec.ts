@@ -66,13 +66,13 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await send.tap();
   await expect(send).toBeHidden();
   await run(page, 'wait 4s');
-  await expect(nodeOf(page, 'c1')).toContainText('write eve = 50');
+  await expect(nodeOf(page, 'c1')).toContainText('write: eve = 50');
 
   await page.getByRole('button', { name: /Why so slow/ }).tap();
   await expect(sidePanel(page)).toContainText(/You killed S\d, the leader/);
   expect.soft(await smallTargets(page), 'Why').toEqual([]);
   await noticeBar(page).getByRole('button', { name: 'Back to now' }).tap();
-  await page.getByRole('button', { name: 'Close the sheet' }).tap();
+  await page.getByRole('button', { name: 'Close Why' }).tap();
   await page.getByRole('button', { name: 'Menu', exact: true }).tap();
   expect.soft(await smallTargets(page), 'the menu').toEqual([]);
   await page.keyboard.press('Escape');

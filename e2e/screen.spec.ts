@@ -50,7 +50,7 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
 
   await ask(page, 'put', { Key: 'ann', Value: '43' });
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1: write ann = 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: write: ann = 43/ })).toBeVisible();
   await expect(nodeOf(page, 'c1')).toContainText(/ann\s=\s43.*(Written|Commit)/);
   await expect(page.locator('[data-mark=leader] [data-mark=fresh]')).toHaveText('ann43');
 
@@ -64,13 +64,13 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
   await expect(leader(page)).not.toHaveAccessibleName(new RegExp(dead.toUpperCase()));
   await ask(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(2).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1: read ann, = 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: read: ann, = 43/ })).toBeVisible();
 
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await ask(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(3).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1: read ann, = 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: read: ann, = 43/ })).toBeVisible();
 });
 
 test('a message that is under way can still be lost: its link is cut, and it never arrives', async ({

@@ -191,14 +191,14 @@ function requestDoing({ request, endedAt }: Operation): string {
     const value = brief(request.value);
     return isOpen
       ? t('writes {key} = {value}', { key, value })
-      : t('write {key} = {value}', { key, value });
+      : t('write: {key} = {value}', { key, value });
   }
   if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
     const keys = fewKeys(keysNamed(request));
     if (isStaleRead(request)) return t('stale read: {keys}', { keys });
-    return isOpen ? t('reads {keys}', { keys }) : t('read {keys}', { keys });
+    return isOpen ? t('reads {keys}', { keys }) : t('read: {keys}', { keys });
   }
-  return requestWords(request);
+  return t('request: {operation}', { operation: requestWords(request) });
 }
 
 function requestStep(operation: Operation): Step {

@@ -8,7 +8,7 @@ test('a listener hears each store, what a client did, a cut link and a partition
   const { world } = lab;
   const overview = () => overviewOf(world, world.at, 1);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s', 'cut s1 s2']);
-  expect(actorLines(overview())[0]).toContain('c1: write ann = 1');
+  expect(actorLines(overview())[0]).toContain('c1: write: ann = 1');
   expect(linkLines(world, overview())).toEqual(['Link between S1 and S2: S1 → S2 cut']);
   await runAll(lab, ['isolate s1']);
   expect(linkLines(world, overview())).toEqual([

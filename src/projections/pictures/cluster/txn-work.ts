@@ -248,7 +248,7 @@ function moveDoing(move: MoveRequest, { operation }: Subject): string {
   const to = brief(move.to);
   return operation?.endedAt === null
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
-    : t('move {amount} from {from} to {to}', { amount, from, to });
+    : t('transfer: {amount} from {from} to {to}', { amount, from, to });
 }
 
 function txnDoing(transaction: Transaction | null): string {

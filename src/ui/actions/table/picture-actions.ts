@@ -13,6 +13,7 @@ import type { Live } from '../../state/cluster/live.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
 import { inMore, type Action } from './action.ts';
+import { keysSwitch } from './keys-switch.ts';
 import { raceSwitch } from './view-actions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
@@ -37,23 +38,6 @@ export const unfocusAction = (region: RegionId): Action =>
     icon: 'close',
     run: () => setViewer({ region: null, selection: null }),
   });
-
-export function keysSwitch(open: ViewName): Action[] {
-  const choice = (view: ViewName, label: string, title: string): Action =>
-    own({
-      id: `keys-${view}`,
-      label,
-      title,
-      icon: 'map',
-      isOn: view === open,
-      run: () => setViewer({ view }),
-    });
-  return [
-    choice('map', t('Sorted keys'), t('Show the sorted keys, with Seek and Next')),
-    choice('versions', t('Rows on disk'), t('Show the rows on disk, one for each version')),
-    choice('client-map', t('A client’s cache'), t('Show a client’s cache of Regions')),
-  ];
-}
 
 const ZOOM_ICONS: Readonly<Record<Zoom, IconName>> = {
   earlier: 'left',

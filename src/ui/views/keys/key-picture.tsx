@@ -2,7 +2,7 @@
 
 import type { ComponentType } from 'react';
 import { t } from '../../../language/translate.ts';
-import { keysSwitch } from '../../actions/table/picture-actions.ts';
+import { keysSwitch } from '../../actions/table/keys-switch.ts';
 import { PictureSwitch } from '../controls/picture-switch.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
