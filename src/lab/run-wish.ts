@@ -88,7 +88,7 @@ class ActionRun {
           await this.#ripen(command.request);
         if (command.type === waits?.before)
           await this.#waitFor(() => waits.until(this.#lab.world), WITHIN_A_HOP);
-        const role = roleIn(plan, command);
+        const role = roleIn(plan, command, this.#lab.edition);
         const given = await this.#give(command, role);
         if (role !== 'setup') answer = given;
       }
@@ -234,9 +234,17 @@ class ActionRun {
   }
 }
 
-function roleIn({ isSample, hidesTransaction }: ActionPlan, command: Command): Mark['role'] {
+/** A script that names an earlier edition must still make the same recording, marks included. */
+const SETTINGS_ARE_SETUP_FROM = 5;
+
+function roleIn(
+  { isSample, hidesTransaction }: ActionPlan,
+  command: Command,
+  edition: number,
+): Mark['role'] {
   // No wish asks for a setting or a distance.
-  if (command.type === 'config-set' || command.type === 'distance') return 'setup';
+  if (command.type === 'distance') return 'setup';
+  if (command.type === 'config-set' && edition >= SETTINGS_ARE_SETUP_FROM) return 'setup';
   if (command.type !== 'request') return undefined;
   if (hidesTransaction && ['begin', 'commit'].includes(command.request.type)) return 'setup';
   return isSample ? 'sample' : undefined;

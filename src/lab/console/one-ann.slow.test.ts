@@ -62,7 +62,7 @@ test('nothing changes in the picture during a conversion, or while a store catch
   expect([...seen]).toEqual([
     'ann=100 applied,bob=70 applied',
     '1 row, 2 keys',
-    expect.stringMatching(/^wrote/),
+    expect.stringMatching(/^write: /),
   ]);
 });
 

@@ -129,7 +129,7 @@ test('an idle cluster is silent, a request keeps its outcome, and a load does no
   );
   expect(card(lab)).toEqual(['write: zoe = 100', 'Written (committed)']);
   await runAll(lab, ['get zoe', 'wait 1s']);
-  expect(card(lab)).toEqual(['read zoe', '= 100 (done)']);
+  expect(card(lab)).toEqual(['read: zoe', '= 100 (done)']);
   expect(await watch(lab, pills)).toEqual([]);
   await runAll(lab, ['load append 5/s']);
   expect(await watch(lab, card)).toEqual([
