@@ -78,7 +78,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await goOn.click();
   await quiet(page);
   await expect(headline(page)).toHaveText('Both changed. No money is lost.');
-  expect(await balances(page)).toBe('70 130');
+  await expect.poll(() => balances(page)).toBe('70 130');
 
   // Both at once: the second one waits, starts over, and no money is lost.
   await page.evaluate(() => window.lab.stop());

@@ -106,11 +106,18 @@ test('it does not reload offline, and only once if the old page comes back', asy
 }) => {
   const isList = (each: { url(): string }): boolean => each.url().endsWith('files.json');
   const failed = page.waitForEvent('requestfailed', isList);
+  // Each failed download asks for the list, so a late one would find the update before the click does.
+  let noteClick = (): void => undefined;
+  const clicked = new Promise<void>((resolve) => (noteClick = resolve));
+  await page.route('**/files.json', (route) =>
+    site.state === 'offline' ? route.abort() : clicked.then(() => route.continue()),
+  );
   await goInside(page, site, 'offline');
   await failed;
   site.state = 'stale';
   expect(site.loads).toBe(1);
   await button(page, /try again/i).click();
+  noteClick();
   await expect(button(page, /Reload/)).toBeVisible();
   expect(site.loads).toBe(2);
   site.state = 'new';
