@@ -39,6 +39,9 @@ const listSuggestion = (live: Live): Action[] =>
     ) ?? [],
   ].flat();
 
+const leaveFigure = (live: Live): void =>
+  setViewer({ view: openedByClusterTab(live), region: null });
+
 interface Props {
   readonly isFigure: boolean;
 }
@@ -62,8 +65,7 @@ function Links({ isFigure }: Props): ReactNode {
   const toggle = (): void => {
     if (hasLedBack.current && isFigure) live.source.lookBack.backToNow();
     hasLedBack.current = !isFigure && figure !== null && figure.at !== null;
-    if (isFigure || figure === null)
-      return setViewer({ view: openedByClusterTab(live), region: null });
+    if (isFigure || figure === null) return leaveFigure(live);
     setViewer({ view: figure.name, ...(region !== null && { region }) });
     if (figure.at !== null) live.source.lookBack.to(figure.at);
   };
@@ -98,7 +100,7 @@ function StepButton({ isFigure }: Props): ReactNode {
       onClick={({ detail }) => {
         if (detail > 1) return;
         // The figure explained the last headline, and may show nothing of this step.
-        if (isFigure) setViewer({ view: openedByClusterTab(live), region: null });
+        if (isFigure) leaveFigure(live);
         void step.run(live);
       }}
     >

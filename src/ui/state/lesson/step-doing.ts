@@ -1,7 +1,7 @@
 // What a lesson says while one of its steps plays. The words of the step before it are no longer true, and its own are not yet.
 
 import { t } from '../../../language/translate.ts';
-import type { Deed } from '../../../projections/state/deeds.ts';
+import { askedIn } from '../../../sim/recording.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { askedWords, commandText } from '../../../projections/topics/commands/all.ts';
 import { givenAlone } from '../../../projections/topics/commands/given.ts';
@@ -10,10 +10,6 @@ import { useModel } from '../cluster/live.ts';
 import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
 import { voiceAt } from './scene-voice.ts';
 
-/** These say less than the reads and writes between them. */
-const isFrame = ({ command }: Deed): boolean =>
-  command.type === 'request' && ['begin', 'commit'].includes(command.request.type);
-
 /** It is null unless a step is playing. A question stays while its answer plays. */
 export function doingOf(state: SceneState, world: World): string | null {
   const { scene, steps, phase, touched } = state;
@@ -21,7 +17,7 @@ export function doingOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const hasCommands = (scene?.script[steps.length]?.do.length ?? 0) > 0;
   const given = hasCommands ? world.deeds.list.filter(({ at }) => at >= from) : [];
-  const deed = given.findLast((each) => !isFrame(each)) ?? given.at(-1);
+  const deed = askedIn(given).at(-1);
   const words =
     deed &&
     (commandText(givenAlone(deed.command, world), voiceAt(state, deed.at)) ??
