@@ -14,6 +14,7 @@ import { openBank } from './open-bank.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { invitation } from '../../projections/explanations/narrator/accounts.ts';
+import { storyOf } from '../../projections/explanations/story/story.ts';
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   'after %s the bank opens in a cluster of its own, and says so',
@@ -46,6 +47,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     };
     await openBank({ session, source } as unknown as Live);
     expect(lab.conductor.recording().commands.filter((each) => !isSetup(each))).toEqual([]);
+    expect(storyOf(lab.world).filter(({ text }) => text.includes('read'))).toEqual([]);
     const { kind } = narrate(lab.world, lab.world.at);
     expect(invitation(lab.world, lab.world.at, ['ann', 'bob'], kind)).toContain('Move some money');
     expect(useViewer.getState().said).toBeNull();

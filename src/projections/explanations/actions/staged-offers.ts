@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import {
@@ -106,11 +106,20 @@ export function abandonOffer(world: World): Offer {
   return { ...offer, hint: t('Kill the client mid-transfer'), commands };
 }
 
+/** A reader answers first, and removes the lock afterward. */
+const REMOVED_WITHIN: Micros = 1_000_000;
+
 /** It reads a secondary key if it can, because that lock leads to the primary. No read waits for a pessimistic lock. */
 export function readerOffer(world: World): Offer {
   for (const txn of world.transactions.list.toReversed()) {
-    const locked = lockedKeys(txn).filter((key) =>
-      ['Put', 'Delete'].includes(versionsOfKey(world, key)?.lock?.lockType ?? ''),
+    const going = txn.met.filter(
+      ({ at, status }) =>
+        (status === 'committed' || status === 'rolled-back') && world.at - at < REMOVED_WITHIN,
+    );
+    const locked = lockedKeys(txn).filter(
+      (key) =>
+        ['Put', 'Delete'].includes(versionsOfKey(world, key)?.lock?.lockType ?? '') &&
+        going.every((met) => met.key !== key),
     );
     const key = locked.find((each) => each !== txn.primary) ?? locked[0];
     if (key === undefined || !isLeft(world, txn)) continue;

@@ -178,3 +178,10 @@ test.each(['tie', 'cut', 'reader', 'snapshot', 'abandon'])(
     expect(lab.conductor.commands).toHaveLength(length);
   },
 );
+
+test('no second reader is offered while the first one removes the lock', async () => {
+  const { lab, hear } = await listener(2);
+  const last = must((await hear(['try abandon', 'wait 6s', 'try reader'])).at(-1), 'an ending');
+  expect(last.kind).toBe('lock-settled');
+  expect(nextStep(lab.world, last)).toBeNull();
+});
