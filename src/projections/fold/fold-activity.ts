@@ -27,7 +27,6 @@ import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
-import { tieBefore } from '../topics/raft/vote.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 
 /** Puts an item on top, in place of the earlier one that it continues. */
@@ -128,15 +127,13 @@ export function noteElection(
   const earlier = openItem(world, 'elections');
   const regions = [...new Set([...(earlier?.regions ?? []), region])];
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
-  const tiedTerm = tieBefore(world, region, term);
-  const tie = tiedTerm !== null && { tiedTerm };
   const [gap] = [earlier?.gap ?? [], leaderGap(world, region, store, at) ?? []]
     .flat()
     .toSorted((a, b) => b.to - b.from - (a.to - a.from));
   put(
     world,
     at,
-    { type: 'elections', regions, stores, store, term, isOnlyRegion, ...tie, ...(gap && { gap }) },
+    { type: 'elections', regions, stores, store, term, isOnlyRegion, ...(gap && { gap }) },
     earlier,
   );
 }

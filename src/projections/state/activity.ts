@@ -121,8 +121,6 @@ export type ActivityFacts =
       /** The newest winner. */
       readonly store: NodeId;
       readonly term: number;
-      /** Several stores stood in this term before it, and none won. */
-      readonly tiedTerm?: number;
       /** The longest time that one of the Regions had no working leader. */
       readonly gap?: LeaderGap;
       /** The cluster had only this Region, so it needs no name. */

@@ -165,7 +165,7 @@ test('a tie is a step of its own, which leads to the figure', async () => {
   expect(lead).toMatch(/won the election after a split vote/);
   const steps = answer.brief.steps.filter(({ election }) => election !== undefined);
   expect(steps).toMatchObject([{ sentence: expect.stringMatching(/S2 and S3.*split the vote/) }]);
-  expect(lab.world.history.at(-1)).toMatchObject({ type: 'elections', tiedTerm: 8 });
+  expect(lab.world.history.findLast(({ type }) => type === 'tie')).toMatchObject({ term: 8 });
   const write = await after([...tie, 'c2: put kim 1']);
   expect(write.answer.brief.steps.some(({ election }) => election !== undefined)).toBe(true);
 });

@@ -3,7 +3,7 @@
 import type { Campaign } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { RegionId, NodeId } from '../../../tikv/ids.ts';
-import { canDecide, replicasOf, termSpans } from '../cluster/questions.ts';
+import { canDecide, replicasOf } from '../cluster/questions.ts';
 import { reaches } from '../cluster/region-map.ts';
 
 /** Who has voted for a candidate, itself included. */
@@ -11,16 +11,6 @@ export const votersFor = (campaign: Campaign | null | undefined): NodeId[] =>
   (campaign?.votes ?? [])
     .filter(({ answer }) => answer === 'own' || answer === 'granted')
     .map(({ store }) => store);
-
-/** The newest term between this one and the last winner's that had several candidates, or null. */
-export function tieBefore(world: World, region: RegionId, term: number): number | null {
-  const won = termSpans(world, region).findLast((each) => each.leader !== null && each.term < term);
-  const terms = world.timeline.campaigns
-    .filter((each) => each.region === region && each.kind === 'vote')
-    .map((each) => each.term)
-    .filter((each) => each > (won?.term ?? 0) && each < term);
-  return terms.findLast((each, i) => terms.indexOf(each) < i) ?? null;
-}
 
 /** The candidates of this term, if each reaches a majority and yet too many of those stores have voted for another. */
 export function tiedCandidates(world: World, region: RegionId, term: number): NodeId[] {
