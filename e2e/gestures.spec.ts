@@ -73,7 +73,7 @@ const NODES: readonly Action[] = [
   },
   {
     name: 'pause',
-    ...ofBar('s2', 'Freeze'),
+    ...ofBar('s2', 'Pause node'),
     key: keys('f 2'),
     event: { type: 'node/paused', node: 's2' },
     look: (page) => page.getByRole('button', { name: /^S2, .*paused/ }),

@@ -98,9 +98,9 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('h');
   await recorded(page, 'heal');
   await page.keyboard.press('f');
-  await expect(noticeBar(page)).toContainText('Freeze:');
+  await expect(noticeBar(page)).toContainText('Pause node:');
   await page.keyboard.press('Escape');
-  await expect(noticeBar(page)).not.toContainText('Freeze:');
+  await expect(noticeBar(page)).not.toContainText('Pause node:');
 
   // The console, then help.
   await page.keyboard.press('/');
@@ -168,7 +168,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('Tab');
   await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(thingBar(page).getByRole('button', { name: 'Freeze' })).toBeFocused();
+  await expect(thingBar(page).getByRole('button', { name: 'Pause node' })).toBeFocused();
   await page.keyboard.press('Enter');
   await recorded(page, 'pause s2');
   await page.keyboard.press('Escape');

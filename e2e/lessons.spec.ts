@@ -112,7 +112,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   expect(await page.evaluate(() => window.lab.run('back to 0s'))).toMatchObject({ ok: false });
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
-  await page.getByRole('button', { name: 'Freeze' }).click();
+  await page.getByRole('button', { name: 'Pause node' }).click();
   await page.getByRole('button', { name: /^S1, leader/ }).click();
   await page.getByRole('button', { name: 'Start an election' }).click();
   await page.getByRole('button', { name: /^S2, follower/ }).click();
@@ -143,7 +143,7 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await expect(button('c1: Move 30')).toBeHidden();
   await expect(tools).toBeHidden();
   await page.evaluate(() => window.lab.run('speed 250ms'));
-  await expect(tools.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(tools.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 
   await button('Show a hint').click();
   await tools.getByRole('button', { name: 'Cut' }).click();
@@ -215,7 +215,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await tabTo(page, /^Two leaders at once/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('list', { name: 'Goals' })).toContainText('not yet');
-  await tabTo(page, /^Freeze/);
+  await tabTo(page, /^Pause node/);
   await page.keyboard.press('Enter');
   await page.keyboard.press('1');
   await tabTo(page, /^Start an election/);
@@ -253,7 +253,7 @@ test.describe('on a phone', () => {
     ).toBeVisible();
 
     await page.goto(`/${fast}&scene=two-leaders`);
-    await page.getByRole('button', { name: 'Freeze' }).tap();
+    await page.getByRole('button', { name: 'Pause node' }).tap();
     await fits();
     await page.getByRole('button', { name: /^S1, leader/ }).tap();
     await page.getByRole('button', { name: 'Start an election' }).tap();

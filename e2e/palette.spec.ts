@@ -72,7 +72,7 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(story(page)).toContainText('You killed S2');
 
   // A button's command is among the last commands too, and the selection's actions come first.
-  await fromBar(nodeOf(page, 's1'), 'Freeze');
+  await fromBar(nodeOf(page, 's1'), 'Pause node');
   await nodeOf(page, 's1').click();
   await page.keyboard.press('/');
   await expect(answers(page)).toHaveText(/kill s2 You killed S2.*pause s1 You paused S1/);

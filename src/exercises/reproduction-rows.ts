@@ -36,7 +36,7 @@ export interface Cell {
   readonly look: 'first' | 'open' | 'committed' | 'confirmed' | 'lock';
 }
 
-type StoreState = 'leader' | 'follower' | 'candidate' | 'frozen' | 'down';
+type StoreState = 'leader' | 'follower' | 'candidate' | 'paused' | 'down';
 
 export interface Row {
   readonly id: string;
@@ -113,13 +113,13 @@ const STATE_LABELS: Readonly<Record<StoreState, () => string>> = {
   leader: () => t('leader'),
   follower: () => t('follower'),
   candidate: () => t('candidate'),
-  frozen: () => t('frozen (context: a node)'),
+  paused: () => t('paused'),
   down: () => t('down'),
 };
 
 function stateOf(world: World, { store, role }: Replica): StoreState {
   if (!isAlive(world, store)) return 'down';
-  if (isPaused(world, store)) return 'frozen';
+  if (isPaused(world, store)) return 'paused';
   return role === 'pre-candidate' ? 'candidate' : role;
 }
 

@@ -74,7 +74,7 @@ export type SimEvent =
     }
   /** A node was removed together with its disk. */
   | { readonly type: 'node/destroyed'; readonly node: NodeId }
-  /** A node was frozen. Its inputs wait until it resumes. */
+  /** A node was paused. Its inputs wait until it resumes. */
   | { readonly type: 'node/paused'; readonly node: NodeId }
   /** A paused node runs again. */
   | { readonly type: 'node/resumed'; readonly node: NodeId }

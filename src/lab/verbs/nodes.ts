@@ -55,7 +55,7 @@ export const NODE_VERBS: readonly Verb[] = [
   simple('restart', () => t('Starts a node from its disk.'), ['start']),
   simple(
     'pause',
-    () => t('Freezes a node. It processes nothing while its clock runs on, but it loses nothing.'),
+    () => t('Pauses a node. It processes nothing while its clock runs on, but it loses nothing.'),
     ['freeze'],
   ),
   simple('resume', () =>

@@ -35,7 +35,7 @@ test.each([
 });
 
 test.each([
-  ['two-leaders', 'pause s1 / campaign s2 / wait 2s', 'is frozen'],
+  ['two-leaders', 'pause s1 / campaign s2 / wait 2s', 'is paused'],
   ['two-leaders', 'isolate s1 / wait 1100ms / campaign s2 / wait 500ms', 'has not heard'],
   ['stop-writes', 'kill s1 / kill s2 / kill s3 / put a 1 / wait 6s', 'Fewer than three'],
   ['stop-writes', 'isolate c1 / put a 1 / wait 6s', 'The cluster is fine'],

@@ -26,7 +26,7 @@ export const twoLeaders = defineScene({
     because: [
       {
         when: "leaders('r1').some(s => store(s).status == 'paused')",
-        text: 'The old leader is frozen, so it has no idea that the others elected a new one. That does no harm: a majority has moved on to the newer term, so the old leader cannot commit anything.',
+        text: 'The old leader is paused, so it has no idea that the others elected a new one. That does no harm: a majority has moved on to the newer term, so the old leader cannot commit anything.',
       },
       {
         text: 'The old leader has not heard about the new election yet, so it still believes that it leads. That does no harm: a majority has moved on to the newer term, so the old leader cannot commit anything.',

@@ -42,7 +42,8 @@ const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
     means: t('Cuts its power. Its memory is gone, and its disk stays.'),
   }),
   pause: () => ({
-    word: t('Freeze'),
+    // A plain “Pause” stops time.
+    word: t('Pause node'),
     icon: 'freeze',
     key: 'F',
     means: t('It stays paused until you resume it, and loses nothing.'),

@@ -40,7 +40,7 @@ type Effect = Omit<Cost, 'sentence'> & { readonly result: string };
 
 const FRAMES: Readonly<Record<Loss, (node: string, result: string) => string>> = {
   kill: (node, result) => t('If you kill {node}, {result}', { node, result }),
-  pause: (node, result) => t('If you freeze {node}, {result}', { node, result }),
+  pause: (node, result) => t('If you pause {node}, {result}', { node, result }),
   cut: (node, result) => t('If you cut off {node}, {result}', { node, result }),
   destroy: (node, result) => t('If you destroy {node}, {result}', { node, result }),
   retire: (node, result) => t('If you retire {node}, {result}', { node, result }),

@@ -150,7 +150,7 @@ function stopEntries({ world, thing, state, name }: Subject): Entries {
       thing,
       state.status === 'paused'
         ? { label: t('Resume'), title: t('Resume {name}', { name }), icon: 'play', hint: undefined }
-        : { title: t('Freeze {name}', { name }), keywords: ['pause'] },
+        : { title: t('Pause {name}', { name }), keywords: ['freeze'] },
     ),
   };
 }

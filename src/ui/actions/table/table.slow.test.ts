@@ -288,7 +288,7 @@ test('a cost says what would happen, also to PD', () => {
   const plain = 'three stores and a message in flight';
   expect(['kill:s3', 'pause:s1', 'kill:pd1'].map((id) => costOf(plain, id)?.sentence)).toEqual([
     'If you kill S3, Region 1 elects a new leader.',
-    'If you freeze S1, Region 1 keeps working: 2 of 3 is a majority.',
+    'If you pause S1, Region 1 keeps working: 2 of 3 is a majority.',
     'If you kill PD, no Region stops, but there are no timestamps or moves.',
   ]);
   expect(costOf(plain, 'kill:c1')).toBeNull();

@@ -48,7 +48,7 @@ export function useAsking(actions: readonly Action[]): Asking {
         setState({ id, isAsked: unavailable === undefined });
         return false;
       }
-      // Freeze becomes Resume under the pointer, and a note about Resume would only distract.
+      // Pause becomes Resume under the pointer, and a note about Resume would only distract.
       setState(null);
       perform(live, action);
       return true;

@@ -11,7 +11,7 @@ import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
   kill: t('Click a store or a client to kill it.'),
   restart: t('Click a dead store or client to restart it.'),
-  pause: t('Click a store or a client to freeze it, or a frozen one to wake it up.'),
+  pause: t('Click a store or a client to pause it, or a paused one to resume it.'),
   cut: t('Click a link to cut it, or a store to cut it off from everyone, including clients.'),
   campaign: t('Click the store that should ask for votes.'),
 });

@@ -7,7 +7,7 @@ import { LogCell } from '../../drawing/log-strip.tsx';
 import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
 
 export const lookOf = ({ state }: Row): ReplicaStatus =>
-  state === null || state === 'frozen' ? 'follower' : state;
+  state === null || state === 'paused' ? 'follower' : state;
 
 export const TONES = {
   open: 'replication',
