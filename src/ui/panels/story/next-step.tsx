@@ -13,7 +13,7 @@ import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { openedByClusterTab, regionNow } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
-import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { narration } from '../../state/view/narration.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
@@ -35,7 +35,7 @@ const listSuggestion = (live: Live): Action[] =>
     tryNext(
       live.source.world,
       regionNow(live),
-      narrate(live.source.world, live.source.shownAt()),
+      narration(live.source.world, live.source.shownAt()),
     ) ?? [],
   ].flat();
 
@@ -57,7 +57,7 @@ function Links({ isFigure }: Props): ReactNode {
   const live = useLive();
   const broken = useBrokenInvariants();
   const { why, figure, region } = useModel(
-    (world, now) => headlineLinks(world, narrate(world, now, broken)),
+    (world, now) => headlineLinks(world, narration(world, now, broken)),
     [broken],
   );
   const hasLedBack = useRef(false);

@@ -1,7 +1,7 @@
 // The headline at the moment on the screen. A view that has a headline of its own goes before the news of the cluster.
 
 import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
-import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { narration } from './narration.ts';
 import { useModel } from '../cluster/live.ts';
 import { usePinned } from './pins.ts';
 import { useBrokenInvariants } from './use-violations.ts';
@@ -15,7 +15,7 @@ export function useNarrator(): Said {
   const pinned = usePinned();
   return useModel(
     (world, now) => {
-      const { what, then, kind, claims } = narrate(world, now, broken);
+      const { what, then, kind, claims } = narration(world, now, broken);
       const invited = invitation(world, now, pinned, kind);
       return invited === null ? { what, then, claims } : { what: invited, then: null, claims: [] };
     },
