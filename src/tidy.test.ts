@@ -106,6 +106,7 @@ const CHAPTERS: Record<string, number> = {
   node: 5,
   client: 4,
   'resolved-ts': 4,
+  cpu: 4,
   pd: 3,
   txn: 3,
   raftstore: 2,

@@ -12,6 +12,10 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
   return low;
 }
 
+/** The nearest rank is used, so every quantile is one of the values. Null if there are none. */
+export const quantile = (sorted: readonly number[], percent: number): number | null =>
+  sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
+
 /** Returns `list` itself if it is in order. Lists of peers and stores nearly always are, and a sort is slow to set up. */
 export function inOrder<T>(list: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < list.length; i++)

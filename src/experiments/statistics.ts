@@ -1,6 +1,7 @@
 // Summarizes a sample of runs as one value with a band around it.
 
 import { must } from '../base/assert.ts';
+import { quantile } from '../base/sorted.ts';
 
 export interface Estimate {
   readonly value: number;
@@ -8,13 +9,12 @@ export interface Estimate {
   readonly high: number;
 }
 
-/** The nearest rank is used, so that every quantile is a run that happened. */
-const quantile = (sorted: readonly number[], percent: number): number =>
-  must(sorted[Math.ceil((percent * sorted.length) / 100) - 1], 'a sample that is not empty');
+const rank = (sorted: readonly number[], percent: number): number =>
+  must(quantile(sorted, percent), 'a sample that is not empty');
 
 /** The band reaches from the 10th to the 90th percentile. */
 export function medianOf(sorted: readonly number[]): Estimate {
-  return { value: quantile(sorted, 50), low: quantile(sorted, 10), high: quantile(sorted, 90) };
+  return { value: rank(sorted, 50), low: rank(sorted, 10), high: rank(sorted, 90) };
 }
 
 const Z_95 = 1.96;
@@ -36,8 +36,8 @@ export function shareOf(hits: number, runs: number): Estimate {
 export function medianMargin(sorted: readonly number[]): Estimate {
   const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
   return {
-    value: quantile(sorted, 50),
-    low: quantile(sorted, 50 - percent),
-    high: quantile(sorted, 50 + percent),
+    value: rank(sorted, 50),
+    low: rank(sorted, 50 - percent),
+    high: rank(sorted, 50 + percent),
   };
 }

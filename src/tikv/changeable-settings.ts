@@ -60,6 +60,8 @@ export const changeableSettings: readonly SettingName[] = [
   'pd.max-store-down-time',
   'client.lease-reads',
   'client.rpc-timeout',
+  'cpu.request-time',
+  'cpu.queue-limit',
 ];
 
 /** The settings with one of them changed, or the reason why that is not possible. */

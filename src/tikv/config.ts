@@ -117,6 +117,8 @@ export const SETTINGS = {
   'network.latency': ms([30, 1], [1, 10_000]),
   'network.jitter': ms([10, 0], [0, 10_000]),
   'network.zones': count([1, 1], [1, 3]),
+  'cpu.request-time': ms([0, 0], [0, 1000]),
+  'cpu.queue-limit': count([40, 0], [1, 1000]),
   'disk.fsync': ms([10, 1], [1, 60_000]),
   'disk.fsync-jitter': ms([2, 0], [0, 60_000]),
 } as const satisfies Record<string, Setting>;

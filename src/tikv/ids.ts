@@ -11,6 +11,7 @@ export type RegionId = number;
 export type PeerId = number;
 /** Virtual or node time in whole microseconds. */
 export type Micros = number;
+export const SECOND: Micros = 1_000_000;
 /**
  * English inside an event or a message. The journal's hash covers it, so it is an identifier: never reword one that has been
  * released. Word it for the screen in `projections`. `journal-sentences.test.ts` pins them all.

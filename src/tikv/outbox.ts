@@ -37,6 +37,11 @@ export class Outbox<M, E> implements Sink<M, E> {
   /** What there was when the node lost its power. */
   #last: StepOutput<M, E> | null = null;
 
+  /** The events of this step so far. */
+  get events(): readonly E[] {
+    return this.#output.events;
+  }
+
   emit(event: E): void {
     this.#output.events = pushed(this.#output.events, event);
   }

@@ -6,7 +6,13 @@ import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
-import { LOAD_KINDS, RATE_MAX, ROUND_MAX } from '../../tikv/client/load.ts';
+import {
+  LOAD_KINDS,
+  RATE_MAX,
+  ROUND_MAX,
+  TRAFFIC_KEYS,
+  TRAFFIC_PATHS,
+} from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, StalePath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import {
@@ -177,6 +183,9 @@ const load = v.pipe(
     rate: whole(1, RATE_MAX),
     duration: v.nullable(time),
     space: v.exactOptional(v.literal('txn')),
+    reads: v.exactOptional(whole(0, 100)),
+    keys: v.exactOptional(oneOf(TRAFFIC_KEYS)),
+    path: v.exactOptional(oneOf(TRAFFIC_PATHS)),
     round: v.exactOptional(whole(1, ROUND_MAX)),
     except: v.exactOptional(
       v.pipe(
@@ -195,6 +204,10 @@ const load = v.pipe(
     ({ kind, space, round, except }) => kind === 'names' || !(space ?? round ?? except),
     () => t('has an option that only a load of names takes'),
   ),
+  v.check(
+    ({ kind, reads, keys, path }) => kind === 'traffic' || (reads ?? keys ?? path) === undefined,
+    () => t('has an option that only traffic takes'),
+  ),
 );
 
 /** Before a line that another client than the first is asked. */
@@ -206,12 +219,15 @@ export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>>
     (command) => `${by(command.client)}${printRequest(command.request)}`,
   ),
   load: entry({ client: node, load }, (command) => {
-    const { kind, rate, duration, space, round, except } = command.load;
+    const { kind, rate, duration, space, round, except, reads, keys, path } = command.load;
     const words = [
       ...(duration === null ? [] : ['for', printDuration(duration)]),
       ...(space ? ['--txn'] : []),
       ...(round ? ['--round', round] : []),
       ...(except ? ['--except', except.join(',')] : []),
+      ...(reads === undefined ? [] : ['--reads', `${reads}%`]),
+      ...(keys ? ['--keys', keys] : []),
+      ...(path ? ['--path', path] : []),
     ];
     return [`${by(command.client)}load ${kind} ${rate}/s`, ...words].join(' ');
   }),

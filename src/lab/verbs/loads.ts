@@ -2,7 +2,15 @@
 
 import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';
-import { LOAD_KINDS, RATE_MAX, ROUND_MAX, type NameOptions } from '../../tikv/client/load.ts';
+import {
+  LOAD_KINDS,
+  RATE_MAX,
+  ROUND_MAX,
+  TRAFFIC_KEYS,
+  TRAFFIC_PATHS,
+  type NameOptions,
+  type TrafficOptions,
+} from '../../tikv/client/load.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { PERSON } from '../commands/clients.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -16,10 +24,10 @@ const KINDS = [...LOAD_KINDS, 'bank', 'stop'] as const;
 export const LOAD_VERBS: readonly Verb[] = [
   {
     usage:
-      'load uniform|hot|append [RATE/s] [for DURATION] | load names [RATE/s] [for DURATION] [--txn] [--round N] [--except NAMES] | load stop',
+      'load uniform|hot|append [RATE/s] [for DURATION] | load names [RATE/s] [for DURATION] [--txn] [--round N] [--except NAMES] | load traffic [RATE/s] [for DURATION] [--reads PERCENT] [--keys all|growing|one] [--path leader|any] | load stop',
     what: () =>
       t(
-        'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key. names writes 100 people’s names in order, and then starts round 2 with abe2. With --txn, it commits once a second.',
+        'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key. names writes 100 people’s names in order, and then starts round 2 with abe2. With --txn, it commits once a second. traffic writes those names at random, unless its options choose reads or other keys. With --path any, its reads take turns among all replicas.',
       ),
     example: 'load uniform 10/s for 5s',
     read: readLoad,
@@ -32,10 +40,15 @@ function readLoad(args: Args, client: NodeId): Action {
   if (kind === 'stop') return does({ type: 'load-stop', client });
   if (kind === 'bank')
     throw new LineProblem(
-      t('There is no load bank yet. Use one of: uniform, hot, append, names.'),
+      t('There is no load bank yet. Use one of: uniform, hot, append, names, traffic.'),
       place,
     );
-  const options = kind === 'names' ? nameOptions(args) : {};
+  if (kind !== 'traffic')
+    args.refuseOptions(
+      ['reads', 'keys', 'path'],
+      t('Try `load traffic 100/s --reads 50% --keys one`.'),
+    );
+  const options = kind === 'names' ? nameOptions(args) : kind === 'traffic' && readTraffic(args);
   const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
   const duration = args.has('for') ? args.duration() : null;
   return does({ type: 'load', client, load: { kind, rate, duration, ...options } });
@@ -61,6 +74,41 @@ function nameOptions(args: Args): NameOptions {
     ...(round && { round: Number(round.text) }),
     ...(except && { except: names }),
   };
+}
+
+function readTraffic(args: Args): TrafficOptions {
+  const reads = args.option('reads', { type: 'share' });
+  const keys = choiceOf(args, 'keys', TRAFFIC_KEYS);
+  const path = choiceOf(args, 'path', TRAFFIC_PATHS);
+  if (reads && !/^(100|\d{1,2})%?$/.test(reads.text))
+    throw new LineProblem(
+      t('`{word}` is not a whole percentage. Use 0% to 100%.', { word: reads.text }),
+      reads,
+    );
+  return {
+    ...(reads && { reads: Number(reads.text.replace('%', '')) }),
+    ...(keys && { keys }),
+    ...(path && { path }),
+  };
+}
+
+function choiceOf<Word extends string>(
+  args: Args,
+  name: string,
+  words: readonly Word[],
+): Word | null {
+  const token = args.option(name, { type: 'words', words });
+  if (token === null) return null;
+  const found = words.find((word) => word === token.text.toLowerCase());
+  if (found !== undefined) return found;
+  throw new LineProblem(
+    t('`--{name}` cannot be `{word}`. Use one of: {words}.', {
+      name,
+      word: token.text,
+      words: words.join(', '),
+    }),
+    token,
+  );
 }
 
 function rateOf(args: Args): number {

@@ -49,6 +49,15 @@ import { foldSafeTs } from './fold-safe-ts.ts';
 import { foldGenerated, foldInstalled, foldRecovered } from './fold-stored.ts';
 import type { IgnoredEvent } from './ignored.ts';
 import { markFault } from './fold-timeline.ts';
+import {
+  countAnswer,
+  countCopies,
+  countOperation,
+  finishSeconds,
+  foldDemand,
+  foldProcessor,
+  foldQueue,
+} from './fold-traffic.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
@@ -74,6 +83,7 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   if (record.n !== world.records)
     throw new AssertionFailed(`record ${record.n} is folded where ${world.records} is due`);
   const { at, id, event } = record;
+  finishSeconds(world, at);
   world.at = at;
   world.records += 1;
   if (event.type !== 'network/sent' && event.type !== 'network/delivered') world.changes += 1;
@@ -123,6 +133,8 @@ const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked
   }
   foldAbandoned(world, at, node);
   foldProgramCut(world, at, node);
+  foldQueue(world, at, node, 0);
+  foldDemand(world, at);
   if (!isPdNode(node)) return;
   if (isPdGroup(world)) foldMemberLost(world, at, node);
   else if (type === 'node/killed') foldPdKilled(world, at);
@@ -164,6 +176,14 @@ const inProgram: Fold<EventOf<`client/outside-${string}`>> = (world, at, { node 
 const inClient: Fold<ClientEvent> = (world, at, { node }, event) =>
   foldClient(world, at, node, event);
 
+const inLoad: Fold<ClientEvent> = (world, at, { node }, event) => {
+  foldClient(world, at, node, event);
+  foldDemand(world, at);
+};
+
+const inProcessor: Fold<EventOf<`cpu/${string}`>> = (world, at, { node }, event) =>
+  foldProcessor(world, at, node, event);
+
 const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
   foldTransactions(world, at, node, event);
 
@@ -191,6 +211,7 @@ const FOLDS: {
   'network/sent': (world, at, id, event) => {
     foldNetwork(world, at, id, event);
     foldCall(world, at, event);
+    countAnswer(world, event);
   },
   'network/delivered': foldNetwork,
   'network/lost': foldNetwork,
@@ -215,6 +236,10 @@ const FOLDS: {
   'node/rule-asked': (world, _at, _id, { said, tikvSays }) => {
     world.hasStrayed ||= said !== tikvSays;
   },
+  'cpu/queued': inProcessor,
+  'cpu/served': inProcessor,
+  'cpu/dropped': inProcessor,
+  'cpu/copied': inProcessor,
   'disk/write-started': inDisk,
   'disk/durable': inDisk,
   'disk/fault-set': inDisk,
@@ -250,7 +275,10 @@ const FOLDS: {
   'raft/conf-changed': inRaft,
 
   'raftstore/peer-created': inReplica,
-  'raftstore/entries-taken': inReplica,
+  'raftstore/entries-taken': (world, at, { node }, event) => {
+    foldRaftstore(world, at, node, event);
+    countCopies(world, node, event);
+  },
   'raftstore/hard-state-written': inReplica,
   'raftstore/persisted': inReplica,
   'raftstore/applied': (world, at, { node }, event) => {
@@ -318,8 +346,8 @@ const FOLDS: {
   'client/outside-unanswered': inProgram,
   'client/region-cached': inClient,
   'client/region-invalidated': inClient,
-  'client/load-started': inClient,
-  'client/load-ended': inClient,
+  'client/load-started': inLoad,
+  'client/load-ended': inLoad,
   'client/trap-set': inClient,
   'client/op-started': (world, at, { node }, event) => {
     foldClient(world, at, node, event);
@@ -333,6 +361,7 @@ const FOLDS: {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     foldSaved(world, event.op);
+    countOperation(world, at, node, event);
     if (!isSetupOp(world, event.op)) noteClient(world, at, node, event);
     else if (event.outcome.status === 'ok') foldConverted(world, node);
   },

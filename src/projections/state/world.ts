@@ -19,6 +19,7 @@ import type { Deeds } from './deeds.ts';
 import type { Samples } from './samples.ts';
 import type { SnapshotRows, Stored } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
+import { newTraffic, type Traffic } from './traffic.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { linkTiming, type Geography, type Timing } from '../../sim/geography.ts';
 
@@ -66,7 +67,7 @@ export interface World {
   /** Absent until an outside program has sent a request. */
   readonly program?: ProgramState;
   readonly timeline: Timeline;
-  /** What the guide lists, oldest first. */
+  readonly traffic: Traffic;
   /** The activity. Programs read this field through `state()`, so it keeps its released name. */
   readonly history: readonly ActivityItem[];
   /** What can be taken back, the newest last. */
@@ -113,6 +114,7 @@ export function newWorld(): World {
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [], merges: [] },
+    traffic: newTraffic(),
     history: [],
     undo: [],
   };

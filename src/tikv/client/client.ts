@@ -2,6 +2,7 @@
 // wait. (client-go: internal/locate, internal/client; rawkv/rawkv.go)
 
 import { assertNever } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -23,6 +24,7 @@ import {
   type KvResponse,
   type RequestContext,
 } from '../raftstore/message.ts';
+import type { Region } from '../raftstore/region.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import { waitMs } from './backoff.ts';
 import { ClientMemory } from './client-memory.ts';
@@ -179,11 +181,15 @@ export class Client {
     this.#goOn(running);
   }
 
-  /** Operations under way with this number or a larger one. */
-  underWay(from: number): number {
-    let count = 0;
-    for (const op of this.#running.keys()) if (op >= from) count += 1;
-    return count;
+  /** The requests of the operations under way that have this number or a larger one. */
+  underWay(from: number): ClientRequest[] {
+    const requests: ClientRequest[] = [];
+    for (const { op, request } of this.#running.values()) if (op >= from) requests.push(request);
+    return requests;
+  }
+
+  cachedRegion(key: Bytes): Region | null {
+    return this.#cache.locate(key)?.region ?? null;
   }
 
   #refuse(op: number, request: ClientRequest, why: Failure): void {

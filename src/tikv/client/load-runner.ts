@@ -3,6 +3,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Sink } from '../outbox.ts';
+import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { ClientEvent } from './event.ts';
 import {
   beginLoad,
@@ -15,6 +16,7 @@ import {
   type RunningLoad,
 } from './load.ts';
 import type { ClientRequest } from './request.ts';
+import { firstCounters, nextTraffic, type TrafficClient, type TrafficCounters } from './traffic.ts';
 
 export const LOAD_TIMER = 'load';
 
@@ -33,7 +35,8 @@ export interface LoadRunnerParts {
   readonly firstOp: number;
   readonly begin: (op: number, request: ClientRequest) => void;
   /** Operations of loads that are not answered yet. */
-  readonly unanswered: () => number;
+  readonly unanswered: () => readonly ClientRequest[];
+  readonly regionOf: TrafficClient['regionOf'];
   /** The client has no transaction open, and none is waiting to begin. */
   readonly isFree: () => boolean;
 }
@@ -43,6 +46,7 @@ interface Saved {
   /** Turns that are over, taken or left out. */
   readonly turn: number;
   readonly nextOp: number;
+  readonly counters: TrafficCounters | null;
   readonly rng: Rng;
 }
 
@@ -51,6 +55,7 @@ export class LoadRunner {
   #running: RunningLoad | null;
   #turn: number;
   #nextOp: number;
+  #counters: TrafficCounters | null;
 
   constructor(parts: LoadRunnerParts, saved?: Plain) {
     const state = saved as unknown as Saved | undefined;
@@ -58,6 +63,7 @@ export class LoadRunner {
     this.#running = state?.running ?? null;
     this.#turn = state?.turn ?? 0;
     this.#nextOp = state?.nextOp ?? parts.firstOp;
+    this.#counters = state?.counters ? { ...state.counters } : null;
     if (state !== undefined) Object.assign(parts.rng, state.rng);
   }
 
@@ -83,17 +89,30 @@ export class LoadRunner {
   onTimer(): void {
     const running = this.#running;
     if (running === null) return;
-    const { sink, rng, begin, unanswered } = this.#parts;
+    const { sink, begin } = this.#parts;
     const end = endOf(running);
     if (end !== null && sink.now >= end) return this.stop('time');
     this.#turn += 1;
     this.#wait(running);
     if (running.load.space === 'txn') return this.#transact(running);
-    // Random numbers are drawn even for a skipped turn, so that a slow cluster does not change later keys.
-    const request = nextRequest(running, rng);
-    if (unanswered() >= UNANSWERED_MAX) return;
+    const request = this.#next(running);
+    if (request === null) return;
     this.#running = { ...running, done: running.done + 1 };
     begin(this.#nextOp++, request);
+  }
+
+  /** Null means that the load skips this turn. */
+  #next(running: RunningLoad): ClientRequest | null {
+    const { sink, rng, regionOf } = this.#parts;
+    const requests = this.#parts.unanswered();
+    if (running.load.kind === 'traffic') {
+      const unanswered = requests.flatMap((each) => ('key' in each ? encodeRawKey(each.key) : []));
+      this.#counters ??= firstCounters(sink.now);
+      return nextTraffic(running.load, this.#counters, { regionOf, unanswered }, rng);
+    }
+    // Random numbers are drawn even for a skipped turn, so that a slow cluster does not change later keys.
+    const request = nextRequest(running, rng);
+    return requests.length < UNANSWERED_MAX ? request : null;
   }
 
   /** A client has one transaction at a time, so the load skips a second in which it is busy. */
@@ -117,6 +136,7 @@ export class LoadRunner {
       running: this.#running,
       turn: this.#turn,
       nextOp: this.#nextOp,
+      counters: this.#counters && { ...this.#counters },
       rng: { ...this.#parts.rng },
     };
     return saved as unknown as Plain;

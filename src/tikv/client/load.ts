@@ -4,15 +4,17 @@
 
 import { PEOPLE } from '../../base/people.ts';
 import { below, luck, pick, type Rng } from '../../base/rng.ts';
-import type { Micros } from '../ids.ts';
+import { SECOND, type Micros } from '../ids.ts';
 import type { RawClientRequest, TxnClientRequest } from './request.ts';
 
-export const LOAD_KINDS = ['uniform', 'hot', 'append', 'names'] as const;
+export const LOAD_KINDS = ['uniform', 'hot', 'append', 'names', 'traffic'] as const;
+export const TRAFFIC_KEYS = ['all', 'growing', 'one'] as const;
+export const TRAFFIC_PATHS = ['leader', 'any'] as const;
 
-export interface Load extends NameOptions {
+export interface Load extends NameOptions, TrafficOptions {
   /**
    * uniform: puts and gets on all keys alike; hot: most of them on a few; append: puts, each behind the last; names: puts
-   * of people's names, in key order.
+   * of people's names, in key order; traffic: as its options say.
    */
   readonly kind: (typeof LOAD_KINDS)[number];
   /** Operations a second, 1 to `RATE_MAX`. */
@@ -31,6 +33,15 @@ export interface NameOptions {
   readonly except?: readonly string[];
 }
 
+/** Only traffic has these. `trafficOptions` fills in the defaults. */
+export interface TrafficOptions {
+  /** The percentage of operations that read. The others write. */
+  readonly reads?: number;
+  readonly keys?: (typeof TRAFFIC_KEYS)[number];
+  /** With `any`, reads take turns among all replicas. */
+  readonly path?: (typeof TRAFFIC_PATHS)[number];
+}
+
 /** A load's transactions have this name. */
 export const LOAD_TXN = 'load';
 export const ROUND_MAX = 9999;
@@ -44,8 +55,6 @@ const HOT_PER_MILLION = 900_000;
 const READS_PER_MILLION = 500_000;
 /** Operations of a load that may be unanswered; then it waits, and says nothing of those that it leaves out. */
 export const UNANSWERED_MAX = 32;
-
-const SECOND = 1_000_000;
 
 /** A load under way. */
 export interface RunningLoad {
@@ -103,7 +112,7 @@ export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClient
   { type: 'commit', name: LOAD_TXN },
 ];
 
-/** The next operation. Draws the same count whatever comes out. */
+/** The next operation of any load but traffic. It always draws the same count of random numbers. */
 export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
   const { load, done, hotFrom } = running;
   const any = below(rng, KEYS);
@@ -121,7 +130,7 @@ export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
       return { type: 'put', key: `key${digits(isHot ? hot : any, 4)}`, value };
     case 'append':
       return { type: 'put', key: `log${digits(done, 6)}`, value };
-    case 'names':
+    default:
       return { type: 'put', ...personAt(load, done) };
   }
 }

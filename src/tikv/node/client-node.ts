@@ -65,6 +65,7 @@ export class ClientNode implements Node {
         firstOp,
         begin: (op, request) => this.#client.work(op, request),
         unanswered: () => this.#client.underWay(firstOp),
+        regionOf: (key) => this.#client.cachedRegion(key),
         isFree: () => this.#client.isFree,
       },
       state?.load,

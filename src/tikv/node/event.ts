@@ -1,6 +1,7 @@
 // Everything that can happen inside a node: the union of the chapters' events.
 
 import type { ClientEvent } from '../client/event.ts';
+import type { CpuEvent } from '../cpu/event.ts';
 import type { PdEvent } from '../pd/event.ts';
 import type { RaftEvent } from '../raft/event.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
@@ -13,6 +14,7 @@ type NodeEvent =
   { readonly type: 'node/rule-asked' } & RuleAnswer;
 
 export type TikvEvent =
+  | CpuEvent
   | NodeEvent
   | RaftEvent
   | RaftstoreEvent

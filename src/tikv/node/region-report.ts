@@ -1,12 +1,10 @@
 // A Region's heartbeat to PD, and the changes that make a leader send one immediately. (TiKV: fsm/peer.rs heartbeat_pd)
 
-import type { PeerId } from '../ids.ts';
+import { SECOND, type PeerId } from '../ids.ts';
 import type { RegionHeartbeat } from '../pd/message.ts';
 import type { RegionEpoch } from '../raftstore/region.ts';
 import type { Counted } from './region-watch.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
-
-const SECOND = 1_000_000;
 
 /** The last report of a Region to PD. */
 export interface Report {

@@ -7,6 +7,12 @@ import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
 import { microsOf, type Settings } from '../config.ts';
+import {
+  Processor,
+  PROCESSOR_TIMER,
+  type SavedProcessor,
+  type StoreCall,
+} from '../cpu/processor.ts';
 import type { DiskImage, DiskQueue } from '../disk.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
@@ -76,6 +82,7 @@ interface Saved {
   readonly store: ReturnType<Store['save']>;
   readonly raw: ReturnType<RawCommands['save']>;
   readonly txn: Plain;
+  readonly processor: SavedProcessor;
   readonly round: Round | null;
 }
 
@@ -119,6 +126,7 @@ export class StoreNode implements Node {
   #store!: Store;
   #raw!: RawCommands;
   #txn!: TxnStorage;
+  #processor!: Processor;
   #advance!: AdvanceTsWorker;
   #watch!: RegionWatch;
   #pd!: StorePd;
@@ -150,6 +158,7 @@ export class StoreNode implements Node {
     this.#store = new Store(this.#storeOptions(), state?.store);
     this.#raw = new RawCommands(this.#out, this.#store, state?.raw);
     this.#txn = this.#newTxnStorage(state?.txn);
+    this.#processor = this.#newProcessor(state?.processor);
     this.#advance = this.#newAdvanceWorker(state?.round);
     this.#watch = new RegionWatch(state?.watch);
     this.#pd = this.#newStorePd(state?.pd);
@@ -178,6 +187,15 @@ export class StoreNode implements Node {
     const broken = this.#broken;
     const calls = { nextCall, askTimestamp, askFirstRegion };
     return new TxnStorage({ sink, store, pdRetry, broken, ...calls }, saved);
+  }
+
+  #newProcessor(saved?: SavedProcessor): Processor {
+    const { settings } = this.#options;
+    const handle = (client: NodeId, call: StoreCall): void =>
+      call.type === 'kv-request'
+        ? this.#raw.onRequest(client, call)
+        : this.#txn.onRequest(client, call);
+    return new Processor({ sink: this.#out, store: this.#store, settings, handle }, saved);
   }
 
   #newAdvanceWorker(saved?: Round | null): AdvanceTsWorker {
@@ -209,6 +227,10 @@ export class StoreNode implements Node {
     this.#take(input);
     if (this.#store.recovery.isActive) this.#pd.recover();
     if (this.#store.hasNews) this.#follow();
+    if (this.#options.settings['cpu.request-time'] > 0)
+      for (const event of this.#out.events)
+        if (event.type === 'raftstore/entries-taken')
+          this.#processor.onEntries(event.region, event.entries);
     const output = this.#out.take();
     this.#watch.onOutput(output, this.#store);
     this.#slowness.onWrites(output.writes);
@@ -311,8 +333,8 @@ export class StoreNode implements Node {
       this.#progress.call = 0;
       this.#out.timer(RETRY_TIMER, null);
       this.#onPdAnswer(message.answer);
-    } else if (message.type === 'kv-request') this.#raw.onRequest(from, message);
-    else if (message.type === 'txn-request') this.#txn.onRequest(from, message);
+    } else if (message.type === 'kv-request' || message.type === 'txn-request')
+      this.#processor.onRequest(from, message);
     else if (this.#progress.stage !== 'running') return;
     else if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
       this.#store.onSnapshotMessage(from, message);
@@ -471,6 +493,7 @@ export class StoreNode implements Node {
   #onTimer(name: string): void {
     if (this.#pdClient.onTimer(name)) return;
     if (name === RETRY_TIMER) this.#askPd();
+    else if (name === PROCESSOR_TIMER) this.#processor.onTimer();
     else if (name === ADVANCE_TIMER) this.#advance.tick();
     else if (!this.#pd.onTimer(name) && !this.#store.onTimer(name)) this.#txn.onTimer(name);
   }
@@ -498,6 +521,7 @@ export class StoreNode implements Node {
       store: this.#store.save(),
       raw: this.#raw.save(),
       txn: this.#txn.save(),
+      processor: this.#processor.save(),
       round: this.#advance.save(),
     };
     return clonePlain(saved) as unknown as Plain;

@@ -2,11 +2,10 @@
 // burst of heartbeats does not make it jump, and is averaged with the previous rate.
 // (PD: pkg/core/region.go, pkg/statistics/hot_peer_cache.go; PD keeps a median of moving averages)
 
-import type { Micros } from '../ids.ts';
+import { SECOND, type Micros } from '../ids.ts';
 import type { RegionFlow } from './event.ts';
 import type { RegionHeartbeat } from './message.ts';
 
-const SECOND = 1_000_000;
 /** Bytes in a second below which no Region is hot. (PD: 1 KiB written, 8 KiB read) */
 const HOT_BYTES_MIN = { written: 48, read: 128 };
 /** A hot Region takes this many times what Regions take on average. */

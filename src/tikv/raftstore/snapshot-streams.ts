@@ -7,7 +7,14 @@ import { drain } from '../../base/lists.ts';
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { storeNode, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
+import {
+  SECOND,
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../ids.ts';
 import type { RaftMessage, SnapshotAnswer, SnapshotChunk, SnapshotMessage } from './message.ts';
 import type { PeerSink } from './peer-context.ts';
 
@@ -17,7 +24,6 @@ const PATIENCE_TIMER = 'snapshot-patience';
 const PATIENCE: Micros = 3_000_000;
 /** Streams of one life of a store. */
 const STREAMS_MAX = 1_000_000;
-const SECOND = 1_000_000;
 
 /** The data have to follow, or the receiver's answer. */
 interface Sending {

@@ -4,6 +4,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { duration, series, shown } from '../../state/format.ts';
 import { keysWord } from '../transactions/txn-words.ts';
@@ -123,7 +124,19 @@ export function touchedKeysWords(request: ClientRequest): string {
   return 'key' in request ? shown(request.key) : '';
 }
 
-const LOADS: Readonly<Record<Load['kind'], () => string>> = {
+function trafficWords(load: Load): string {
+  const { reads, keys: which, path } = trafficOptions(load);
+  const keys = { all: t('all keys'), growing: t('growing keys'), one: t('one key') }[which];
+  if (reads === 0) return t('writes to {keys}', { keys });
+  const requests =
+    reads === 100
+      ? t('reads of {keys}', { keys })
+      : t('writes and {reads}% reads of {keys}', { reads, keys });
+  return path === 'any' ? t('{requests} from all replicas', { requests }) : requests;
+}
+
+const LOADS: Readonly<Record<Load['kind'], (load: Load) => string>> = {
+  traffic: trafficWords,
   uniform: () => t('reads and writes of random keys'),
   hot: () => t('writes, mostly to a few keys'),
   append: () => t('writes to increasing keys'),
@@ -134,14 +147,16 @@ const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
   uniform: () => t('uniform (context: a kind of load)'),
   hot: () => t('hot (context: a kind of load)'),
   append: () => t('append (context: a kind of load)'),
+  traffic: () => t('traffic (context: a kind of load)'),
   names: () => t('names (context: a kind of load)'),
 };
 
 export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();
 
 /** A noun phrase: `reads and writes of random keys, 10 a second, for 5 s`. */
-export function loadWords({ kind, rate, duration: time }: Load): string {
-  const requests = LOADS[kind]();
+export function loadWords(load: Load): string {
+  const { kind, rate, duration: time } = load;
+  const requests = LOADS[kind](load);
   return time === null
     ? t('{requests}, {rate} a second', { requests, rate })
     : t('{requests}, {rate} a second, for {time}', { requests, rate, time: duration(time) });

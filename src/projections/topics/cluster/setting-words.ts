@@ -164,6 +164,14 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t('How many zones a new cluster spreads its nodes over. With 1, they have no zone.'),
   'network.latency': () => t('The average latency of a link, one way.'),
   'network.jitter': () => t('How much the latency of a message can vary, up or down.'),
+  'cpu.request-time': () =>
+    t(
+      'How long a store’s processor takes for one request. Copying an entry takes half as long. With 0, work costs nothing.',
+    ),
+  'cpu.queue-limit': () =>
+    t(
+      'How many requests may wait for a store’s processor. Any more get ServerIsBusy. (TiKV has a limit for each thread pool instead.)',
+    ),
   'disk.fsync': () => t('How long a synced write takes.'),
   'disk.fsync-jitter': () => t('How much the time of a synced write can vary, up or down.'),
 };

@@ -28,6 +28,7 @@ export const STORE_REASONS = {
     'too many commands are under way',
     () => t('too many commands are under way'),
   ],
+  'queue-full': ['its queue is full', () => t('its queue is full')],
   'endless-appends': [
     'it kept sending appends without committing anything',
     () => t('it kept sending appends without committing anything'),

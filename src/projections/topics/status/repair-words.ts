@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { Availability } from './availability.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
 import { reaches } from '../cluster/region-map.ts';
@@ -11,7 +11,6 @@ import { operatorOn } from '../../state/pd.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { missingVoters } from './outage-words.ts';
 
-const SECOND = 1_000_000;
 /** Commands that cannot delay a store's heartbeats, or restart PD's count. */
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
 

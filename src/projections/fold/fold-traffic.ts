@@ -1,0 +1,143 @@
+// Counts each second's requests, times, queues and processor use.
+
+import { countWhile, quantile } from '../../base/sorted.ts';
+import type { LoomEvent } from '../../sim/record.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { CpuEvent } from '../../tikv/cpu/event.ts';
+import { countWrites } from '../../tikv/raftstore/entry-writes.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import {
+  newCounts,
+  newTraffic,
+  RECENT_KEPT,
+  SECONDS_KEPT,
+  type Counts,
+  type ReplicaCounts,
+  type StoreCounts,
+  type TrafficSecond,
+} from '../state/traffic.ts';
+import type { World } from '../state/world.ts';
+
+type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
+
+const ownCounts = (world: World): Own<Counts> =>
+  own(world, own(world, world, 'traffic'), 'current');
+
+function ownStore(world: World, store: NodeId): Own<StoreCounts> {
+  const stores = own(world, ownCounts(world), 'stores');
+  stores[store] ??= {
+    serving: 0,
+    copying: 0,
+    queued: 0,
+    left: 0,
+    waited: 0,
+    refused: 0,
+    replicas: {},
+  };
+  return own(world, stores, store);
+}
+
+function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Own<ReplicaCounts> {
+  const replicas = own(world, ownStore(world, store), 'replicas');
+  replicas[region] ??= { served: 0, copied: 0 };
+  return own(world, replicas, region);
+}
+
+/** Finishes the seconds that have ended by `at`. This comes before the record of that instant is folded. */
+export function finishSeconds(world: Own<World>, at: Micros): void {
+  // A history that goes on from earlier disks does not start at 0.
+  if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
+  while (at >= (world.traffic.current.second + 1) * SECOND) finishSecond(world);
+}
+
+function finishSecond(world: Own<World>): void {
+  const traffic = own(world, world, 'traffic');
+  const next = traffic.current.second + 1;
+  foldDemand(world, next * SECOND);
+  for (const [store, { length }] of Object.entries(traffic.queues))
+    foldQueue(world, next * SECOND, store as NodeId, length);
+  const counts = { ...traffic.current, wanted: Math.round(traffic.current.wanted) };
+  traffic.recent = [...traffic.recent.slice(1 - RECENT_KEPT), counts];
+  traffic.current = newCounts(next);
+  if (counts.wanted + counts.times.length + counts.failed > 0)
+    traffic.seconds = [...traffic.seconds.slice(1 - SECONDS_KEPT), summaryOf(counts)];
+  world.changes += 1;
+}
+
+const summaryOf = ({ second, wanted, failed, slowest, times }: Counts): TrafficSecond => ({
+  second,
+  wanted,
+  done: times.length,
+  failed,
+  median: quantile(times, 50),
+  p99: quantile(times, 99),
+  slowest,
+});
+
+/** A load writes no record for a turn that it skips, so what it wanted follows from its rate. */
+export function foldDemand(world: World, at: Micros): void {
+  const { rate: before, countedTo } = world.traffic.demand;
+  ownCounts(world).wanted += (before * (at - countedTo)) / SECOND;
+  let rate = 0;
+  for (const { load } of Object.values(world.clients))
+    if (load !== null && load.load.space !== 'txn') rate += load.load.rate;
+  own(world, world, 'traffic').demand = { rate, countedTo: at };
+}
+
+export function foldQueue(world: World, at: Micros, store: NodeId, length: number): void {
+  const queues = own(world, own(world, world, 'traffic'), 'queues');
+  const before = queues[store];
+  if (before !== undefined)
+    ownStore(world, store).queued += before.length * (at - before.countedTo);
+  if (length === 0) delete queues[store];
+  else queues[store] = { length, countedTo: at };
+}
+
+export function foldProcessor(world: World, at: Micros, store: NodeId, event: CpuEvent): void {
+  if (event.type === 'cpu/queued') return foldQueue(world, at, store, event.length);
+  const counts = ownStore(world, store);
+  if (event.type === 'cpu/copied') return void (counts.copying += event.cost);
+  if (event.type === 'cpu/served') counts.serving += event.cost;
+  counts.left += 1;
+  counts.waited += event.waited;
+  foldQueue(world, at, store, (world.traffic.queues[store]?.length ?? 1) - 1);
+}
+
+export function countAnswer(world: World, { from, message }: EventOf<'network/sent'>): void {
+  if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
+  const { result, regionId } = message;
+  if (!result.ok) {
+    if (result.error.type === 'ServerIsBusy') ownStore(world, from).refused += 1;
+  } else if (world.replicas[from]?.[regionId] !== undefined)
+    ownReplicaCounts(world, from, regionId).served += 1;
+}
+
+export function countCopies(
+  world: World,
+  store: NodeId,
+  { region, entries }: EventOf<'raftstore/entries-taken'>,
+): void {
+  if (world.replicas[store]?.[region]?.role === 'leader') return;
+  const count = countWrites(entries);
+  if (count > 0) ownReplicaCounts(world, store, region).copied += count;
+}
+
+/** This comes after the client's own fold, which has just ended the operation. */
+export function countOperation(
+  world: World,
+  at: Micros,
+  client: NodeId,
+  { op, request, outcome }: EventOf<'client/op-ended'>,
+): void {
+  const ended = world.clients[client]?.ended.at(-1);
+  if (!isLoadOp(op) || !isRaw(request) || ended?.op !== op) return;
+  const counts = ownCounts(world);
+  if (outcome.status !== 'ok') return void (counts.failed += 1);
+  const times = own(world, counts, 'times');
+  const time = at - ended.startedAt;
+  const place = countWhile(times, (each) => each < time);
+  if (place === times.length) counts.slowest = op;
+  times.splice(place, 0, time);
+}

@@ -1,0 +1,24 @@
+// The loads that run now.
+
+import type { Load } from '../../../tikv/client/load.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+/** From this many operations a second, nobody can follow single messages at real speed. */
+const HEAVY_RATE = 30;
+
+export interface TrafficLoad {
+  readonly client: NodeId;
+  readonly load: Load;
+  readonly since: Micros;
+}
+
+/** The first client's `load traffic` that is running. */
+export function trafficLoad({ clients }: StableWorld): TrafficLoad | null {
+  for (const { node, load } of Object.values(clients))
+    if (load?.load.kind === 'traffic') return { client: node, ...load };
+  return null;
+}
+
+export const isHeavy = (world: StableWorld): boolean =>
+  world.traffic.demand.rate >= HEAVY_RATE || trafficLoad(world) !== null;

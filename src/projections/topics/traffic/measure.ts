@@ -1,0 +1,101 @@
+// Rates, times, queues and processor use over the last few seconds. The picture, the narrator, the console, conditions and
+// experiments all get their numbers here.
+
+import { quantile } from '../../../base/sorted.ts';
+import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { Counts, ReplicaCounts, StoreCounts } from '../../state/traffic.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+/** Every count is a rate per second. */
+export interface TrafficMeasure {
+  /** How many seconds were measured. A young cluster has fewer than were asked for. */
+  readonly seconds: number;
+  readonly wanted: number;
+  readonly done: number;
+  readonly failed: number;
+  /** How long the operations took that were done. Null if there were none. */
+  readonly median: Micros | null;
+  readonly p99: Micros | null;
+  /** A store that did nothing is absent. */
+  readonly stores: Readonly<Record<NodeId, StoreMeasure>>;
+}
+
+export interface StoreMeasure extends ReplicaCounts {
+  /** Shares of the processor's time, from 0 to 1. `busy` is the sum of the other two. */
+  readonly serving: number;
+  readonly copying: number;
+  readonly busy: number;
+  /** The queue's mean length. */
+  readonly queue: number;
+  /** The mean time in the queue, of the requests that left it. */
+  readonly waited: Micros | null;
+  /** Requests that got `ServerIsBusy`. */
+  readonly refused: number;
+  readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
+}
+
+const measured = new WeakMap<readonly Counts[], TrafficMeasure[]>();
+
+/** Measures the last `seconds` finished seconds, at most `RECENT_KEPT`. It returns the same object until the next one ends. */
+export function measureTraffic(
+  { traffic: { recent } }: StableWorld,
+  seconds: number,
+): TrafficMeasure {
+  const known = measured.get(recent) ?? [];
+  measured.set(recent, known);
+  return (known[seconds] ??= measure(recent.slice(Math.max(0, recent.length - seconds))));
+}
+
+const sum = <T>(list: readonly T[], of: (each: T) => number): number =>
+  list.reduce((total, each) => total + of(each), 0);
+
+/** Gathers each key's values from all the tables, and reduces them to one. */
+function merged<T, R>(
+  tables: readonly Readonly<Record<string, T>>[],
+  reduce: (values: readonly T[]) => R,
+): Record<string, R> {
+  const keys = new Set(tables.flatMap((table) => Object.keys(table)));
+  return Object.fromEntries(
+    [...keys].map((key) => [key, reduce(tables.flatMap((table) => table[key] ?? []))]),
+  );
+}
+
+function measure(counts: readonly Counts[]): TrafficMeasure {
+  const seconds = Math.max(1, counts.length);
+  const times = counts.flatMap((each) => each.times).toSorted((a, b) => a - b);
+  return {
+    seconds: counts.length,
+    wanted: sum(counts, (each) => each.wanted) / seconds,
+    done: times.length / seconds,
+    failed: sum(counts, (each) => each.failed) / seconds,
+    median: quantile(times, 50),
+    p99: quantile(times, 99),
+    stores: merged(
+      counts.map((each) => each.stores),
+      (ofStore) => measureStore(ofStore, seconds),
+    ),
+  };
+}
+
+function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMeasure {
+  const total = (name: Exclude<keyof StoreCounts, 'replicas'>): number =>
+    sum(counts, (each) => each[name]);
+  const rates = (replicas: readonly ReplicaCounts[]): ReplicaCounts => ({
+    served: sum(replicas, (each) => each.served) / seconds,
+    copied: sum(replicas, (each) => each.copied) / seconds,
+  });
+  const replicas = counts.map((each) => each.replicas);
+  const work = total('serving') + total('copying');
+  // Work counts in the second of its record, so a full second can get a little of its neighbor's.
+  const time = Math.max(seconds * SECOND, work);
+  return {
+    serving: total('serving') / time,
+    copying: total('copying') / time,
+    busy: work / time,
+    queue: total('queued') / (seconds * SECOND),
+    waited: total('left') === 0 ? null : Math.round(total('waited') / total('left')),
+    refused: total('refused') / seconds,
+    ...rates(replicas.flatMap((each) => Object.values(each))),
+    replicas: merged(replicas, rates),
+  };
+}

@@ -1,0 +1,27 @@
+// The cluster that Traffic opens, and the load that it starts with.
+
+import type { ClusterConfig } from '../../../sim/cluster-config.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+
+export const TRAFFIC_CLUSTER: ClusterConfig = {
+  stores: 3,
+  clients: 2,
+  settings: {
+    'cpu.request-time': 20,
+    'replication.max-replicas': 3,
+    // Loom's usual Regions, logs and snapshots are sized for a few writes a second. At 50, a Region would split all the time.
+    'coprocessor.region-split-keys': 1000,
+    'coprocessor.region-max-keys': 1500,
+    'coprocessor.region-split-size': 131_072,
+    'coprocessor.region-max-size': 196_608,
+    'raftstore.capacity': 67_108_864,
+    'raftstore.raft-log-gc-threshold': 50,
+    'raftstore.raft-log-gc-count-limit': 250,
+    'server.snap-chunk-len': 4096,
+    'server.snap-io-max-bytes-per-sec': 65_536,
+    // A request at the end of a full queue is still answered in time.
+    'client.rpc-timeout': 4000,
+  },
+};
+
+export const FIRST_TRAFFIC: Load = { kind: 'traffic', rate: 30, duration: null };

@@ -1,0 +1,88 @@
+// The requests of `load traffic`. It stands for many independent clients, so it limits its unanswered requests for each
+// Region. With one limit for all, a Region without a leader would use it up and stop the healthy ones too.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { PEOPLE } from '../../base/people.ts';
+import { below, pick, type Rng } from '../../base/rng.ts';
+import { SECOND, type Micros } from '../ids.ts';
+import { encodeRawKey } from '../raftstore/raw-codec.ts';
+import { regionHolds, type Region } from '../raftstore/region.ts';
+import { RATE_MAX, UNANSWERED_MAX, type Load, type TrafficOptions } from './load.ts';
+import type { RawClientRequest } from './request.ts';
+
+export const ONE_KEY = 'ann';
+/** Growing keys start with this, so they sort after every name. */
+export const GROWING_PREFIX = 'zz';
+/** Reads of growing keys choose among this many of the newest. */
+const NEWEST = 20;
+/** Even a Region with few of the load's keys may have this many requests under way. */
+const UNANSWERED_MIN = 8;
+
+const NAMES = PEOPLE.map((name) => encodeRawKey(name));
+
+export const trafficOptions = (load: Load): Required<TrafficOptions> => ({
+  reads: load.reads ?? 0,
+  keys: load.keys ?? 'all',
+  path: load.path ?? 'leader',
+});
+
+/** These go on from one load of a client to its next. */
+export interface TrafficCounters {
+  /** The number of the next growing key. */
+  key: number;
+  /** The next value. No two are equal, so a read shows which write it saw. */
+  value: number;
+  /** How many reads have taken turns among replicas. */
+  turn: number;
+}
+
+/** No load can have counted this far by now, so keys still grow after the client has restarted. */
+export function firstCounters(now: Micros): TrafficCounters {
+  const first = Math.floor((now * RATE_MAX) / SECOND) + NEWEST;
+  return { key: first, value: first, turn: 0 };
+}
+
+export interface TrafficClient {
+  /** The cached Region of an encoded key. */
+  readonly regionOf: (key: Bytes) => Region | null;
+  /** The encoded keys of the unanswered requests. */
+  readonly unanswered: readonly Bytes[];
+}
+
+const growingKey = (number: number): Bytes => GROWING_PREFIX + String(number).padStart(8, '0');
+
+/** The next request, or null if its Region has too many under way. It draws the same random numbers either way. */
+export function nextTraffic(
+  load: Load,
+  counters: TrafficCounters,
+  client: TrafficClient,
+  rng: Rng,
+): RawClientRequest | null {
+  const { reads, keys, path } = trafficOptions(load);
+  const isRead = below(rng, 100) < reads;
+  const name = pick(rng, PEOPLE);
+  const age = 1 + below(rng, NEWEST);
+  const growing = growingKey(isRead ? counters.key - age : counters.key);
+  const key = { all: name, growing, one: ONE_KEY }[keys];
+  const region = client.regionOf(encodeRawKey(key));
+  if (underWayIn(region, client) >= limitOf(region, keys)) return null;
+  if (!isRead) {
+    if (keys === 'growing') counters.key += 1;
+    return { type: 'put', key, value: String(counters.value++) };
+  }
+  if (path === 'leader' || region === null) return { type: 'get', key };
+  const store = region.peers[counters.turn++ % region.peers.length]!.storeId;
+  return { type: 'get', key, read: { type: 'replica', store } };
+}
+
+/** The keys that have no cached Region count as one Region. */
+const underWayIn = (region: Region | null, { regionOf, unanswered }: TrafficClient): number =>
+  unanswered.filter((key) => (region === null ? regionOf(key) === null : regionHolds(region, key)))
+    .length;
+
+/** The limit grows with a Region's share of the keys, so that a split does not multiply the waiting requests. */
+function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
+  if (region === null || keys !== 'all') return UNANSWERED_MAX;
+  const held = NAMES.filter((name) => regionHolds(region, name)).length;
+  return UNANSWERED_MIN + Math.floor(((UNANSWERED_MAX - UNANSWERED_MIN) * held) / NAMES.length);
+}

@@ -1,0 +1,39 @@
+// What happens at a store's processor. These events occur only while requests cost time.
+
+import type { Micros, NodeId, RegionId } from '../ids.ts';
+
+export type CpuEvent =
+  /** A request joined a store’s queue. It stays there until it has been served. */
+  | {
+      readonly type: 'cpu/queued';
+      readonly region: RegionId;
+      readonly client: NodeId;
+      readonly request: number;
+      /** The queue’s length, with this request. */
+      readonly length: number;
+    }
+  /** A store’s processor served a request, which now reads or proposes. */
+  | {
+      readonly type: 'cpu/served';
+      readonly region: RegionId;
+      readonly client: NodeId;
+      readonly request: number;
+      /** Microseconds since it arrived. The last `cost` of them were its own work. */
+      readonly waited: Micros;
+      readonly cost: Micros;
+    }
+  /** A request was out of date when its turn came, so the store refuses it at no cost. */
+  | {
+      readonly type: 'cpu/dropped';
+      readonly region: RegionId;
+      readonly client: NodeId;
+      readonly request: number;
+      readonly waited: Micros;
+    }
+  /** A follower or learner appended entries with data, which delays its store’s next request by `cost` microseconds. */
+  | {
+      readonly type: 'cpu/copied';
+      readonly region: RegionId;
+      readonly entries: number;
+      readonly cost: Micros;
+    };

@@ -1,0 +1,148 @@
+// A store's one processor, and the queue of requests in front of it. Serving a request costs `cpu.request-time`, copying an
+// entry costs half of that, and everything else is free. TiKV has several thread pools instead, and batches its work.
+// (TiKV: src/read_pool.rs; src/storage/txn/sched_pool.rs)
+
+import { must } from '../../base/assert.ts';
+import { microsOf, type Settings } from '../config.ts';
+import { SECOND, type Micros, type NodeId, type RegionId } from '../ids.ts';
+import type { Sink } from '../outbox.ts';
+import { countWrites } from '../raftstore/entry-writes.ts';
+import type { DescribedEntry, RaftstoreEvent } from '../raftstore/event.ts';
+import type { KvRequest, KvResponse, RegionError } from '../raftstore/message.ts';
+import type { Store } from '../raftstore/store.ts';
+import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
+import type { CpuEvent } from './event.ts';
+
+export const PROCESSOR_TIMER = 'cpu';
+
+/** Copying never puts a processor further behind than this, so a store that copies too much still serves requests. */
+const BACKLOG_MAX: Micros = SECOND;
+
+const QUEUE_IS_FULL: RegionError = {
+  type: 'ServerIsBusy',
+  reason: 'its queue is full',
+  backoffMs: 0,
+};
+
+export type StoreCall = KvRequest | TxnKvRequest;
+
+interface Queued {
+  readonly client: NodeId;
+  readonly call: StoreCall;
+  readonly arrivedAt: Micros;
+}
+
+export interface SavedProcessor {
+  /** A request stays in the queue until it has been served, so it is the first one's turn. */
+  readonly queue: Queued[];
+  /** The first request's cost. The setting may have changed since its turn came. */
+  cost: Micros;
+  /** When the processor will have finished the first request and all copying. */
+  freeAt: Micros;
+}
+
+export interface ProcessorOptions {
+  readonly sink: Sink<KvResponse | TxnKvResponse, CpuEvent | RaftstoreEvent>;
+  readonly store: Store;
+  readonly settings: Settings;
+  /** Hands a request to its layer, which checks it, and then refuses it or carries it out. */
+  readonly handle: (client: NodeId, call: StoreCall) => void;
+}
+
+const about = ({
+  client,
+  call,
+}: Queued): { region: RegionId; client: NodeId; request: number } => ({
+  region: call.context.regionId,
+  client,
+  request: call.id,
+});
+
+export class Processor {
+  readonly #options: ProcessorOptions;
+  readonly #state: SavedProcessor;
+
+  constructor(options: ProcessorOptions, saved?: SavedProcessor) {
+    this.#options = options;
+    this.#state = { cost: 0, freeAt: 0, ...saved, queue: [...(saved?.queue ?? [])] };
+  }
+
+  get #requestTime(): Micros {
+    return microsOf(this.#options.settings['cpu.request-time']);
+  }
+
+  onRequest(client: NodeId, call: StoreCall): void {
+    const { sink, settings, handle } = this.#options;
+    const { queue } = this.#state;
+    // After the setting goes back to 0, a request must not overtake those that still wait.
+    const isOff = this.#requestTime === 0 && queue.length === 0;
+    if (isOff || this.#isFree(call)) return handle(client, call);
+    const queued = { client, call, arrivedAt: sink.now };
+    if (queue.length >= settings['cpu.queue-limit']) return this.#refuse(queued);
+    queue.push(queued);
+    sink.emit({ type: 'cpu/queued', ...about(queued), length: queue.length });
+    if (queue.length === 1) this.#startFirst();
+  }
+
+  /** The first request has had its time. Only now does its layer look at leases, locks and timestamps. */
+  onTimer(): void {
+    const { sink, handle } = this.#options;
+    const { queue, cost } = this.#state;
+    const served = must(queue.shift(), 'the request whose turn it is');
+    sink.emit({ type: 'cpu/served', ...about(served), waited: sink.now - served.arrivedAt, cost });
+    handle(served.client, served.call);
+    // A split or an election outdates much of the queue at once. Paying for each refusal would stall the store.
+    for (let next = queue[0]; next !== undefined && this.#isFree(next.call); next = queue[0]) {
+      queue.shift();
+      sink.emit({ type: 'cpu/dropped', ...about(next), waited: sink.now - next.arrivedAt });
+      handle(next.client, next.call);
+    }
+    if (queue.length > 0) this.#startFirst();
+  }
+
+  /**
+   * Charges for the entries that a follower or learner has appended. Raft's messages never wait, so load alone
+   * starts no election. Their cost delays the next request instead.
+   */
+  onEntries(region: RegionId, appended: readonly DescribedEntry[]): void {
+    const { sink, store } = this.#options;
+    const entries = countWrites(appended);
+    if (entries === 0 || store.peer(region)?.isLeader) return;
+    const from = Math.max(this.#state.freeAt, sink.now);
+    const room = Math.max(0, sink.now + BACKLOG_MAX - from);
+    const cost = Math.min((entries * this.#requestTime) / 2, room);
+    this.#state.freeAt = from + cost;
+    sink.emit({ type: 'cpu/copied', region, entries, cost });
+  }
+
+  /** A request costs nothing if it is for no Region, or if it will be refused, such as for the wrong leader or epoch. */
+  #isFree({ context, request }: StoreCall): boolean {
+    if (request.type === 'unsafe-destroy-range' || request.type === 'get-store-safe-ts')
+      return true;
+    return !this.#options.store.admit(context, context.read === 'stale').ok;
+  }
+
+  #startFirst(): void {
+    const { sink } = this.#options;
+    const state = this.#state;
+    state.cost = this.#requestTime;
+    state.freeAt = Math.max(state.freeAt, sink.now) + state.cost;
+    sink.timer(PROCESSOR_TIMER, Math.max(state.freeAt, sink.now + 1));
+  }
+
+  #refuse(queued: Queued): void {
+    const { sink } = this.#options;
+    const { type, id, context } = queued.call;
+    sink.emit({ type: 'raftstore/request-refused', ...about(queued), error: QUEUE_IS_FULL });
+    sink.send(queued.client, {
+      type: type === 'kv-request' ? 'kv-response' : 'txn-response',
+      id,
+      regionId: context.regionId,
+      result: { ok: false, error: QUEUE_IS_FULL },
+    });
+  }
+
+  save(): SavedProcessor {
+    return this.#state;
+  }
+}
