@@ -28,6 +28,7 @@ import type { World } from '../state/world.ts';
 import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
+import { trafficLoad } from '../topics/traffic/loads.ts';
 
 /** Puts an item on top, in place of the earlier one that it continues. */
 export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
@@ -65,7 +66,14 @@ export function noteCommand(world: World, at: Micros, command: Command): void {
   const given = givenIn(world, command);
   const hitsLeader =
     (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);
-  putSingle(world, at, commandTopic(world, command), { type: 'command', given, hitsLeader });
+  const traffic = ('client' in command ? world.clients[command.client]?.load : trafficLoad(world))
+    ?.load;
+  putSingle(world, at, commandTopic(world, command), {
+    type: 'command',
+    given,
+    hitsLeader,
+    ...(traffic?.kind === 'traffic' && { traffic }),
+  });
 }
 
 const NO_SETUP: Single & { type: 'setup' } = {
@@ -227,7 +235,11 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
+    // The curves count the traffic's requests, including those that end after it has stopped.
+    const running = world.clients[client]?.load;
+    if (running?.load.kind === 'traffic') return;
     const earlier = openItem(world, 'load', (item) => item.client === client);
+    if (!running && !earlier && world.verdict?.client === client) return;
     const failed = (earlier?.failed ?? 0) + (outcome.status === 'ok' ? 0 : 1);
     return put(world, at, { type: 'load', client, failed }, earlier);
   }

@@ -19,6 +19,7 @@ import {
   type TrafficSecond,
 } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
+import { foldVerdict } from './fold-verdict.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
@@ -63,6 +64,7 @@ function finishSecond(world: Own<World>): void {
   traffic.current = newCounts(next);
   if (counts.wanted + counts.times.length + counts.failed > 0)
     traffic.seconds = [...traffic.seconds.slice(1 - SECONDS_KEPT), summaryOf(counts)];
+  foldVerdict(world);
   world.changes += 1;
 }
 

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { Load } from '../../tikv/client/load.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
@@ -44,6 +45,8 @@ export type Single =
       readonly given: GivenCommand;
       /** The command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
+      /** The traffic that ran before the command. */
+      readonly traffic?: Load;
     }
   /** A transfer started over because of the key `conflict`. */
   | { readonly type: 'operation'; readonly operation: EndedOperation; readonly conflict?: Bytes }
@@ -151,6 +154,13 @@ export type ActivityFacts =
       readonly plan: OperatorPlan;
       /** Replicas on each store, where balancing has made them equal. */
       readonly each: number | null;
+    }
+  /** The cluster fell behind its traffic, or keeps up again. With `isAll`, every working store is among the `full` ones. */
+  | {
+      readonly type: 'traffic';
+      readonly isBehind: boolean;
+      readonly full: readonly NodeId[];
+      readonly isAll: boolean;
     }
   | { readonly type: 'load'; readonly client: NodeId; readonly failed: number };
 

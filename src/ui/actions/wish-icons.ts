@@ -10,6 +10,8 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   conflict: 'twin',
   kill: 'kill',
   store: 'add',
+  grow: 'add',
+  divide: 'cut',
   request: 'send',
   zone: 'flag',
   load: 'send',

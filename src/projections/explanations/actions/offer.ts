@@ -18,7 +18,17 @@ export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
 
 /** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
 export type Wish =
-  | { readonly type: 'conflict' | 'kill' | 'store' | 'prepare' | 'load' | (typeof STAGED)[number] }
+  | {
+      readonly type:
+        | 'conflict'
+        | 'kill'
+        | 'store'
+        | 'prepare'
+        | 'load'
+        | 'divide'
+        | 'grow'
+        | (typeof STAGED)[number];
+    }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }

@@ -6,7 +6,7 @@ import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import { type NodeId, storeNode } from '../../../tikv/ids.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import {
   leaderOf,
   nextTransaction,
@@ -14,7 +14,7 @@ import {
   storesOf,
 } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import { nodeName, shown } from '../../state/format.ts';
+import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
@@ -24,7 +24,7 @@ import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
-import { splitOffer } from './split-offer.ts';
+import { divideOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
 import { zoneOffer } from './zone-offer.ts';
@@ -42,7 +42,11 @@ export function offerOf(world: World, wish: Wish): Offer {
     case 'kill':
       return killOffer(world);
     case 'store':
-      return storeOffer(world);
+      return storeOffer(world, 1);
+    case 'grow':
+      return storeOffer(world, GROWTH);
+    case 'divide':
+      return divideOffer(world);
     case 'zone':
       return zoneOffer(world, wish.node, wish.zone);
     case 'load':
@@ -68,12 +72,12 @@ export function offerOf(world: World, wish: Wish): Offer {
   }
 }
 
-const plain = (hint: string, command: Command): Offer => ({
+const plain = (hint: string, ...commands: Command[]): Offer => ({
   ok: true,
   hint,
   clients: [],
   setup: null,
-  commands: [command],
+  commands,
 });
 
 function writeOffer(world: World, restartsStores: boolean): Offer {
@@ -137,27 +141,33 @@ function killOffer(world: World): Offer {
   return plain(hint, { type: 'kill', node });
 }
 
-function storeOffer(world: World): Offer {
+const GROWTH = 3;
+
+function storeOffer(world: World, count: number): Offer {
   const stores = storesOf(world);
-  if (stores.filter((store) => world.nodes[store]?.status !== 'destroyed').length >= STORES_AT_ONCE)
+  if (
+    stores.filter((store) => world.nodes[store]?.status !== 'destroyed').length + count >
+    STORES_AT_ONCE
+  )
     return cannot(
       t('A cluster has at most {count} stores. To make room, retire one and then destroy it.', {
         count: STORES_AT_ONCE,
       }),
     );
-  if (stores.includes(storeNode(STORE_NUMBER_MAX)))
+  if (stores.some((store) => (world.nodes[store]?.number ?? 0) + count > STORE_NUMBER_MAX))
     return cannot(
       t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
     );
-  const node = nextStore(stores);
+  const added: NodeId[] = [];
+  while (added.length < count) added.push(nextStore([...stores, ...added]));
   const working = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
   const sizeOf = (zone: string): number =>
     working.filter((store) => zoneOf(world, store.node) === zone).length;
   const zones = world.geography.distances.length > 0 ? zoneNames(world) : [];
-  const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-  return plain(t('Starts {store} with an empty disk.', { store: nodeName(node) }), {
-    type: 'join',
-    node,
-    labels: smallest === undefined ? [] : [{ key: 'zone', value: smallest }],
+  const bySize = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const joins = added.map((node, place): Command => {
+    const value = bySize[place % bySize.length];
+    return { type: 'join', node, labels: value === undefined ? [] : [{ key: 'zone', value }] };
   });
+  return plain(t('Starts {store} with an empty disk.', { store: nodeNames(added) }), ...joins);
 }

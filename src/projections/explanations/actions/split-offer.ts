@@ -12,6 +12,9 @@ import type { World } from '../../state/world.ts';
 import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
 import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
 import { cannot, type Offer, type Setup, type Wish } from './offer.ts';
+import { PEOPLE } from '../../../base/people.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
+import { canServe } from '../../topics/cluster/store-status.ts';
 
 type Named = Pick<KnownKey, 'space' | 'key'>;
 
@@ -72,4 +75,33 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
   };
   const hint = t('Splits Region {region} at {key}. No data moves.', { region, key: shown(key) });
   return withSetup(world, { hint, clients: [], commands: [command] }, needs);
+}
+
+/** These divide the traffic's names into six equal parts. */
+const SIXTHS = [1, 2, 3, 4, 5].map((part) =>
+  boundOf('raw', PEOPLE[Math.round((part * PEOPLE.length) / 6)] ?? ''),
+);
+
+/** The leaders are asked directly, because PD takes one split of a Region at a time. */
+export function divideOffer(world: World): Offer {
+  const regions = mapRegions(world);
+  if (regions.length === 0) return cannot(t('The cluster is starting.'));
+  const commands: Command[] = [];
+  for (const { id, region } of regions) {
+    const keys = SIXTHS.filter((key) => regionAt(regions, key) === id && key !== region.startKey);
+    if (keys.length === 0) continue;
+    const obstacle = pdObstacle(world) ?? regionObstacle(world, region.startKey);
+    if (obstacle !== null) return cannot(obstacle);
+    const node = leaderOf(world, id)?.store;
+    if (node === undefined || !canServe(world, node))
+      return cannot(t('Region {region} has no leader.', { region: id }), { isBrief: true });
+    commands.push({
+      type: 'admin',
+      node,
+      region: id,
+      request: { type: 'split', policy: 'usekey', keys },
+    });
+  }
+  if (commands.length === 0) return cannot(t('The data is already split.'));
+  return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
 }

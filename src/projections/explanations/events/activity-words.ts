@@ -13,6 +13,7 @@ import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutStop } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
+import { changeText, turnText } from './traffic-rows.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenInvariant {
@@ -79,6 +80,8 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
         : t('PD made {count, number} changes to replicas.', { count });
     case 'leader-moves':
       return count === 1 ? moveText(item.plan) : t('PD moved {count, number} leaders.', { count });
+    case 'traffic':
+      return turnText(item);
     case 'load': {
       const { client, failed } = item;
       return failed === 0
@@ -115,7 +118,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
 
 /** The commands that beginners give most have plainer sentences here than in the event list. */
 function commandSentence(
-  { given, hitsLeader }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
+  { given, hitsLeader, traffic }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
   voice: Voice,
 ): string {
   const { command } = given;
@@ -130,6 +133,11 @@ function commandSentence(
       ? t('{actor} paused {node}, the leader.', { actor, node })
       : t('{actor} paused {node}.', { actor, node });
   if (command.type === 'restart') return t('{actor} restarted {node}.', { actor, node });
+  if (command.type === 'load' && command.load.kind === 'traffic')
+    return changeText(actor, traffic, command.load);
+  if (traffic && command.type === 'load-stop') return t('{actor} stopped the traffic.', { actor });
+  if (traffic && command.type === 'admin' && command.request.type === 'split')
+    return t('{actor} split the data.', { actor });
   if (command.type === 'load') return t('{actor} started a load.', { actor });
   if (command.type === 'kill-at' && command.step !== null)
     return t('{actor} set {node} to die mid-commit.', { actor, node });
@@ -224,6 +232,7 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
     t('A new replica gets a snapshot first, and then a vote. Only then can an old one go.'),
   'leader-moves': () => t('Moving a leader copies no data: another replica takes over.'),
   load: null,
+  traffic: null,
   tie: () =>
     t(
       'Each voted for itself, so nobody has a majority. Random timers decide who tries again first.',

@@ -6,7 +6,7 @@ import { askedIn } from '../../../sim/recording.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { ActivityItem } from '../../state/activity.ts';
-import { shown } from '../../state/format.ts';
+import { counted, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
 import { isVisitorsCommand } from '../../topics/commands/given.ts';
@@ -103,6 +103,11 @@ function actionText(steps: readonly Step[], voice: Voice): string {
     command.type === 'request' ? [command.request] : [],
   );
   const count = steps.filter(({ command }) => command.type === 'campaign').length;
+  if (
+    steps.length > 1 &&
+    steps.every(({ command }) => command.type === 'join' && command.node.startsWith('s'))
+  )
+    return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
   const sentenceOf = ({ command, item }: Step): string => {
     // The words for these requests speak of the client's own transaction.
     if (

@@ -81,8 +81,10 @@ const INVERSES: {
 
   request: notTakenBack,
   outside: notTakenBack,
-  load: notTakenBack,
-  'load-stop': notTakenBack,
+  load: ({ client, load }, world) =>
+    earlierTraffic(world, client) ??
+    (load.kind === 'traffic' ? [{ type: 'load-stop', client }] : null),
+  'load-stop': ({ client }, world) => earlierTraffic(world, client),
 
   mutate: ({ type, rule, on }) => [{ type, rule, on: !on }],
   'write-rule': ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
@@ -94,6 +96,11 @@ const INVERSES: {
 /** `world` is as it was before the command. An entry fits its own command, which the compiler cannot see in a look-up. */
 export const inverseOf: Inverse<Command> = (command, world) =>
   (INVERSES[command.type] as Inverse<Command>)(command, world);
+
+function earlierTraffic({ clients }: World, client: NodeId): Back {
+  const load = clients[client]?.load?.load;
+  return load?.kind === 'traffic' ? [{ type: 'load', client, load }] : null;
+}
 
 type Way = readonly [from: NodeId, to: NodeId];
 

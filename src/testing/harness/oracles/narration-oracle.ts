@@ -12,6 +12,7 @@ type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 /** An item without a record of its own comes with a claim of its name. */
 const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | null>> = {
   tie: null,
+  traffic: null,
   discarded: null,
   'caught-up': null,
   locked: 'mvcc/lock-written',

@@ -1,0 +1,68 @@
+// Steadies the diagnosis of the traffic so that it can be read, and adds its turns to the activity.
+
+import { equalPlain } from '../../base/plain.ts';
+import { newestItem } from '../state/activity.ts';
+import type { Bottleneck } from '../state/bottleneck.ts';
+import type { Own } from '../state/copy-on-write.ts';
+import type { World } from '../state/world.ts';
+import { bottleneckOf, lastChange } from '../topics/traffic/bottleneck.ts';
+import { trafficLoad } from '../topics/traffic/loads.ts';
+import { put } from './fold-activity.ts';
+
+/** A conclusive diagnosis gives way after this many seconds of other ones. */
+const DOUBTS_MAX = 4;
+/** A rate within this share of the one on the screen is no news. */
+const DRIFT = 0.1;
+
+const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
+  type !== 'measuring' && type !== 'moving' && type !== 'outage';
+
+const gist = ({ limit, idle, refused, failed }: Bottleneck): unknown[] => [
+  limit,
+  idle,
+  refused > 0,
+  failed > 0,
+];
+
+/** Call when a second has ended. */
+export function foldVerdict(world: Own<World>): void {
+  const traffic = trafficLoad(world);
+  if (traffic === null) return;
+  const { client, load, since } = traffic;
+  const fresh = bottleneckOf(world);
+  const old = world.verdict;
+  const isCurrent = old !== undefined && old.held.at > lastChange(world);
+  if (isCurrent && isConclusive(old.held)) {
+    const { held } = old;
+    const agrees =
+      equalPlain(gist(held), gist(fresh)) && Math.abs(fresh.done - held.done) <= DRIFT * held.done;
+    const doubts = agrees ? 0 : old.doubts + 1;
+    if (doubts < DOUBTS_MAX) return void (world.verdict = { ...old, doubts });
+  }
+  const last = old?.last ?? null;
+  const before = isCurrent ? old.before : last !== null && last.at > since ? last : null;
+  world.verdict = {
+    client,
+    load,
+    held: fresh,
+    doubts: 0,
+    before,
+    last: isConclusive(fresh) ? fresh : last,
+  };
+  if (isConclusive(fresh) || fresh.limit.type === 'outage') noteTurn(world, fresh);
+}
+
+function noteTurn(world: World, { at, limit: { type }, full, stores }: Bottleneck): void {
+  const isBehind = type !== 'keeps-up';
+  const isAll = full.length === stores.length;
+  const earlier = newestItem(world.history, 'traffic');
+  // While the cluster stays behind, only the visitor's change can make another limit news.
+  const isNews =
+    isBehind !== (earlier?.isBehind ?? false) ||
+    (isBehind &&
+      earlier !== undefined &&
+      earlier.at <= lastChange(world) &&
+      full.length > 0 &&
+      !equalPlain(full, earlier.full));
+  if (isNews) put(world, at, { type: 'traffic', isBehind, full, isAll });
+}
