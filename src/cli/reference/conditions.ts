@@ -185,6 +185,27 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       since: 'when PD created it',
     },
   },
+  Traffic: {
+    functions: ['traffic'],
+    sample: 'traffic()',
+    fields: {
+      wanted: 'requests a second that the loads wanted, including those that they had to skip',
+      'done failed': 'requests a second that succeeded, and that did not',
+      'median p99': 'the median and the 99th percentile of a request’s time, or null without one',
+    },
+  },
+  Processor: {
+    functions: ['cpu'],
+    sample: "cpu('s1')",
+    fields: {
+      busy: 'the share of the time that it worked, from 0 to 1. It is 0 unless `cpu.request-time` is set',
+      'serving copying': 'the parts of `busy` spent on requests, and on entries from leaders',
+      queue: 'the mean number of requests in its queue',
+      waited: 'a request’s mean time in the queue, including its own turn, or null without one',
+      'served copied': 'requests answered and entries copied, per second',
+      refused: 'answers of `ServerIsBusy`, per second',
+    },
+  },
   Scheduler: {
     functions: ['schedulers'],
     sample: 'schedulers().at(0)',

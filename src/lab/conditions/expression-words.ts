@@ -27,6 +27,8 @@ const RESULTS: Readonly<Record<string, () => string>> = {
     ),
   leaders: () => t('every store that thinks it is the leader'),
   pdLeader: () => t('the member that leads PD, or null'),
+  traffic: () => t('what raw loads wanted and got in the last 1 to 60 whole seconds, 5 by default'),
+  cpu: () => t('a store’s processor and queue in the last 1 to 60 whole seconds, 5 by default'),
   quiet: () => t('nothing happens except heartbeats'),
   seen: () => t('whether it has happened'),
   count: () => t('how often it has happened'),
@@ -49,6 +51,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   sum: () => t('the sum of some numbers, or of one list'),
   max: () => t('the largest of some numbers, or of one list'),
   min: () => t('the smallest of some numbers, or of one list'),
+  round: () => t('the whole number nearest to x'),
   pow: () => t('x to the power of the whole number n'),
   choose: () => t('the number of ways to pick k of n things'),
 };

@@ -12,6 +12,9 @@ test.each([
   ['min([4, 2, 9])', 2],
   ['max([])', null],
   ['min(1, null)', null],
+  ['round(49.5)', 50],
+  ['round(-1.2)', -1],
+  ['round(null)', null],
   ['pow(2, 10)', 1024],
   ['pow(-2, -3)', -0.125],
   ['pow(0, 0)', 1],
@@ -27,6 +30,7 @@ test.each([
 test.each([
   ["sum(['1'])", 'only with numbers'],
   ['max([1], [2])', 'only with numbers'],
+  ['round([1])', 'only with numbers'],
   ['pow(2, 0.5)', 'whole number'],
   ['choose(-1, 0)', 'at least 0'],
 ])('%s is refused', (text, reason) => {

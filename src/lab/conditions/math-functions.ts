@@ -11,6 +11,15 @@ export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
   sum: overNumbers('sum', 0, (a, b) => a + b),
   max: overNumbers('max', -Infinity, (a, b) => Math.max(a, b)),
   min: overNumbers('min', Infinity, (a, b) => Math.min(a, b)),
+  round: {
+    usage: 'round(x)',
+    min: 1,
+    max: 1,
+    call: (args) => {
+      const [x] = numbersOf('round(x)', args) ?? [];
+      return x === undefined ? null : finite(Math.round(x));
+    },
+  },
   // Untranslated: a usage is an expression.
   pow: overPair('pow(x, n)', power),
   // Untranslated: a usage is an expression.

@@ -41,6 +41,7 @@ import type { OperatorState } from '../../projections/state/pd.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import { MATH_FUNCTIONS } from './math-functions.ts';
+import { cpuView, trafficView } from './traffic-vocabulary.ts';
 import {
   keyArgument,
   lockView,
@@ -128,6 +129,8 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     operators: fn('operators()', () => operatorViews(world)),
     schedulers: fn('schedulers()', () => schedulerViews(world)),
     pdLeader: fn('pdLeader()', () => pdLeader(world)),
+    traffic: fn('traffic([seconds])', ([seconds]) => trafficView(world, seconds)),
+    cpu: fn('cpu(store, [seconds])', ([at, seconds]) => cpuView(world, store(at), seconds)),
     quiet: fn('quiet()', () => isQuiet(world)),
   };
 }
@@ -222,7 +225,7 @@ const noSuchNode = (kind: string, name: string): string =>
 
 /** Only the chapter is checked, because an event that has not happened yet may still come. */
 const EVENT =
-  /^(?:raft|raftstore|pd|client|network|disk|node|command|world|mvcc|txn|resolved-ts)\/./;
+  /^(?:raft|raftstore|pd|client|network|disk|cpu|node|command|world|mvcc|txn|resolved-ts)\/./;
 
 function eventType(journal: JournalTail, value: CallArgument | undefined): string {
   const text = typeof value === 'string' ? value : '';

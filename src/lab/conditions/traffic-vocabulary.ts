@@ -1,0 +1,40 @@
+// What conditions can ask about traffic: the same measures that the picture shows, with times in milliseconds.
+
+import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
+import { t } from '../../language/translate.ts';
+import { RECENT_KEPT } from '../../projections/state/traffic.ts';
+import type { World } from '../../projections/state/world.ts';
+import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+
+/** Short queues come and go by chance, so a single second says little. */
+const USUAL_SECONDS = 5;
+
+function secondsArgument(given: CallArgument | undefined, example: string): number {
+  if (given === undefined) return USUAL_SECONDS;
+  if (typeof given === 'number' && Number.isInteger(given) && given >= 1 && given <= RECENT_KEPT)
+    return given;
+  throw new BadArgument(
+    t('Give the seconds to measure as a whole number from 1 to {most}, as in {example}.', {
+      most: RECENT_KEPT,
+      example,
+    }),
+  );
+}
+
+const inMillis = (time: Micros | null): number | null => (time === null ? null : time / 1000);
+
+export function trafficView(world: World, given: CallArgument | undefined): Value {
+  const seconds = secondsArgument(given, 'traffic(10)');
+  const { wanted, done, failed, median, p99 } = measureTraffic(world, seconds);
+  return { wanted, done, failed, median: inMillis(median), p99: inMillis(p99) };
+}
+
+export function cpuView(world: World, store: NodeId, given: CallArgument | undefined): Value {
+  // Untranslated: this is an expression.
+  const seconds = secondsArgument(given, `cpu('${store}', 10)`);
+  const measure = measureTraffic(world, seconds).stores[store];
+  const { busy = 0, serving = 0, copying = 0, queue = 0, waited = null } = measure ?? {};
+  const { served = 0, copied = 0, refused = 0 } = measure ?? {};
+  return { busy, serving, copying, queue, waited: inMillis(waited), served, copied, refused };
+}
