@@ -89,7 +89,7 @@ test('the calm workbench has its six actions and at most 36 other controls, and 
   // A key's tile can be pressed, but it is the cluster's data.
   const controls = page
     .locator(
-      'button:not(.key-tile, .story-moment, .six-actions *), a[href], input, select, summary, [tabindex="0"]',
+      'button:not(.key-tile, .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]',
     )
     .filter({
       visible: true,

@@ -4,13 +4,18 @@ import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Plan, Recording } from '../sim/recording.ts';
 import { replayOn } from '../sim/replay.ts';
+import type { ClientRequest } from '../tikv/client/request.ts';
 import type { Micros } from '../tikv/ids.ts';
 
-/** Runs a new cluster until just before something happens, or with `filled` until it has a leader and some data. */
-export async function runOpening(conductor: Conductor, filled: boolean): Promise<void> {
+/** An `empty` cluster runs until just before something happens. The others have a leader and data. */
+export type Opening = 'empty' | 'samples' | 'traffic';
+
+export async function runOpening(conductor: Conductor, opening: Opening): Promise<void> {
   const plan = conductor.recording();
-  if (filled) await replayOn(conductor, await firstWrites(plan), {});
-  else await conductor.advance(await openingInstant(plan));
+  if (opening === 'empty') return void (await conductor.advance(await openingInstant(plan)));
+  const record =
+    opening === 'samples' ? firstWrites : (await import('./first-traffic.ts')).firstTraffic;
+  await replayOn(conductor, await record(plan), {});
 }
 
 /** The keys that a first visit finds. They are raw, so that a write is one log entry. */
@@ -20,7 +25,21 @@ const ANSWERED_WITHIN: Micros = 10_000_000;
 const SETTLED: Micros = 600_000;
 
 /** Writes them in memory, and returns the recording of that. */
-export async function firstWrites({ edition, seed, cluster }: Plan): Promise<Recording> {
+export async function firstWrites(plan: Plan): Promise<Recording> {
+  const puts = Object.entries(FIRST_WRITES).map(([key, value]): ClientRequest => ({
+    type: 'put',
+    key,
+    value,
+  }));
+  return (await filledBy(plan, puts, 'sample')).recording();
+}
+
+/** A cluster in memory that has answered these requests, one after the other. */
+export async function filledBy(
+  { edition, seed, cluster }: Plan,
+  requests: readonly ClientRequest[],
+  role: 'sample' | 'setup',
+): Promise<Conductor> {
   let ended = 0;
   const conductor = await Conductor.start({
     edition,
@@ -31,15 +50,15 @@ export async function firstWrites({ edition, seed, cluster }: Plan): Promise<Rec
       ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
     },
   });
-  for (const [i, [key, value]] of Object.entries(FIRST_WRITES).entries()) {
+  for (const [i, request] of requests.entries()) {
     await conductor.give(
-      { type: 'request', client: 'c1', request: { type: 'put', key, value } },
-      { mark: { role: 'sample', isOpening: true } },
+      { type: 'request', client: 'c1', request },
+      { mark: { role, isOpening: true } },
     );
     await conductor.advance(conductor.now + ANSWERED_WITHIN, () => ended > i);
   }
   await conductor.advance(conductor.now + SETTLED);
-  return conductor.recording();
+  return conductor;
 }
 
 /** How long before the first election timeout a new cluster is first shown. */

@@ -29,7 +29,7 @@ async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
   ]);
   const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
   const lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
-  await runOpening(lab.conductor, !bench);
+  await runOpening(lab.conductor, bench ? 'empty' : 'samples');
   return lab;
 }
 

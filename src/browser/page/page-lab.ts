@@ -10,6 +10,11 @@ import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
+let drives = 0;
+
+/** It grows whenever a program acts or moves time through `window.lab`. Reading does not count. */
+export const timesDriven = (): number => drives;
+
 /** The lab over a page's session and its conductor. */
 export function newPageLab(
   session: PageSession,
@@ -17,7 +22,10 @@ export function newPageLab(
   version: BrowserLab['version'],
 ): BrowserLab {
   const program = new Program({
-    start: call['program.start'],
+    start(id, asked) {
+      drives += 1;
+      return call['program.start'](id, asked);
+    },
     move: call['program.move'],
     quiet: () => asWork('program', breath()),
     warn: (warning) => console.warn(warning),
@@ -29,7 +37,10 @@ export function newPageLab(
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [
         name,
-        (...args: unknown[]) => program[way](async () => send(...args)),
+        (...args: unknown[]) => {
+          if (way === 'hold') drives += 1;
+          return program[way](async () => send(...args));
+        },
       ]),
     ) as Calls;
   const { now, state, events, hash } = call;

@@ -31,13 +31,13 @@ export interface OpenedSession {
 export async function openSession(
   search: string,
   fragment: string,
-  { filled }: { readonly filled: boolean },
+  { filled, traffic }: { readonly filled: boolean } & Pick<OpenRequest, 'traffic'>,
 ): Promise<OpenedSession> {
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const query = new URLSearchParams(search);
   const request = { ...requestOf(query, filled), ...playgroundOf(query) };
-  session.open({ ...request, link: isLink(fragment) ? fragment : null });
+  session.open({ ...request, traffic, link: isLink(fragment) ? fragment : null });
   const lab = newPageLab(session, caller, VERSION);
   const left = new AbortController();
   void replaceEnded(conductor, { session, caller, request }, left.signal);
@@ -67,7 +67,9 @@ async function replaceEnded(
     // Its first call: all others wait behind it.
     session.reopen({
       ...request,
-      first: cluster ?? request.first,
+      ...(cluster?.isTraffic
+        ? { traffic: { seed: cluster.seed, last: cluster.id } }
+        : { first: cluster ?? request.first }),
       cluster: cluster?.id ?? null,
       stopped: soon ? reason : null,
     });

@@ -11,6 +11,7 @@ export const AUTO_FACTOR = 10;
 const IDLE_SPEED: Micros = 600_000;
 /** 1 s = 250 ms. */
 export const OPENING_SPEED: Micros = 250_000;
+export const REAL_SPEED: Micros = 1_000_000;
 
 /** How far the engine may go for one frame. */
 export interface Stretch {

@@ -25,6 +25,7 @@ import type {
   Given,
   PlaygroundCalls,
   SessionState,
+  TrafficWish,
 } from './session-types.ts';
 
 /** What the conductor's side knows of `SessionState`; the page adds what is its own. */
@@ -84,6 +85,8 @@ export interface OpenRequest {
   readonly stopped: string | null;
   /** The address of a playground's WebSocket. Its cluster is opened in place of the visitor's own. */
   readonly feed?: string;
+  /** Traffic's cluster is opened in place of the visitor's own. */
+  readonly traffic?: TrafficWish | undefined;
 }
 
 export interface PumpAnswer {
@@ -113,6 +116,7 @@ export interface ConductorCalls
   link(past: Cut | null): LinkMade;
   /** Opens a cluster of its own at the moment that a link leads to. */
   openLink(link: string): Done;
+  switchTraffic(wish: TrafficWish | null): Done;
   /**
    * Advances time for one frame: by a stretch, or for about as long as a frame lasts. With `onlyToGoal`, only if a
    * condition is waiting.
@@ -176,6 +180,7 @@ export function answersOfEnded(reason: string) {
     evaluate: refused,
     import: refused,
     openLink: refused,
+    switchTraffic: refused,
     create: refused,
     open: refused,
     rename: refused,

@@ -100,6 +100,16 @@ export interface ClusterInfo {
   readonly settings: SettingChanges;
   /** The last start over can be taken back. */
   readonly canUndo: boolean;
+  /** Loom made it for Traffic. It starts under load, and never opens in place of the visitor's own cluster. */
+  readonly isTraffic?: true;
+}
+
+/** Which of Traffic's clusters to open. */
+export interface TrafficWish {
+  /** Null: any seed will do. */
+  readonly seed: number | null;
+  /** The one that this tab had last. */
+  readonly last: string | null;
 }
 
 /** Virtual microseconds in one second of the wall, or as fast as the machine goes. */
@@ -210,6 +220,7 @@ export interface ClusterPlan {
   readonly settings: SettingChanges;
   /** It has a leader and some data when it is shown first. */
   readonly filled?: true;
+  readonly isTraffic?: true;
 }
 
 export interface ClusterRow extends ClusterInfo {
@@ -295,6 +306,8 @@ export interface Clusters {
 }
 
 export interface Session {
+  /** Opens Traffic's cluster, or with null the visitor's own again. Either is made if there is none. */
+  switchTraffic(wish: TrafficWish | null): Promise<Done>;
   /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
   readonly runsByItself: () => boolean;
   readonly state: () => SessionState;

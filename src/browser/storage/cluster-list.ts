@@ -4,17 +4,18 @@
 
 import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
+import type { Opening } from '../../lab/first-writes.ts';
 import { t } from '../../language/translate.ts';
 import type { Plan } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
-import type { ClusterInfo } from '../protocol/session-types.ts';
+import type { ClusterInfo, ClusterPlan } from '../protocol/session-types.ts';
 import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
 /** A name is its owner's text, so it stays in the language in which it was given. */
-export const numberedName = (number: number): string => t('Cluster {number}', { number });
+const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   /** The generation that is the cluster now; the greatest one that there ever was is `last`. */
@@ -42,6 +43,27 @@ export const freshPlan = (
   cluster: { stores, clients, settings },
 });
 
+export const openingOf = ({ isTraffic }: ClusterEntry, filled?: true): Opening =>
+  isTraffic ? 'traffic' : filled ? 'samples' : 'empty';
+
+export async function newEntry(plan: ClusterPlan, list: ClusterList | null): Promise<ClusterEntry> {
+  const { stores, clients, seed, settings, isTraffic } = plan;
+  const name = plan.name?.trim() ?? '';
+  return {
+    id: newId(),
+    name: name === '' ? ((await list?.freeName()) ?? numberedName(1)) : name,
+    created: Date.now(),
+    seed,
+    stores,
+    clients,
+    settings,
+    ...(isTraffic && { isTraffic }),
+    generation: 1,
+    last: 1,
+    aside: null,
+  };
+}
+
 /** The cluster in a generation that it has never had. */
 export const nextOf = (entry: ClusterEntry): ClusterEntry => ({
   ...entry,
@@ -50,8 +72,9 @@ export const nextOf = (entry: ClusterEntry): ClusterEntry => ({
 });
 
 export function infoOf(entry: ClusterEntry): ClusterInfo {
-  const { id, name, created, seed, stores, clients, settings, aside } = entry;
-  return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
+  const { id, name, created, seed, stores, clients, settings, aside, isTraffic } = entry;
+  const info = { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
+  return isTraffic ? { ...info, isTraffic } : info;
 }
 
 /** The stores that have a disk, including those that joined later; null if none has one yet. */
@@ -61,7 +84,7 @@ export async function storesWithDisks({ id, generation }: ClusterEntry): Promise
 }
 
 /** Eight letters and digits. */
-export function newId(): string {
+function newId(): string {
   const words = crypto.getRandomValues(new Uint32Array(2));
   return [...words].map((word) => word.toString(36).padStart(7, '0').slice(-4)).join('');
 }

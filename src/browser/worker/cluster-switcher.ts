@@ -15,10 +15,10 @@ import {
   freshPlan,
   infoOf,
   LIST_NAME,
-  newId,
+  newEntry,
   nextOf,
+  openingOf,
   openWholeList,
-  numberedName,
   type ClusterEntry,
   type ClusterList,
   type Home,
@@ -37,7 +37,7 @@ import { startFromRecording, startNew, whole, type Surroundings } from './live-c
 import { claim, type Locks, type Release } from '../storage/locks.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import { sessionName, type SessionDb } from '../storage/session-db.ts';
-import { type ClusterPlan, type Clusters, type Done } from '../protocol/session-types.ts';
+import type { ClusterPlan, Clusters, Done, TrafficWish } from '../protocol/session-types.ts';
 import type { Opened } from './start-recording.ts';
 import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
@@ -65,6 +65,10 @@ export class ClusterSwitcher {
   #shelf = storedShelf;
   /** The cluster that this page is about, open or not. */
   #entry: ClusterEntry | null = null;
+  /** The last one that was not Traffic's. */
+  #ownId: string | null = null;
+  /** Without storage, a cluster that is left for Traffic waits here, and so does Traffic's. */
+  readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: Held | null = null;
   #histories: { readonly id: string; readonly of: ClusterHistories } | null = null;
   /** Opens again what was open before the last change. */
@@ -95,6 +99,7 @@ export class ClusterSwitcher {
       return refuse(stopped, 'cannot-start');
     }
     if (moment !== null) return this.openMoment(moment);
+    if (request.traffic !== undefined) return this.openTraffic(request.traffic);
     if (request.feed === undefined) await this.#openRecent(cluster);
     return DONE;
   }
@@ -231,7 +236,7 @@ export class ClusterSwitcher {
   async #recent(): Promise<ClusterEntry | null> {
     if (this.#list === null) return null;
     const id = await this.#list.recent();
-    const entries = await this.#list.all();
+    const entries = (await this.#list.all()).filter(({ isTraffic }) => !isTraffic);
     return entries.find((entry) => entry.id === id) ?? entries.at(-1) ?? null;
   }
 
@@ -241,6 +246,8 @@ export class ClusterSwitcher {
 
   #show(entry: ClusterEntry): void {
     this.#entry = entry;
+    this.#parked.delete(entry.id);
+    if (!entry.isTraffic) this.#ownId = entry.id;
     this.#cluster.set({ cluster: infoOf(entry) });
   }
 
@@ -276,7 +283,7 @@ export class ClusterSwitcher {
     try {
       await work({ entry, session: await this.#connectSession(held, entry.id) });
       // A full storage does not remember it, and that is all.
-      await this.#list?.setRecent(entry.id).catch(() => undefined);
+      if (!entry.isTraffic) await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
       if (!(error instanceof DamagedData) || !error.later) throw error;
       this.#newer(error);
@@ -329,26 +336,9 @@ export class ClusterSwitcher {
     await retireGenerations(session, next).catch(() => undefined);
   }
 
-  async #newEntry(plan: ClusterPlan): Promise<ClusterEntry> {
-    const { stores, clients, seed, settings } = plan;
-    const name = plan.name?.trim() ?? '';
-    return {
-      id: newId(),
-      name: name === '' ? ((await this.#list?.freeName()) ?? numberedName(1)) : name,
-      created: Date.now(),
-      seed,
-      stores,
-      clients,
-      settings,
-      generation: 1,
-      last: 1,
-      aside: null,
-    };
-  }
-
   /** Creates a cluster, in memory if the storage is full. */
   async #make(plan: ClusterPlan): Promise<void> {
-    const entry = await this.#newEntry(plan);
+    const entry = await newEntry(plan, this.#list);
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
@@ -363,7 +353,7 @@ export class ClusterSwitcher {
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
     return this.#begin(entry, (home) => {
       const start = (around: Surroundings) =>
-        startNew(home, freshPlan(entry, this.#cluster.edition), around, filled);
+        startNew(home, freshPlan(entry, this.#cluster.edition), around, openingOf(entry, filled));
       return filled ? this.#cluster.runAtOnce(start) : this.#cluster.run(start);
     });
   }
@@ -395,12 +385,16 @@ export class ClusterSwitcher {
     // One that failed here is still ours.
     const isElsewhere = (id: string) =>
       held.has(lockName(id)) && !(this.#held !== null && this.#entry?.id === id);
-    const entries = (await this.#list?.all()) ?? (this.#entry === null ? [] : [this.#entry]);
-    return listClusters(entries, {
+    return listClusters(await this.#entries(), {
       isStored: this.#list !== null,
       shelf: this.#shelf,
       open: (id) => (this.#isHere(id) ? 'here' : isElsewhere(id) ? 'elsewhere' : 'no'),
     });
+  }
+
+  async #entries(): Promise<ClusterEntry[]> {
+    const parked = [...this.#parked.values()].map(([entry]) => entry);
+    return this.#list?.all() ?? parked.concat(this.#entry ?? []);
   }
 
   #isHere(id: string): boolean {
@@ -410,20 +404,20 @@ export class ClusterSwitcher {
   async create(plan: ClusterPlan): Promise<Done> {
     const problem = seedProblem(plan.seed) ?? clusterProblem(plan);
     if (problem !== null) return refuse(problem);
-    const entry = await this.#newEntry(plan);
+    const entry = await newEntry(plan, this.#list);
     return this.#instead(
-      () => this.#beginNew(entry),
+      () => this.#beginNew(entry, plan.filled),
       () => this.#discard(entry.id),
     );
   }
 
   /** Replaces the open cluster with another. If that fails for any reason, reopens the first. */
-  async #instead(begin: () => Promise<void>, discard: () => Promise<void>): Promise<Done> {
+  async #instead(begin: () => Promise<void>, discard?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
     this.#back = async () => {
       await this.#leave();
-      await discard();
+      await discard?.();
       if (before === null) await this.#openRecent();
       else if (this.#list !== null) await this.#open(before);
       else if (recording === undefined) await this.#beginNew(before);
@@ -500,7 +494,33 @@ export class ClusterSwitcher {
     await this.#list?.remove(id);
   }
 
+  #park(): void {
+    const { running } = this.#cluster;
+    if (this.#list === null && this.#entry !== null && running !== null)
+      this.#parked.set(this.#entry.id, [this.#entry, running.lab.conductor.recording()]);
+  }
+
+  async openTraffic(wish: TrafficWish): Promise<Done> {
+    const { chooseTraffic } = await import('./choose-traffic.ts');
+    const take = (id: string) => claim(this.#locks, lockName(id));
+    const chosen = await chooseTraffic(wish, await this.#entries(), this.#list && take);
+    this.#park();
+    return 'id' in chosen ? this.open(chosen.id) : this.create(chosen);
+  }
+
+  async leaveTraffic(): Promise<Done> {
+    const entries = await this.#entries();
+    const own = entries.find(({ id }) => id === this.#ownId) ?? (await this.#recent());
+    this.#park();
+    return own === null ? this.create(this.#first) : this.open(own.id);
+  }
+
   async open(id: string): Promise<Done> {
+    const parked = this.#parked.get(id);
+    if (parked !== undefined) {
+      this.#park();
+      return this.#instead(() => this.#resume(...parked));
+    }
     const entry = await this.#list?.get(id);
     if (entry === null || entry === undefined)
       return refuse(t('This cluster is gone.'), 'no-cluster');
@@ -531,7 +551,8 @@ export class ClusterSwitcher {
     await this.#showDeleted();
     release();
     const { stores, clients, seed, settings } = entry;
-    if (isOurs) await this.#make({ stores, clients, seed, settings });
+    if (isOurs && entry.isTraffic) await this.#openRecent(this.#ownId);
+    else if (isOurs) await this.#make({ stores, clients, seed, settings });
     return DONE;
   }
 
@@ -577,8 +598,9 @@ export class ClusterSwitcher {
         await cancelMove(this.#shelf(entry.id), next.generation);
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
+        const plan = freshPlan(entry, this.#cluster.edition);
         await this.#cluster.run((around) =>
-          whole(startNew(empty, freshPlan(entry, this.#cluster.edition), around, filled), () =>
+          whole(startNew(empty, plan, around, openingOf(entry, filled)), () =>
             this.#flip(home, next),
           ),
         );
@@ -602,7 +624,7 @@ export class ClusterSwitcher {
     name = opened.build === undefined ? t('Opened recording') : t('From a link'),
   ): Promise<ImportAnswer> {
     const { seed, cluster } = opened.recording;
-    const entry = await this.#newEntry({ ...cluster, seed, name });
+    const entry = await newEntry({ ...cluster, seed, name }, this.#list);
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {
       const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };

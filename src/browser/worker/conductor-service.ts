@@ -218,6 +218,8 @@ class ConductorService {
           : this.#inTurn(() => switcher.list()),
       create: (plan) => this.#inPlace(() => switcher.create(plan)),
       open: (id) => this.#inPlace(() => switcher.open(id)),
+      switchTraffic: (wish) =>
+        this.#inPlace(() => (wish ? switcher.openTraffic(wish) : switcher.leaveTraffic())),
       rename: (id, name) => this.#inTurn(() => switcher.rename(id, name)),
       remove: (id) => this.#inTurn(() => switcher.remove(id)),
       undoRemove: () => this.#inTurn(() => switcher.undoRemove()),

@@ -4,7 +4,7 @@
 
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
-import { runOpening } from '../../lab/first-writes.ts';
+import { runOpening, type Opening } from '../../lab/first-writes.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -267,10 +267,10 @@ export async function startNew(
   home: Home | null,
   plan: Plan,
   surroundings: Surroundings,
-  filled = false,
+  opening: Opening = 'empty',
 ): Promise<LiveCluster> {
   const cluster = await startAtBeginning(home, plan, surroundings);
-  await runOpening(cluster.conductor, filled);
+  await runOpening(cluster.conductor, opening);
   cluster.noteClock(true);
   return cluster;
 }

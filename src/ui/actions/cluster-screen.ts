@@ -30,6 +30,9 @@ export function chooseScreen(screen: ClusterScreen['screen']): void {
   navigate({ screen });
 }
 
+/** `open-traffic.ts` follows the route, and opens the cluster. */
+export const goToTraffic = (): void => navigate({ screen: 'bench', traffic: true });
+
 /** Returns to the workbench as this tab left it, with its view or the bank. */
 export function openWorkbench(): void {
   rememberTools(true);

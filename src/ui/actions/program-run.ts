@@ -20,11 +20,13 @@ export function isPlaygroundRun(text: string): boolean {
 /** Where the playground's run that was opened last ends. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/** A playground's run opens with its calls. The screen that you chose stays stored for the next visit. */
+/** A playground's run opens with its calls, and Traffic's with its curves. The screen that you chose stays stored for the next visit. */
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
-  if (!isRun || kindOf(routeNow()) !== 'cluster') return;
+  const needsTools =
+    isRun || (source.live.settings['cpu.request-time'] > 0 && routeNow().screen === 'first');
+  if (!needsTools || kindOf(routeNow()) !== 'cluster') return;
   replaceRoute({ screen: 'bench' });
   setViewer({ view: null });
 }

@@ -17,7 +17,7 @@ import {
 } from '../navigation/navigate.ts';
 import { followRoute } from './follow-route.ts';
 import { drawClusters } from '../actions/lesson/scene-threads.ts';
-import { isOnBench } from '../navigation/route.ts';
+import { isInTraffic, isOnBench } from '../navigation/route.ts';
 import { App, Starting } from './app.tsx';
 import { keepPins } from '../state/view/pins.ts';
 import { holdLaterParts } from '../components/later.ts';
@@ -35,7 +35,7 @@ import { followPublicAddress } from '../platform/public-address.ts';
 import { PageOverlays } from './page-overlays.tsx';
 import { actingInPast } from '../actions/act-in-past.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
-import { keepClock, keepView } from '../state/view/page-memory.ts';
+import { keepClock, keepView, trafficWish } from '../state/view/page-memory.ts';
 import { followLinks, linkToOpen } from '../actions/page-link.ts';
 import { useUpdates, watchForUpdates } from '../platform/updates.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
@@ -74,9 +74,10 @@ async function openPage(headStart: HeadStart): Promise<Session> {
   }
   // All packages of a platform share one origin, and would compete for the stored cluster.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
-  const filled = clusterScreen().screen === 'first';
+  const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficWish() : undefined;
+  const filled = clusterScreen().screen === 'first' || traffic !== undefined;
   const { session, showLab, end } =
-    (await headStart) ?? (await openSession(search, linkToOpen(), { filled }));
+    (await headStart) ?? (await openSession(search, linkToOpen(), { filled, traffic }));
   showLab();
   endWhenCached(session, end);
   return session;
@@ -158,6 +159,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     if (route.screen === 'bank' && by === 'address')
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
     void import('../actions/bank-pace.ts').then(({ followBankPace }) => followBankPace(session));
+    void import('../actions/open-traffic.ts').then(({ followTraffic }) => followTraffic(live));
     void import('./tab-title.ts').then(({ followTitle }) => followTitle());
     void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
     void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());

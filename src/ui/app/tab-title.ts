@@ -12,6 +12,7 @@ async function nameOf(route: Route): Promise<string | null> {
     case 'first':
       return null;
     case 'bench':
+      return route.traffic ? t('Traffic') : t('Workbench');
     case 'watch':
       return t('Workbench');
     case 'bank':

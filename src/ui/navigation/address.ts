@@ -22,7 +22,7 @@ export const ROUTE_PARAMETERS = new Set([
   ...'course operators teachers plan run scene step question say rule answer experiment task'.split(
     ' ',
   ),
-  ...'bench replica bank odds watch tools present trace why what-if help'.split(' '),
+  ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
 ]);
 
 /** The `name=value` pairs of a query, as they were written. */
@@ -59,7 +59,7 @@ function linkedScreen(search: string, link: string): Route | null {
       if (query.has('odds'))
         return { screen: 'odds', outcome: query.get('odds') || undefined, link };
       if (query.has('challenge')) return { screen: 'hand-in', query: handIn.join('&'), link };
-      return query.has('bench') || query.has('bank')
+      return ['bench', 'bank', 'traffic'].some((name) => query.has(name))
         ? { ...benchOf(query), moment: link }
         : { screen: 'first', moment: link };
     default:
@@ -81,6 +81,7 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
   if (query.has('odds')) return { screen: 'odds', outcome: query.get('odds') || undefined };
   if (query.has('bank')) return { screen: 'bank' };
+  if (query.has('traffic')) return { ...benchOf(query), traffic: true };
   return query.has('bench') ? benchOf(query) : { screen: 'first' };
 }
 
@@ -152,7 +153,11 @@ function written(route: Route): Written {
       return { link: route.moment };
     case 'bench': {
       const replica = route.view === 'inside' && route.replica;
-      return { parameters: { bench: route.view ?? true, replica }, link: route.moment };
+      const { traffic } = route;
+      return {
+        parameters: { traffic, bench: route.view ?? !traffic, replica },
+        link: route.moment,
+      };
     }
     case 'course':
       return { parameters: { course: route.fold ?? true } };

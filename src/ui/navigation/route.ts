@@ -32,6 +32,8 @@ export type ClusterScreen =
       readonly view?: ViewAddress | undefined;
       /** The view `inside` looks into this replica, such as `s4-r1`. */
       readonly replica?: string | undefined;
+      /** It shows Traffic's cluster instead. */
+      readonly traffic?: true | undefined;
       readonly moment?: string | undefined;
     }
   | { readonly screen: 'bank' };
@@ -135,6 +137,9 @@ export const kindOf = (route: Route): RouteKind =>
 
 export const isOnBench = ({ screen, tools }: Route): boolean =>
   screen === 'bench' || screen === 'bank' || screen === 'watch' || tools === true;
+
+export const isInTraffic = (route: Route): boolean =>
+  route.screen === 'bench' && route.traffic === true;
 
 export const tracedIn = (route: Route): TraceSubject | undefined =>
   isOnBench(route) ? route.trace : undefined;

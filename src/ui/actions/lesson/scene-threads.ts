@@ -188,7 +188,10 @@ export function drawClusters(own: Live): void {
   isHomeDrawn = true;
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
-    const isHome = thread === undefined && kindOf(routeNow()) !== 'scene';
+    const kind = kindOf(routeNow());
+    // Traffic costs too much to run unseen behind a page.
+    const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
+    const isHome = thread === undefined && !rests;
     if (isHome && isHomeDrawn) return;
     pause();
     if (thread !== undefined) show(thread);

@@ -7,6 +7,7 @@ import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { saveRecording, startOver } from '../cluster-files.ts';
+import { trafficAction } from '../open-traffic.ts';
 import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
@@ -31,7 +32,10 @@ export function clusterActions({ session, source }: Live): Action[] {
     settings,
     // The cluster of a lesson or a chart is not one of the visitor's own.
     ...(scene === null && watched === null
-      ? ownClusterActions(session.state().cluster?.canUndo === true)
+      ? [
+          trafficAction(session.state()),
+          ...ownClusterActions(session.state().cluster?.canUndo === true),
+        ]
       : []),
   ];
 }

@@ -1,4 +1,4 @@
-// The six actions that are always there.
+// The actions that work with one click in any cluster.
 
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
@@ -24,10 +24,10 @@ export function tryEntry(
   };
 }
 
-export const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'] as const;
-export type OneOfSix = (typeof SIX)[number];
+export const TRIES = ['write', 'split', 'move', 'conflict', 'kill', 'store'] as const;
+export type Try = (typeof TRIES)[number];
 
-export const SIX_LABELS: Readonly<Record<OneOfSix, () => string>> = {
+export const TRY_LABELS: Readonly<Record<Try, () => string>> = {
   write: () => t('Write a key'),
   split: () => t('Split a Region'),
   move: () => t('Move money'),
@@ -38,11 +38,11 @@ export const SIX_LABELS: Readonly<Record<OneOfSix, () => string>> = {
 
 /** An offer looks at every key, and the table is listed many times a second. So an offer is made only when it is shown. */
 export const tryActions = (world: World): Action[] =>
-  SIX.map((type) => {
+  TRIES.map((type) => {
     const line = printWish({ type });
     return {
       id: `try-${type}`,
-      label: SIX_LABELS[type](),
+      label: TRY_LABELS[type](),
       icon: WISH_ICONS[type],
       place: 'own',
       section: 'change',

@@ -49,6 +49,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'command-line.md#shrink': 'storms.md#shrink-a-run-of-your-own',
   'command-line.md#assign-and-scorm': 'homework.md#the-assignments-file',
   'command-line.md#only-in-a-checkout': 'testing.md',
+  'workbench.md#six-actions': 'workbench.md#seven-actions',
 };
 
 /** Where a place, such as `views.md#keyboard`, is today. */

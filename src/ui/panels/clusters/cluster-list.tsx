@@ -106,8 +106,8 @@ const withSize = (facts: string, bytes: number | null): string =>
   bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
 
 /** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
-const deletedWords = ({ open, name }: ClusterRow, now: string | undefined): string =>
-  open === 'here'
+const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undefined): string =>
+  open === 'here' && !isTraffic
     ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
         name: clusterName(name),
         other: now === undefined ? t('A new cluster') : clusterName(now),

@@ -12,7 +12,7 @@ import type { BrokenInvariant } from '../../../projections/explanations/events/a
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { chooseScreen } from '../../actions/cluster-screen.ts';
+import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
@@ -73,6 +73,7 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): 
   if (!useModel(isChanged)) return null;
   const links = [
     step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
+    step?.type === 'end' && { words: t('See it under traffic'), go: goToTraffic },
     act !== null && { words: t('Find out why'), go: () => openFromTour(ABOUT[act].stop) },
     step?.type !== 'stuck' && { words: t('Start over'), go: () => void startTourOver(session) },
   ].filter((link) => link !== false);

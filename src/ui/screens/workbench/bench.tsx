@@ -7,7 +7,7 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { toolKind } from '../../actions/tool-work.ts';
 import { OnPicture } from '../../panels/action-bar/on-picture.tsx';
 import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
-import { SixActions } from './six-actions.tsx';
+import { ActionRow } from './action-row.tsx';
 import { BenchNotices } from '../../panels/notices/bench-notices.tsx';
 import { NewestAction } from '../../panels/story/story-list.tsx';
 import { Button } from '../../components/button.tsx';
@@ -80,7 +80,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <BenchNotices />
         </Loading>
         {phone && side === 'closed' && <NewestAction />}
-        {(!phone || side === 'closed') && !isInScene && <SixActions />}
+        {(!phone || side === 'closed') && !isInScene && <ActionRow />}
         <Loading area="deck">
           <TimeControls phone={phone} />
         </Loading>

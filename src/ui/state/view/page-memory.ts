@@ -1,25 +1,67 @@
-// What survives a reload of this tab: its clock, the selected Region, and which picture of Keys it shows.
+// What survives a reload of this tab: its clock, its cluster for Traffic, the selected Region, and which picture of Keys it shows.
 
-import type { Session, Speed } from '../../../browser/protocol/session-types.ts';
+import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
+import type {
+  Session,
+  SessionState,
+  TrafficWish,
+} from '../../../browser/protocol/session-types.ts';
+import { pageSearch } from '../../navigation/navigate.ts';
 import { whenRunning } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { SPEEDS } from '../selection/speed.ts';
-import { recall, remember } from '../../platform/memory.ts';
+import { readText, recall, remember, writeText } from '../../platform/memory.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
-/** Sets the session's clock as it was before the reload, and from now on notes each change. */
+type Pace = Pick<SessionState, 'speed' | 'autoPace'>;
+
+function recalledPace(key: string, usual: Pace): Pace {
+  const { speed, autoPace } = recall('sessionStorage', key) ?? {};
+  return {
+    speed: SPEEDS.find((each) => each === speed) ?? usual.speed,
+    autoPace: typeof autoPace === 'boolean' ? autoPace : usual.autoPace,
+  };
+}
+
+/**
+ * Sets the session's clock as it was before the reload, and from now on notes each change. Rates are meant to be watched at
+ * real speed, so clusters whose requests cost time have a pace of their own. That includes a link to Traffic.
+ */
 export function keepClock(session: Session): void {
-  const { playing, speed, autoPace } = recall('sessionStorage', 'clock') ?? {};
-  if (SPEEDS.includes(speed as Speed)) session.setSpeed(speed as Speed);
-  if (typeof autoPace === 'boolean') session.setAutoPace(autoPace);
-  if (playing === false) session.stop();
+  const paces = {
+    clock: recalledPace('clock', session.state()),
+    'traffic-clock': recalledPace('traffic-clock', { speed: REAL_SPEED, autoPace: false }),
+  };
+  if (recall('sessionStorage', 'clock')?.['playing'] === false) session.stop();
+  let inUse: keyof typeof paces | null = null;
   let noted = session.state();
-  session.subscribe(() => {
-    const { playing, speed, autoPace } = session.state();
+  const follow = (): void => {
+    const { cluster, playing, speed, autoPace } = session.state();
+    const key = cluster?.settings['cpu.request-time'] ? 'traffic-clock' : 'clock';
+    if (key !== inUse) {
+      inUse = key;
+      const pace = paces[key];
+      session.setSpeed(pace.speed);
+      return session.setAutoPace(pace.autoPace);
+    }
     if (playing === noted.playing && speed === noted.speed && autoPace === noted.autoPace) return;
     noted = session.state();
-    remember('sessionStorage', 'clock', { playing, speed, autoPace });
-  });
+    paces[key] = { speed, autoPace };
+    for (const [name, pace] of Object.entries(paces))
+      remember('sessionStorage', name, { playing, ...pace });
+  };
+  session.subscribe(follow);
+  follow();
+}
+
+export const noteTraffic = (id: string): void => void writeText('sessionStorage', 'traffic', id);
+
+export function trafficWish(): TrafficWish {
+  const seed = /[?&]seed=(\d{1,10})(&|$)/.exec(pageSearch())?.[1];
+  return {
+    seed: seed === undefined ? null : Number(seed) % 2 ** 32,
+    last: readText('sessionStorage', 'traffic'),
+  };
 }
 
 /** Chooses again what was chosen before the reload, once the cluster is there, and from then on notes each choice. */

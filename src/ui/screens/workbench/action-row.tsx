@@ -1,24 +1,45 @@
-// The six actions in the row under the picture.
+// The seven actions in the row under the picture.
 
 import { useState, type ReactNode } from 'react';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
-import { type OneOfSix, SIX, SIX_LABELS } from '../../actions/table/try-actions.ts';
+import { trafficAction } from '../../actions/open-traffic.ts';
+import { perform } from '../../actions/table/action.ts';
+import { type Try, TRIES, TRY_LABELS } from '../../actions/table/try-actions.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
-import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 
-export const SixActions = (): ReactNode => (
-  <section className="six-actions" aria-label={t('Try')}>
-    {SIX.map((type) => (
+export const ActionRow = (): ReactNode => (
+  <section className="bench-actions" aria-label={t('Try')}>
+    {TRIES.map((type) => (
       <OneAction key={type} type={type} />
     ))}
+    <TrafficButton />
   </section>
 );
 
+function TrafficButton(): ReactNode {
+  const live = useLive();
+  const state = useSessionState();
+  const isWatched = useScene(({ watched }) => watched !== null);
+  if (isWatched) return null;
+  const action = trafficAction(state);
+  return (
+    <Button
+      hint={action.unavailable ?? action.hint}
+      aria-pressed={state.cluster?.isTraffic === true}
+      onClick={({ detail }) => detail < 2 && perform(live, action)}
+    >
+      {t('Traffic')}
+    </Button>
+  );
+}
+
 /** A button that cannot work looks the same, and says why when it is pointed at or pressed. */
-function OneAction({ type }: { readonly type: OneOfSix }): ReactNode {
+function OneAction({ type }: { readonly type: Try }): ReactNode {
   const { session } = useLive();
   // An offer searches the cluster's keys, so it is worked out only while its tooltip may be open.
   const [isPointed, setPointed] = useState(false);
@@ -31,7 +52,7 @@ function OneAction({ type }: { readonly type: OneOfSix }): ReactNode {
   );
   return (
     <Button
-      hint={hint ?? SIX_LABELS[type]()}
+      hint={hint ?? TRY_LABELS[type]()}
       onPointerEnter={() => setPointed(true)}
       onPointerLeave={() => setPointed(false)}
       onFocus={() => setPointed(true)}
@@ -41,7 +62,7 @@ function OneAction({ type }: { readonly type: OneOfSix }): ReactNode {
         if (detail < 2 || type === 'write') void runLine(session, printWish({ type }));
       }}
     >
-      {SIX_LABELS[type]()}
+      {TRY_LABELS[type]()}
     </Button>
   );
 }

@@ -1,0 +1,30 @@
+// Chooses the cluster that Traffic opens, so that repeated visits neither pile up clusters nor replace one.
+
+import { t } from '../../language/translate.ts';
+import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
+import type { ClusterPlan, TrafficWish } from '../protocol/session-types.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
+import type { Release } from '../storage/locks.ts';
+
+/** A class that opens the same address sees the same cluster. */
+const USUAL_SEED = 1;
+
+/** Returns one that no other tab has, or else the plan for a new one. `claim` is null if nothing is stored. */
+export async function chooseTraffic(
+  { seed, last }: TrafficWish,
+  entries: readonly ClusterEntry[],
+  claim: ((id: string) => Promise<Release | null>) | null,
+): Promise<ClusterEntry | ClusterPlan> {
+  const fitting = entries
+    .filter((entry) => entry.isTraffic && (seed === null || entry.seed === seed))
+    .toSorted((a, b) => Number(b.id === last) - Number(a.id === last));
+  for (const entry of fitting) {
+    const release = await claim?.(entry.id);
+    release?.();
+    if (release !== null) return entry;
+  }
+  const taken = new Set(entries.map((entry) => entry.name));
+  let name = t('Traffic');
+  for (let number = 2; taken.has(name); number++) name = t('Traffic {number}', { number });
+  return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
+}

@@ -1,0 +1,22 @@
+// What Traffic's cluster has done before the page shows it.
+
+import { PEOPLE } from '../base/people.ts';
+import { FIRST_TRAFFIC } from '../projections/topics/traffic/traffic-cluster.ts';
+import type { Plan, Recording } from '../sim/recording.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { filledBy } from './first-writes.ts';
+import { KEYS_MAX } from './syntax/argument-limits.ts';
+
+const SECOND: Micros = 1_000_000;
+
+/** The names are not samples, so no action converts them to transactional keys. */
+export async function firstTraffic(plan: Plan): Promise<Recording> {
+  const pairs = PEOPLE.map((name) => [name, '100'] as const);
+  const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
+  const puts = batches.map((batch) => ({ type: 'batch-put', pairs: batch }) as const);
+  const conductor = await filledBy(plan, puts, 'setup');
+  // Traffic is counted by whole seconds, and the first count should not be of half a second.
+  await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
+  await conductor.give({ type: 'load', client: 'c1', load: FIRST_TRAFFIC });
+  return conductor.recording();
+}

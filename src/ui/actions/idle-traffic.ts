@@ -1,0 +1,48 @@
+// Stops traffic that nobody watches, before it drains a battery or fills the storage. It stops time and gives no command, so
+// the history stays the visitor's own, and goes on with its queues as they were.
+
+import { timesDriven } from '../../browser/page/page-lab.ts';
+import { t } from '../../language/translate.ts';
+import type { World } from '../../projections/state/world.ts';
+import { wallClock } from '../clock/wall-clock.ts';
+import { closeNotice, showNotice } from '../platform/notices.ts';
+import type { Live } from '../state/cluster/live.ts';
+
+const IDLE_MS = 5 * 60_000;
+const TOUCHES = ['pointerdown', 'pointermove', 'click', 'keydown', 'wheel', 'visibilitychange'];
+const TOPIC = 'idle-traffic';
+
+/** Scripts rely on every other load to run for as long as they asked. */
+function hasOnlyEndlessTraffic({ clients }: World): boolean {
+  const loads = Object.values(clients).flatMap(({ load }) => load?.load ?? []);
+  return (
+    loads.length > 0 && loads.every(({ kind, duration }) => kind === 'traffic' && duration === null)
+  );
+}
+
+export function stopIdleTraffic({ session, source }: Live): void {
+  let touchedAt = wallClock.now();
+  let driven = timesDriven();
+  const touch = (): void => void (touchedAt = wallClock.now());
+  for (const type of TOUCHES) addEventListener(type, touch, { capture: true, passive: true });
+  session.subscribe(() => session.state().playing && closeNotice(TOPIC));
+  session.onRecords({
+    reset() {
+      touch();
+      closeNotice(TOPIC);
+    },
+    records() {
+      if (driven !== timesDriven()) touch();
+      driven = timesDriven();
+      if (wallClock.now() - touchedAt < IDLE_MS || !session.runsByItself()) return;
+      if (session.state().playground !== null || !hasOnlyEndlessTraffic(source.live)) return;
+      session.stop();
+      showNotice({
+        topic: TOPIC,
+        icon: 'pause',
+        text: t('Traffic stopped by itself after five minutes without a touch.'),
+        buttons: [{ label: t('Go on'), isMain: true, run: () => session.play() }],
+      });
+    },
+  });
+}

@@ -1,0 +1,131 @@
+// The way into Traffic's cluster and back. A new visit opens the cluster that its route names. Within a visit, the address
+// follows the cluster, because a menu, a link or a program may open another.
+
+import { asWork } from '../../browser/protocol/pending-work.ts';
+import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
+import { t } from '../../language/translate.ts';
+import {
+  isCurrent,
+  navigate,
+  onVisit,
+  replaceRoute,
+  routeNow,
+  useNavigation,
+  type Navigation,
+} from '../navigation/navigate.ts';
+import { isInTraffic, kindOf } from '../navigation/route.ts';
+import { showNotice } from '../platform/notices.ts';
+import { whenRunning, type Live } from '../state/cluster/live.ts';
+import { closeSheet } from '../state/selection/panels.ts';
+import { reportFailure, setViewer } from '../state/selection/viewer-store.ts';
+import { noteTraffic, trafficWish } from '../state/view/page-memory.ts';
+import { startOver } from './cluster-files.ts';
+import { goToTraffic, showNotOpened } from './cluster-screen.ts';
+import { stopIdleTraffic } from './idle-traffic.ts';
+import type { Action } from './table/action.ts';
+
+const hasTraffic = (session: Session): boolean => session.state().cluster?.isTraffic === true;
+
+/** The last switch that was asked for, until it has ended. */
+let switching: Promise<void> | null = null;
+/** Whether time ran in the visitor's own cluster when it was left. */
+let wasPlaying = true;
+
+export function trafficAction({ cluster, playground }: SessionState): Action {
+  const isOpen = cluster?.isTraffic === true;
+  return {
+    id: 'traffic',
+    label: isOpen ? t('Leave Traffic') : t('Traffic'),
+    hint: isOpen
+      ? t('Returns to your own cluster. This one is kept.')
+      : t('Opens a cluster under load, to see how it scales. Yours is kept.'),
+    icon: 'zigzag',
+    place: 'own',
+    section: 'manage',
+    keywords: ['traffic', 'scale', 'throughput', 'bottleneck'],
+    unavailable:
+      playground === null ? undefined : t('In a playground, your program makes the traffic.'),
+    run(live) {
+      if (switching !== null) return;
+      if (!isOpen) return goToTraffic();
+      switchTo(live, false);
+      navigate({ screen: 'bench' });
+    },
+  };
+}
+
+/** Null if the visit takes whichever cluster is open. */
+function wantsTraffic({ route, by }: Navigation): boolean | null {
+  if (isInTraffic(route)) return true;
+  const isOwn =
+    by === 'return' ? kindOf(route) === 'cluster' : by === 'control' && route.screen === 'first';
+  return isOwn ? false : null;
+}
+
+function switchTo(live: Live, isWanted: boolean, isDue = (): boolean => true): void {
+  const { session } = live;
+  const work = async (): Promise<void> => {
+    if (!isDue() || isWanted === hasTraffic(session) || session.state().playground !== null) return;
+    if (isWanted) wasPlaying = session.state().playing;
+    // A cluster that was left stopped must not run for a few frames.
+    else if (!wasPlaying) session.stop();
+    setViewer({ selection: null, tool: null, region: null });
+    closeSheet();
+    const done = await session.switchTraffic(isWanted ? trafficWish() : null);
+    if (!done.ok) return showNotOpened(isWanted ? t('Traffic') : t('your cluster'), done.reason);
+    if (isWanted || wasPlaying) session.play();
+    if (isWanted) offerStart(live);
+  };
+  const turn = asWork('traffic', Promise.resolve(switching).then(work))
+    .catch(reportFailure)
+    .then(() => {
+      if (switching === turn) switching = null;
+      showInAddress(session);
+    });
+  switching = turn;
+}
+
+function offerStart({ session, source }: Live): void {
+  // The first deed started the traffic.
+  if (source.live.deeds.list.length === 1) return;
+  showNotice({
+    text: t('This cluster is as you left it.'),
+    buttons: [{ label: t('Start over'), run: () => void startOver(session) }],
+    isAboutCluster: true,
+    givesWay: true,
+  });
+}
+
+function showInAddress(session: Session): void {
+  const { cluster } = session.state();
+  const route = routeNow();
+  if (switching !== null || cluster === null) return;
+  if (route.screen === 'bench') replaceRoute({ ...route, traffic: cluster.isTraffic });
+}
+
+export function followTraffic(live: Live): void {
+  const { session } = live;
+  const opening = useNavigation.getState();
+  if (opening.by === 'address' && isInTraffic(opening.route))
+    whenRunning(session, () => hasTraffic(session) && offerStart(live));
+  onVisit((navigation) => {
+    const isWanted = wantsTraffic(navigation);
+    // The page's first call opens what its address names.
+    if (isWanted === null || session.state().cluster === null) return;
+    switchTo(live, isWanted, () => isCurrent(navigation.visit));
+  });
+  useNavigation.subscribe(() => showInAddress(session));
+  let shown: string | undefined;
+  const followCluster = (): void => {
+    const { cluster } = session.state();
+    if (cluster === null || cluster.id === shown) return;
+    shown = cluster.id;
+    if (cluster.isTraffic) noteTraffic(cluster.id);
+    if (cluster.isTraffic && switching === null && kindOf(routeNow()) === 'cluster')
+      replaceRoute({ ...routeNow(), screen: 'bench' });
+    showInAddress(session);
+  };
+  session.subscribe(followCluster);
+  followCluster();
+  stopIdleTraffic(live);
+}
