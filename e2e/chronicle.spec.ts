@@ -27,7 +27,9 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   for (let i = 0; i < 8; i++) await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('heading', { name: /^A read at timestamp 25 sees/ })).toBeVisible();
   await expect(plate('pam')).toHaveText(/100$/);
-  await expect(page.getByText('The 8 accounts add up to 800.').first()).toBeVisible();
+  await expect(
+    page.getByText('The 8 accounts that transfers connect add up to 800.').first(),
+  ).toBeVisible();
   await shootThemes(page, 'chronicle');
   expect(await axeFindings(page)).toEqual([]);
   await expect.poll(() => smallTexts(page)).toEqual([]);

@@ -70,7 +70,11 @@ async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | 
     const lab = await replayedLab(start, { loom: 'demo', build: run.build });
     const draft = new Draft(lab, run, strays);
     if (opening === 'link') draft.linkHere();
-    else await runOpening(lab.conductor, opensWithSamples(run.recording.commands) ? 'samples' : 'empty');
+    else
+      await runOpening(
+        lab.conductor,
+        opensWithSamples(run.recording.commands) ? 'samples' : 'empty',
+      );
     const known = strays.size;
     if (await draft.follow()) return draft;
     if (strays.size === known) return null;

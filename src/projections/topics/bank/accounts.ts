@@ -50,7 +50,7 @@ export function transferOf(world: World, { buffer, startTs }: Transaction): Tran
 }
 
 export interface Total {
-  readonly accounts: number;
+  readonly accounts: readonly Bytes[];
   readonly sum: number;
   /** The timestamp from which every read has found the same sum; null: the sum has changed since all accounts exist. */
   readonly same: number | null;
@@ -75,7 +75,12 @@ export function totalAt(world: World, ts: number): Total | null {
       (txn) =>
         isTorn(txn) && (txn.commitTs ?? 0) <= ts && txn.keys.some(({ key }) => accounts.has(key)),
     );
-  return { accounts: rows.length, sum, same: sameSince(world, rows, sum), isPartial };
+  return {
+    accounts: rows.map(({ key }) => key),
+    sum,
+    same: sameSince(world, rows, sum),
+    isPartial,
+  };
 }
 
 /** Walks through all changes in the order of their commits. */

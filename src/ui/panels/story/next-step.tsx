@@ -85,7 +85,7 @@ function Links({ isFigure }: Props): ReactNode {
   );
 }
 
-function StepButton({ isFigure }: Props): ReactNode {
+export function StepButton({ isFigure }: Props): ReactNode {
   const live = useLive();
   const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);

@@ -216,12 +216,13 @@ function questionOf({ ending }: WriteBar): string {
 
 const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
 
-/** The question stands in the gap that is nearest to its bar. In a row without any gap, it covers other bars. */
+/** The question stands in the gap that is nearest to its bar. In a row without any gap, it covers other bars before its own. */
 function placeQuestion(bar: WriteBar, placer: Placer, row: Box, { layout, phone }: RowProps): Box {
   const size = { width: textWidth(labelOf(bar, phone), 13, true) + 26, height: 1 };
   const own = boxOf(bar, layout);
   const { x, y } = centreOf(own);
-  const free = placer.place([size], inside(row, { x: x + 1, y }));
+  const spots = inside(row, { x: x + 1, y });
+  const free = placer.place([size], spots) ?? new Placer(row, [own]).place([size], spots);
   const place = free ?? {
     ...size,
     x: Math.min(own.x + own.width + 4, layout.right - size.width),

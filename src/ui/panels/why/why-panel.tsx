@@ -86,9 +86,13 @@ function Steps({ steps }: Pick<Brief, 'steps'>) {
   const scene = useScene();
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
   const sentences = steps.map((step) => unbroken(stepInVoice(step, voiceAt(scene, step.at))));
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+  }, [current]);
   return (
     <>
-      <ol className="why-steps" aria-label={t('Steps')}>
+      <ol ref={list} className="why-steps" aria-label={t('Steps')}>
         {steps.map(({ n, at, election }, i) => (
           <li key={n}>
             <button

@@ -5,6 +5,9 @@ import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { SceneColumn } from '../lesson-frame/learn-screen.tsx';
 import { SidePanel } from '../../panels/side-panel.tsx';
+import { StepButton } from '../../panels/story/next-step.tsx';
+import { familyOf } from '../../../projections/pictures/views/names.ts';
+import { VIEW_PARTS } from '../../views/view-components.tsx';
 import { NewestAction } from '../../panels/story/story-list.tsx';
 import { useNarration } from '../../state/view/use-narration.ts';
 import {
@@ -13,7 +16,7 @@ import {
   useCoveringSelection,
   usePanels,
 } from '../../state/selection/panels.ts';
-import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { later } from '../../components/later.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
@@ -79,6 +82,10 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
 
 function Headline() {
   const { what, then } = useNarration();
+  const view = useView();
+  const isOwn = useScene(({ scene, watched }) => scene === null && watched === null);
+  const hasStep =
+    isOwn && view !== 'calls' && view !== 'trace' && VIEW_PARTS[view].Panel === undefined;
   return (
     <aside className="bench-side" aria-label={t('Side panel')}>
       <button
@@ -91,6 +98,11 @@ function Headline() {
         {then !== null && <span>{then}</span>}
         <Icon name="down" />
       </button>
+      {hasStep && (
+        <div className="bench-step">
+          <StepButton isFigure={familyOf(view) === 'figure'} />
+        </div>
+      )}
     </aside>
   );
 }

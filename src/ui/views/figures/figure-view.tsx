@@ -48,7 +48,10 @@ function useAsk(name: FigureName): FigureAsk {
   const step = scene === null ? undefined : figureStepFor(scene, stepShown(state));
   const highlight = (world?.step ?? steps.at(-1))?.highlight;
   return useMemo(
-    () => askOf(named(demo).parts ?? (isOwn ? partsOf(scene, step) : []), highlight ?? [], region),
+    () => ({
+      ...askOf(named(demo).parts ?? (isOwn ? partsOf(scene, step) : []), highlight ?? [], region),
+      isUnscripted: !isOwn,
+    }),
     [demo, isOwn, scene, step, highlight, region],
   );
 }

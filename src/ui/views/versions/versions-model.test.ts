@@ -93,7 +93,7 @@ describe('one read', () => {
     const sums = Array.from({ length: 21 }, (_, i) =>
       totalAt(world, timestampAt(world.transactions, i + 12) ?? 0),
     );
-    expect(new Set(sums.map((total) => `${total?.accounts} ${total?.sum}`))).toEqual(
+    expect(new Set(sums.map((total) => `${total?.accounts.length} ${total?.sum}`))).toEqual(
       new Set(['8 800']),
     );
     expect(sums[0]?.same).toBe(timestampAt(world.transactions, 11));

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { counted } from '../../../projections/state/format.ts';
 import { totalAt, type Total } from '../../../projections/topics/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
-import { tsWord } from '../../../projections/topics/transactions/txn-words.ts';
+import { keysWord, tsWord } from '../../../projections/topics/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useModel } from '../../state/cluster/live.ts';
@@ -26,10 +26,19 @@ function panelModel(world: World, chosen: number | null) {
   };
 }
 
+/** The picture may have other keys with balances, so the sum says which ones it counts. */
+const NAMED_MAX = 4;
+
 function totalWords(world: World, total: Total): { sum: string; why: string } {
   const { accounts, sum, same, isPartial } = total;
   return {
-    sum: t('The {accounts} accounts add up to {sum}.', { accounts: counted(accounts), sum }),
+    sum:
+      accounts.length <= NAMED_MAX
+        ? t('{keys} add up to {sum}.', { keys: keysWord(accounts), sum })
+        : t('The {accounts} accounts that transfers connect add up to {sum}.', {
+            accounts: counted(accounts.length),
+            sum,
+          }),
     why: isPartial
       ? t('This read sees only half a transfer, because a rule was switched off.')
       : same === null

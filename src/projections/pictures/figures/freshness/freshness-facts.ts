@@ -1,7 +1,7 @@
 // The facts of the figure Freshness. Every timestamp becomes the instant at which PD's clock showed it.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
 import { physicalOf, tsOf, type PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { operationStatus } from '../../../topics/clients/operation-status.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
@@ -98,9 +98,15 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
   };
 }
 
-/** The client's newest answered read of each kind. */
-function timesOf(reads: readonly Operation[], client: NodeId | undefined) {
-  const done = reads.filter((it) => it.client === client && it.outcome?.status === 'ok');
+const keysRead = ({ request }: Pick<Operation, 'request'>): string =>
+  JSON.stringify(request.type === 'read' ? request.keys.toSorted() : []);
+
+/** The client's newest answered read of each kind. Other keys may have another leader, so their times do not compare. */
+function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
+  const done = reads.filter(
+    (it) =>
+      it.client === like?.client && keysRead(it) === keysRead(like) && it.outcome?.status === 'ok',
+  );
   return (['leader', 'follower', 'stale'] as const).flatMap((kind) => {
     const read = done.findLast((each) => kindOf(each) === kind);
     if (!read?.served || read.endedAt === null) return [];
@@ -138,7 +144,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     showsTimes,
     /** An open question hides the safe timestamps, unless its step points at them. */
     marksSafe: ask.highlight.includes('mark:safe'),
-    times: timesOf(reads, (read ?? reads.at(-1))?.client),
+    times: timesOf(reads, read ?? reads.at(-1)),
     keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
       keyOf(world, key, held),
     ),

@@ -47,6 +47,8 @@ test('a lesson with five stores, other keys and no zones gets true words', async
     [['read kiwi --stale 1s'], '10s', /^Stale reads are off.*S5 has no safe timestamp/],
     [['config set resolved-ts.enable true'], '5s', /^S\d’s safe timestamp is/],
     [['read kiwi --stale 3s --store s5'], '1s', /^S5 answered alone in \d+\sms\. kiwi became 1/],
+    [['read plum'], '1s', /^S5 answered alone in \d+\sms\. kiwi became 1/],
+    [['read kiwi'], '1s', /^S5 answered alone in \d+\sms\. The leader read took/],
     [['read fig --max-stale 5s --store s4'], '1s', /^S4 answered alone/],
     [['kill s5', 'read plum --stale 3s --store s5'], '5s', /^S1 answered after.*S5 has no safe/],
   ];

@@ -32,6 +32,8 @@ export interface FigureAsk {
   readonly show: readonly string[];
   /** What the step points at, as in its `highlight`. */
   readonly highlight: readonly string[];
+  /** No lesson has chosen its parts, so it has to show whatever the headline may name. */
+  readonly isUnscripted?: boolean;
 }
 
 type Described = Readonly<Record<string, () => string>>;

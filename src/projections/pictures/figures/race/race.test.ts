@@ -107,3 +107,32 @@ test.each([[[]], [['compare', 'keys']]])('an empty cluster has a verdict with %j
     'No transaction has begun yet.',
   );
 });
+
+test('outside a lesson, every key that a transfer has locked gets a lane', async () => {
+  const accounts = ['ann', 'bob', 'eve', 'joe', 'kim'].map((key) => `put ${key} 90`);
+  const steps: [lines: string[], until: string][] = [
+    [['begin as setup', ...accounts, 'commit setup'], '5s'],
+    [['move 1 ann bob'], 'locks().length == 2'],
+    [['c2: move 1 ann eve'], '5s'],
+    [['move 1 joe kim'], 'locks().length == 2'],
+  ];
+  const scene = sceneOf({
+    format: 'loom/1',
+    id: 'lanes',
+    title: 'Lanes',
+    seed: 1,
+    cluster: { stores: 3, clients: 2 },
+    picture: 'race',
+    script: steps.map(([lines, until], i) => ({ id: `step-${i}`, do: lines, until, say: 'Look.' })),
+  });
+  const lanes: unknown[] = [];
+  await atEachStep(scene, 'race', ({ run, ask }) => {
+    lanes.push(
+      RACE.facts(run, { ...ask, isUnscripted: true }).rounds[0]?.keys.map(({ key }) => key),
+    );
+  });
+  expect([lanes[1], lanes[3]]).toEqual([
+    ['ann', 'bob'],
+    ['ann', 'joe', 'kim'],
+  ]);
+});

@@ -6,7 +6,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { ordinalOf, type Transaction, type TxnKey } from '../../../state/mvcc.ts';
 import type { World } from '../../../state/world.ts';
-import { locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
+import { heldLocks, locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import { isRoutineLoss, type FigureRun } from '../kit/run.ts';
 import { attemptsIn, recentRecords, type Attempt, type Stage } from './attempts.ts';
@@ -110,7 +110,7 @@ function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Grou
   const attempts = group.attempts.slice(-ATTEMPTS_SHOWN).map((each) => judged(world, each, ask));
   const from = attempts[0]?.from ?? now;
   const span = { from, limit: group.limit, now, ask };
-  const keys = keysShown(attempts, group.setup, ask).map((key) => keyLane(world, key, span));
+  const keys = keysShown(world, attempts, group.setup, ask).map((key) => keyLane(world, key, span));
   const during = records.filter(({ at }) => at >= from && at < group.limit);
   const clients = clientsShown(world, attempts).map((client) => clientLane(client, during, keys));
   const ends = [
@@ -152,9 +152,10 @@ const touchedBy = ({ stages, writes }: Readonly<Attempt>): Bytes[] => [
 ];
 
 function keysShown(
+  world: World,
   attempts: readonly RaceAttempt[],
   setup: Attempt | null,
-  { show, highlight }: FigureAsk,
+  { show, highlight, isUnscripted }: FigureAsk,
 ): Bytes[] {
   const touched = attempts.flatMap(touchedBy);
   const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
@@ -164,7 +165,9 @@ function keysShown(
   const contested = [...new Set(touched)].filter((key) => usersOf(key).size > 1);
   const prepared = setup === null ? [] : touchedBy(setup);
   const others = show.includes('keys') ? [...known, ...prepared] : [];
-  const wanted = [...new Set([...named, ...contested, ...others])];
+  const locked = heldLocks(world).flatMap(({ key }) => (touched.includes(key) ? key : []));
+  const newest = isUnscripted ? [...locked, ...attempts.toReversed().flatMap(touchedBy)] : [];
+  const wanted = [...new Set([...named, ...newest, ...contested, ...others])];
   return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
 }
 
