@@ -12,7 +12,11 @@ const action = (page: Page, name: string) =>
   page.getByRole('region', { name: 'Try' }).getByRole('button', { name });
 
 /** It leaves time stopped. */
-async function expectCluster(page: Page, name: string, clock: object): Promise<void> {
+async function expectCluster(
+  page: Page,
+  name: string,
+  clock: Record<string, unknown>,
+): Promise<void> {
   await expect(page.locator('.cluster-name')).toHaveText(name);
   await settled(page);
   expect(await page.evaluate(() => window.lab.status())).toMatchObject(clock);
@@ -38,7 +42,7 @@ test('Traffic and your own cluster each keep their state and speed, on every way
   await expectCluster(page, 'Cluster 1', OWN);
   await page.goForward();
   await expectCluster(page, 'Traffic', REAL);
-  await expect(noticeBar(page)).toContainText('as you left it');
+  await expect(noticeBar(page)).toContainText('from your last visit');
   await action(page, 'Traffic').click();
   await expectCluster(page, 'Cluster 1', OWN);
   expect(await recording()).toContain('mine');

@@ -10,11 +10,6 @@ import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
-let drives = 0;
-
-/** It grows whenever a program acts or moves time through `window.lab`. Reading does not count. */
-export const timesDriven = (): number => drives;
-
 /** The lab over a page's session and its conductor. */
 export function newPageLab(
   session: PageSession,
@@ -23,7 +18,7 @@ export function newPageLab(
 ): BrowserLab {
   const program = new Program({
     start(id, asked) {
-      drives += 1;
+      session.noteDriven();
       return call['program.start'](id, asked);
     },
     move: call['program.move'],
@@ -38,7 +33,7 @@ export function newPageLab(
       Object.entries(calls).map(([name, send]) => [
         name,
         (...args: unknown[]) => {
-          if (way === 'hold') drives += 1;
+          if (way === 'hold') session.noteDriven();
           return program[way](async () => send(...args));
         },
       ]),

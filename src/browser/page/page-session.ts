@@ -52,6 +52,7 @@ export class PageSession implements Session {
   #drawn = true;
   #rushes = false;
   #unreported = 0;
+  #driven = 0;
   #onlyToGoal = false;
   /** How many callers expect violations. */
   #expecting = 0;
@@ -214,6 +215,8 @@ export class PageSession implements Session {
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
 
+  readonly noteDriven = (): void => void (this.#driven += 1);
+  readonly timesDriven = (): number => this.#driven;
   readonly runsByItself = (): boolean => this.#own.playing && !this.isScripted;
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;

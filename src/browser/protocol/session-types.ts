@@ -310,6 +310,8 @@ export interface Session {
   switchTraffic(wish: TrafficWish | null): Promise<Done>;
   /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
   readonly runsByItself: () => boolean;
+  /** It grows whenever a program acts or moves time through `window.lab`. Reading does not count. */
+  readonly timesDriven: () => number;
   readonly state: () => SessionState;
   /** Called after each change of `state()`; the answer unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;

@@ -9,7 +9,6 @@ afterEach(() => void vi.unstubAllGlobals());
 const ANY = { seed: null, last: null };
 
 async function open(...args: Parameters<typeof fakePage>): Promise<FakePage> {
-  vi.stubGlobal('navigator', {});
   const page = await fakePage(...args);
   onTestFinished(page.close);
   return page;
@@ -21,7 +20,7 @@ const names = async ({ call }: FakePage): Promise<string[]> =>
   (await call.list()).clusters.map(({ name }) => name).toSorted();
 
 test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', async (memory) => {
-  const page = await open({ memory }, fakeBrowser(true)());
+  const page = await open({ memory }, fakeBrowser({ webLocks: true })());
   const { call } = page;
   await call.run('put mine 1');
   await call.switchTraffic(ANY);
@@ -31,11 +30,13 @@ test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', a
   expect(clients['c1']?.load?.load).toMatchObject({ kind: 'traffic', rate: 30 });
   expect(samples.raw).toEqual([]);
   await call.run('put theirs 1');
+  await call.run('load traffic 40/s');
   for (let visit = 0; visit < 2; visit++) {
     await call.switchTraffic(null);
     expect(await call.export()).toContain('mine');
     await call.switchTraffic(ANY);
     expect(await call.export()).toContain('theirs');
+    expect((await call.state()).clients['c1']?.load?.load.rate).toBe(40);
   }
   expect(await names(page)).toEqual(['Cluster 1', 'Traffic']);
   await call.startOver();
@@ -44,7 +45,7 @@ test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', a
 });
 
 test('a second tab and a new seed get their own, and a plain address gets neither', async () => {
-  const newTab = fakeBrowser(true);
+  const newTab = fakeBrowser({ webLocks: true });
   const first = await open({ traffic: ANY }, newTab());
   const second = await open({ traffic: ANY }, newTab());
   expect([first, second].map(nameOf)).toEqual(['Traffic', 'Traffic 2']);

@@ -1,10 +1,15 @@
-// Chooses the cluster that Traffic opens, so that repeated visits neither pile up clusters nor replace one.
+// Chooses the cluster that Traffic opens, and starts its load again. Repeated visits neither pile up clusters nor replace one.
 
 import { t } from '../../language/translate.ts';
-import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
+import { trafficLoad } from '../../projections/topics/traffic/loads.ts';
+import {
+  FIRST_TRAFFIC,
+  TRAFFIC_CLUSTER,
+} from '../../projections/topics/traffic/traffic-cluster.ts';
 import type { ClusterPlan, TrafficWish } from '../protocol/session-types.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { Release } from '../storage/locks.ts';
+import type { RunningCluster } from './running-cluster.ts';
 
 /** A class that opens the same address sees the same cluster. */
 const USUAL_SEED = 1;
@@ -27,4 +32,24 @@ export async function chooseTraffic(
   let name = t('Traffic');
   for (let number = 2; taken.has(name); number++) name = t('Traffic {number}', { number });
   return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
+}
+
+/** Leaving a stored cluster cuts its power, which ends its load. Traffic that the visitor has stopped stays stopped. */
+export async function sendAgain({ running, outbox }: RunningCluster): Promise<void> {
+  if (running === null || trafficLoad(running.lab.state()) !== null) return;
+  const { lab } = running;
+  const loads = lab.conductor.commands.flatMap(({ command }) =>
+    command.type === 'load' || command.type === 'load-stop' ? command : [],
+  );
+  const newest = new Map(loads.map((command) => [command.client, command]));
+  // A history that began from the disks has no commands.
+  if (newest.size === 0) newest.set('c1', { type: 'load', client: 'c1', load: FIRST_TRAFFIC });
+  for (const command of newest.values())
+    if (
+      command.type === 'load' &&
+      command.load.kind === 'traffic' &&
+      command.load.duration === null
+    )
+      await lab.give(command, { mark: { role: 'setup', isOpening: true } });
+  outbox.flush(lab.conductor.now);
 }

@@ -322,6 +322,7 @@ export class ClusterSwitcher {
         const move = { shelf: this.#shelf(entry.id), generation: next.generation };
         if (!(await finishMove(this.#cluster, move, anew)))
           await this.#cluster.reopen(entry, home, anew);
+        if (entry.isTraffic) await (await import('./choose-traffic.ts')).sendAgain(this.#cluster);
       });
     } catch (error) {
       // You chose another cluster meanwhile, which is opened next.

@@ -1,7 +1,6 @@
 // Stops traffic that nobody watches, before it drains a battery or fills the storage. It stops time and gives no command, so
 // the history stays the visitor's own, and goes on with its queues as they were.
 
-import { timesDriven } from '../../browser/page/page-lab.ts';
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -22,7 +21,7 @@ function hasOnlyEndlessTraffic({ clients }: World): boolean {
 
 export function stopIdleTraffic({ session, source }: Live): void {
   let touchedAt = wallClock.now();
-  let driven = timesDriven();
+  let driven = session.timesDriven();
   const touch = (): void => void (touchedAt = wallClock.now());
   for (const type of TOUCHES) addEventListener(type, touch, { capture: true, passive: true });
   session.subscribe(() => session.state().playing && closeNotice(TOPIC));
@@ -32,8 +31,8 @@ export function stopIdleTraffic({ session, source }: Live): void {
       closeNotice(TOPIC);
     },
     records() {
-      if (driven !== timesDriven()) touch();
-      driven = timesDriven();
+      if (driven !== session.timesDriven()) touch();
+      driven = session.timesDriven();
       if (wallClock.now() - touchedAt < IDLE_MS || !session.runsByItself()) return;
       if (session.state().playground !== null || !hasOnlyEndlessTraffic(source.live)) return;
       session.stop();

@@ -89,7 +89,7 @@ function offerStart({ session, source }: Live): void {
   // The first deed started the traffic.
   if (source.live.deeds.list.length === 1) return;
   showNotice({
-    text: t('This cluster is as you left it.'),
+    text: t('This cluster goes on from your last visit.'),
     buttons: [{ label: t('Start over'), run: () => void startOver(session) }],
     isAboutCluster: true,
     givesWay: true,
