@@ -2,7 +2,7 @@
 // follows the cluster, because a menu, a link or a program may open another.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
-import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
 import {
   isCurrent,
@@ -22,7 +22,6 @@ import { noteTraffic, trafficWish } from '../state/view/page-memory.ts';
 import { startOver } from './cluster-files.ts';
 import { goToTraffic, showNotOpened } from './cluster-screen.ts';
 import { stopIdleTraffic } from './idle-traffic.ts';
-import type { Action } from './table/action.ts';
 
 const hasTraffic = (session: Session): boolean => session.state().cluster?.isTraffic === true;
 
@@ -31,27 +30,11 @@ let switching: Promise<void> | null = null;
 /** Whether time ran in the visitor's own cluster when it was left. */
 let wasPlaying = true;
 
-export function trafficAction({ cluster, playground }: SessionState): Action {
-  const isOpen = cluster?.isTraffic === true;
-  return {
-    id: 'traffic',
-    label: isOpen ? t('Leave Traffic') : t('Traffic'),
-    hint: isOpen
-      ? t('Returns to your own cluster. This one is kept.')
-      : t('Opens a cluster under load, to see how it scales. Yours is kept.'),
-    icon: 'zigzag',
-    place: 'own',
-    section: 'manage',
-    keywords: ['traffic', 'scale', 'throughput', 'bottleneck'],
-    unavailable:
-      playground === null ? undefined : t('In a playground, your program makes the traffic.'),
-    run(live) {
-      if (switching !== null) return;
-      if (!isOpen) return goToTraffic();
-      switchTo(live, false);
-      navigate({ screen: 'bench' });
-    },
-  };
+export function toggleTraffic(live: Live): void {
+  if (switching !== null) return;
+  if (!hasTraffic(live.session)) return goToTraffic();
+  switchTo(live, false);
+  navigate({ screen: 'bench' });
 }
 
 /** Null if the visit takes whichever cluster is open. */

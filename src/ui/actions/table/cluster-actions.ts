@@ -1,5 +1,6 @@
 // Share and the cluster's menu: showing this cluster to others, changing it, and going to another one.
 
+import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { share } from '../lesson/share.ts';
 import { beginTalk } from '../lesson/talk.ts';
@@ -7,7 +8,7 @@ import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { saveRecording, startOver } from '../cluster-files.ts';
-import { trafficAction } from '../open-traffic.ts';
+import { toggleTraffic } from '../open-traffic.ts';
 import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
@@ -38,6 +39,24 @@ export function clusterActions({ session, source }: Live): Action[] {
         ]
       : []),
   ];
+}
+
+export function trafficAction({ cluster, playground }: SessionState): Action {
+  const isOpen = cluster?.isTraffic === true;
+  return {
+    id: 'traffic',
+    label: isOpen ? t('Leave Traffic') : t('Traffic'),
+    hint: isOpen
+      ? t('Returns to your own cluster. This one is kept.')
+      : t('Opens a cluster under load, to see how it scales. Yours is kept.'),
+    icon: 'zigzag',
+    place: 'own',
+    section: 'manage',
+    keywords: ['traffic', 'scale', 'throughput', 'bottleneck'],
+    unavailable:
+      playground === null ? undefined : t('In a playground, your program makes the traffic.'),
+    run: toggleTraffic,
+  };
 }
 
 function showActions(isChallenge: boolean): Action[] {

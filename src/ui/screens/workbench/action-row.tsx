@@ -4,7 +4,7 @@ import { useState, type ReactNode } from 'react';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
-import { trafficAction } from '../../actions/open-traffic.ts';
+import { trafficAction } from '../../actions/table/cluster-actions.ts';
 import { perform } from '../../actions/table/action.ts';
 import { type Try, TRIES, TRY_LABELS } from '../../actions/table/try-actions.ts';
 import { runLine } from '../../actions/tools.ts';
