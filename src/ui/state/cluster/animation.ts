@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Point } from '../../drawing/geometry.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
-import { keepSmooth } from './frame-loop.ts';
+import { isStriding, keepSmooth } from './frame-loop.ts';
 import { useFrame, useLive, useShown } from './live.ts';
 
 /** With reduced motion, a picture is redrawn at most this often. */
@@ -69,7 +69,8 @@ export function useMessageAnimator<Spot extends Point>(
   const parts = { marks: useParts<SVGGElement>(), trails: useParts<SVGPathElement>() };
   useMotion((now) => {
     const spots = locate(now);
-    if (spots.size > 0) keepSmooth();
+    // Between two strides, time stands still and so does every message.
+    if (spots.size > 0 && !isStriding()) keepSmooth();
     place(parts, spots);
     decorate(spots, parts, now);
   });

@@ -1,11 +1,12 @@
 // One loop of animation frames for the whole page: it moves the session on, tells the stage of changes, lets what moves draw
 // itself, and tells the panels of changes about twelve times a second. While time is stopped and nothing changes, it requests no frames.
 // While only heartbeats move, it coasts: a timer moves the session on, and each answer is drawn once.
+// Under a heavy load it strides: a timer moves the session on, and only a change gets a frame.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
-import { napOf } from './nap.ts';
+import { isBlur, napOf } from './nap.ts';
 import type { WorldSource } from './world-source.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
@@ -26,12 +27,16 @@ const REST_AFTER_MS = 1000;
 /** A shorter lull, such as a write to a disk between two messages, is no reason to coast. */
 const COAST_AFTER_MS = 500;
 
+/** A command waits for the stride that the engine is working on, so a longer one would delay its answer. */
+const STRIDE_MS = 160;
+
 const listeners = new Set<FrameListener>();
 /** Each running loop's way to request its next frame. */
 const wakers = new Set<() => void>();
 let stirred = false;
 let movedAt = 0;
 let coasts = false;
+let strides = false;
 /** Each says whether it is playing: a cluster's time, or a replay. */
 const players = new Set<() => boolean>();
 
@@ -55,6 +60,8 @@ export function keepSmooth(): void {
   for (const wake of wakers) wake();
 }
 
+export const isStriding = (): boolean => strides;
+
 export const isCoasting = (): boolean => coasts;
 
 /** Calls `listener` once an animation frame; the answer ends it. */
@@ -70,8 +77,9 @@ function stageKeepsUp(session: Session): boolean {
 }
 
 /** The time between two pictures. It is 0 while every frame is drawn. */
-function pauseOf(session: Session): number {
+function pauseOf(session: Session, world: WorldSource): number {
   if (session.rushes()) return RUSH_EVERY_MS;
+  if (!stageKeepsUp(session) && isBlur(session, world)) return TOP_SPEED_EVERY_MS;
   return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
@@ -90,6 +98,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let askedAt = 0;
   let isRequested = false;
   let cancelNap: Cancel | undefined;
+  let cancelStride: Cancel | undefined;
   const isPlaying = (): boolean => session.runsByItself() || world.looking?.replaying === true;
   const wake = (): void => {
     if (isRequested || signal.aborted) return;
@@ -108,14 +117,27 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     isRequested = false;
     if (signal.aborted) return;
     const wasAnswered = framedAt > askedAt;
+    cancelStride?.();
+    strides = mayStride();
+    if (strides) cancelStride = wallClock.after(askedAt + STRIDE_MS - wallClock.now(), stride);
+    else ask(wallMs, nap);
+    if (nap > 0 && wasAnswered) wake();
+    else draw(wallMs);
+  };
+  const mayStride = (): boolean =>
+    !document.hidden && !session.rushes() && stageKeepsUp(session) && isBlur(session, world);
+  const stride = (): void => {
+    if (!mayStride()) return wake();
+    cancelStride = wallClock.after(STRIDE_MS, stride);
+    ask(wallClock.now(), STRIDE_MS);
+  };
+  const ask = (wallMs: number, nap: number): void => {
     askedAt = wallMs;
     try {
       session.frame(wallMs, nap);
     } catch (error) {
       reportFailure(error);
     }
-    if (nap > 0 && wasAnswered) wake();
-    else draw(wallMs);
   };
   const records = (): void => {
     wake();
@@ -124,13 +146,13 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const draw = (wallMs: number): void => {
     try {
       world.lookBack.frame(wallMs);
-      const pause = world.looking === null ? pauseOf(session) : 0;
+      const pause = world.looking === null ? pauseOf(session, world) : 0;
       if (pause > 0) {
         if (wallMs - framedAt < pause) return wake();
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);
-      } else if (coasts || !session.runsByItself()) world.announce();
+      } else if (coasts || strides || !session.runsByItself()) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
           told = wallMs;
@@ -150,7 +172,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     } catch (error) {
       reportFailure(error);
     }
-    if (isPlaying() || wallMs - changedAt <= REST_AFTER_MS) wake();
+    const goesOn = isPlaying() || wallMs - changedAt <= REST_AFTER_MS;
+    if (strides ? world.looking?.replaying : goesOn) wake();
   };
   const seen = () => {
     session.setVisible(document.visibilityState === 'visible');
@@ -177,6 +200,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   wake();
   return () => {
     stop.abort();
+    cancelStride?.();
     wakers.delete(wake);
     for (const each of stops) each();
   };

@@ -1,8 +1,9 @@
-// How long the frame loop may sleep while time runs, because only heartbeats are under way.
+// How long the frame loop may sleep while time runs, because only heartbeats are under way, or too many messages to follow.
 
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
+import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from './world-source.ts';
 
@@ -26,4 +27,11 @@ export function napOf(session: Session, { live, looking }: WorldSource): number 
   const ms = (1000 * Math.min(next - session.shownAt(), MOST_UNSEEN)) / speed;
   // A timer rounds down, and would end just before the arrival.
   return Math.max(SHORTEST_MS, Math.min(ms + 2, LONGEST_MS));
+}
+
+/** Whether a heavy load runs at a speed at which only its rates can be read. */
+export function isBlur(session: Session, { live }: WorldSource): boolean {
+  const { speed, playground, hasTempo } = session.state();
+  if (!session.runsByItself() || hasTempo || playground !== null) return false;
+  return (speed === 'max' || speed > OPENING_SPEED) && isHeavy(live);
 }

@@ -1,0 +1,76 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
+import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
+import { manualClock } from '../../clock/manual-clock.ts';
+import { replaceClock, wallClock } from '../../clock/wall-clock.ts';
+import { keepSmooth, startFrames } from './frame-loop.ts';
+import { WorldSource } from './world-source.ts';
+
+const FRAME_MS = 16;
+
+/** A loop over a session whose engine answers each request within a frame. */
+async function loopUnder(load: string) {
+  const records = await recorded(3, {}, [4, load, 1]);
+  const clock = manualClock(wallClock);
+  const counts = { asked: 0, frames: 0, told: 0 };
+  replaceClock({
+    ...clock,
+    after: (ms, run) => clock.after(Math.max(1, ms), run),
+    nextFrame(draw) {
+      counts.frames++;
+      return clock.after(FRAME_MS, () => draw(clock.now()));
+    },
+  });
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { fonts: new EventTarget() }));
+  vi.stubGlobal('addEventListener', () => undefined);
+  const state = { speed: 1e6, playground: null, hasTempo: false };
+  const listeners = new Set<RecordListener>();
+  let reached = 5e6;
+  const answer = (): void => {
+    reached++;
+    for (const listener of listeners) listener.records([], reached);
+  };
+  const session = {
+    state: () => state,
+    kept: () => records,
+    shownAt: () => reached,
+    runsByItself: () => true,
+    rushes: () => false,
+    subscribe: () => () => undefined,
+    onRecords(listener: RecordListener) {
+      listeners.add(listener);
+      listener.records(records, reached);
+      return () => listeners.delete(listener);
+    },
+    frame() {
+      counts.asked++;
+      clock.after(5, answer);
+    },
+  } as unknown as Session;
+  const source = new WorldSource(session);
+  source.subscribe(() => counts.told++);
+  onTestFinished(startFrames(session, source));
+  const during = (ms: number): typeof counts => {
+    Object.assign(counts, { asked: 0, frames: 0, told: 0 });
+    clock.advance(ms);
+    return { ...counts };
+  };
+  during(1050);
+  return { during, answer, state };
+}
+
+test('a heavy load is drawn a few times a second, and a command in the next frame', async () => {
+  const { during, answer, state } = await loopUnder('load uniform 30/s');
+  expect(during(1600)).toEqual({ asked: 10, frames: 10, told: 10 });
+  answer();
+  expect(during(FRAME_MS)).toMatchObject({ asked: 0, told: 1 });
+  keepSmooth();
+  expect(during(FRAME_MS).asked).toBe(0);
+  state.hasTempo = true;
+  expect(during(1600).asked).toBeGreaterThan(80);
+});
+
+test('a light load gets every frame', async () => {
+  const { during } = await loopUnder('load uniform 5/s');
+  expect(during(1600).asked).toBe(100);
+});
