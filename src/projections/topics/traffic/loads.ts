@@ -5,7 +5,7 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
 
 /** From this many operations a second, nobody can follow single messages at real speed. */
-const HEAVY_RATE = 30;
+export const HEAVY_RATE = 30;
 
 export interface TrafficLoad {
   readonly client: NodeId;

@@ -21,6 +21,8 @@ interface LabelsProps extends PartProps {
   /** What else stands in this row, besides the playhead. */
   readonly obstacles: readonly Extent[];
   readonly size: number;
+  /** Each label names the stretch that follows its command, and the playhead passes below it. */
+  readonly leads?: boolean;
 }
 
 /** Labels move out of the playhead's way in steps of this many pixels. */
@@ -29,14 +31,15 @@ const HEAD_STEP = 4;
 const MOST_LABELS = 24;
 
 /** A click on a command opens What if. The keyboard has the same in the story and under `I`. */
-export function Labels({ model, layout, rows, more, obstacles, size }: LabelsProps) {
+export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
   const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
   const words = [...model.commands.slice(-MOST_LABELS), ...more];
   const places = placeTexts(
     words.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
-    { from: Math.min(layout.left, 32), to: layout.right },
-    [around(head, 11), ...obstacles],
+    { from: leads ? layout.left : Math.min(layout.left, 32), to: layout.right },
+    leads ? obstacles : [around(head, 11), ...obstacles],
+    { leads },
   );
   return words.map(({ key, at, text, kind }) => {
     const place = places.find((each) => each.key === key);

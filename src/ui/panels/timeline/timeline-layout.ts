@@ -120,15 +120,22 @@ interface TextWish {
 
 const GAP = 7;
 
-/** Puts words left of their mark, or else right of it. The newest has the first choice. */
+/** Puts words left of their mark, or else right of it. The newest has the first choice. With `leads`, all try the right side first. */
 export function placeTexts(
   wishes: readonly TextWish[],
   bounds: Extent,
   obstacles: readonly Extent[],
+  { leads = false } = {},
 ) {
   const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
   const placer = new Placer(boxOver(bounds), taken.map(boxOver));
+  const leading = (leads ? wishes.toReversed() : []).flatMap(
+    ({ key, x, width }) =>
+      placer.place([{ key, width, height: 1 }], beside(boxOver(around(x, 0)), 'right')) ?? [],
+  );
   return wishes.toReversed().flatMap(({ key, x, width }) => {
+    const placed = leading.find((each) => each.key === key);
+    if (placed !== undefined) return placed;
     // Words make way for what stands on their own mark.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
     const from = Math.min(x, ...onMark.map((each) => each.from + GAP));

@@ -36,6 +36,8 @@ export interface PartProps {
   readonly rows: Rows;
 }
 
+export type Place = Omit<PartProps, 'model'>;
+
 const MOST_MARKS = 400;
 
 export function timelineModel(world: World, layout: TimelineLayout, subject: Subject) {
@@ -89,6 +91,17 @@ export function borderWords({ region, other, border }: TimelineModel['splits'][n
   return border === null
     ? t('R{region} merged into R{other}', { region, other })
     : t('R{region} split at {border}', { region, border });
+}
+
+export function timelineSays({ bands, splits, commands }: TimelineModel): string {
+  const marks = [
+    ...bands.slice(-4).map(({ kind, texts: [text = ''] }) => {
+      return kind === 'led' ? t('leader {leader}', { leader: text }) : text;
+    }),
+    ...splits.slice(-4).map(borderWords),
+    ...commands.slice(-4).map(({ text }) => text),
+  ];
+  return marks.length === 0 ? t('Timeline') : t('Timeline: {marks}', { marks: series(marks) });
 }
 
 /** Everything that has an instant of its own, for the pointer to snap to. */

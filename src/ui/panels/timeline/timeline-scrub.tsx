@@ -1,7 +1,14 @@
 // The hand on the timeline: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
 // edge the timeline moves on under the hand. A label beside the pointer names the instant.
 
-import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import {
+  useEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type PointerEvent,
+  type ReactNode,
+} from 'react';
 import type { World } from '../../../projections/state/world.ts';
 import { t } from '../../../language/translate.ts';
 import { duration, shortClock } from '../../../projections/state/format.ts';
@@ -23,6 +30,8 @@ import { instantsOf, markAt, type TimelineModel } from './timeline-model.ts';
 export interface TimelineScrubProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
+  /** A part that takes clicks for itself, and hands over a drag. */
+  readonly children?: (drag: (event: PointerEvent) => void) => ReactNode;
 }
 
 /** So near an edge the timeline moves on. */
@@ -41,20 +50,21 @@ function preventFlings(timeline: HTMLElement | null): void {
   timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
 }
 
-export function TimelineScrub({ model, layout }: TimelineScrubProps) {
+export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const { window } = layout;
   const { source } = useLive();
   const { lookBack } = source;
   const [pointed, setPointed] = useState<Micros | null>(null);
   /** Where the pointer is pressed, in the drawing's own units. */
   const held = useRef<number | null>(null);
-  const placeOf = (event: PointerEvent<HTMLElement>) =>
-    (event.clientX - event.currentTarget.getBoundingClientRect().left) / typeScale();
+  const area = useRef<HTMLDivElement>(null);
+  useEffect(() => preventFlings(area.current), []);
+  const placeOf = (event: PointerEvent) =>
+    (event.clientX - (area.current?.getBoundingClientRect().left ?? 0)) / typeScale();
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
-  const press = (event: PointerEvent<HTMLElement>) => {
-    if (event.button !== 0) return;
-    event.currentTarget.setPointerCapture(event.pointerId);
+  const press = (event: PointerEvent) => {
+    area.current?.setPointerCapture(event.pointerId);
     held.current = placeOf(event);
     setStretch({ held: window });
     lookBack.to(instantAt(held.current));
@@ -82,7 +92,7 @@ export function TimelineScrub({ model, layout }: TimelineScrubProps) {
     if (past === 0 || (past > 0 && source.liveAt() <= window.to)) return;
     const span = spanOf(window);
     const by = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, past / (2 * EDGE))));
-    const least = Math.max(0, lookBack.begins() - span / 8);
+    const least = Math.min(window.from, Math.max(0, lookBack.begins() - span / 8));
     const from = Math.min(
       Math.max(window.from + by, least),
       Math.max(least, source.liveAt() - span / 2),
@@ -93,16 +103,17 @@ export function TimelineScrub({ model, layout }: TimelineScrubProps) {
   });
   return (
     <div
-      ref={preventFlings}
+      ref={area}
       className="timeline-scrub"
       data-testid="timeline"
-      onPointerDown={press}
+      onPointerDown={(event) => event.button === 0 && press(event)}
       onPointerMove={move}
       onPointerUp={release}
       onPointerCancel={release}
-      onPointerLeave={() => setPointed(null)}
+      onPointerOut={() => setPointed(null)}
       onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
     >
+      {children?.(press)}
       <Pointed at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
     </div>

@@ -1,15 +1,13 @@
 // The timeline: leaders, writes and commands along time, with the playhead at the moment shown.
 
-import { memo, useMemo, useRef } from 'react';
+import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import { series, shortClock } from '../../../projections/state/format.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
-import { textWidth } from '../../../language/text-width.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { usualSpan } from '../../state/selection/timeline-window.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
-import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../state/cluster/live.ts';
+import { useLiveModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useOfAllRegions } from '../../state/view/use-view.ts';
@@ -17,21 +15,16 @@ import { histogramPath } from './histogram.ts';
 import { LeaderRow } from './leader-row.tsx';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
-import { setChanged } from './set-changed.ts';
+import { Gone, Now, Playhead, useNowMark } from './playhead.tsx';
 import { Labels, Ticks, type TimelineWord } from './timeline-commands.tsx';
-import { around, layoutTimeline, rowsOf, spread, type Extent } from './timeline-layout.ts';
-import {
-  borderWords,
-  timelineModel,
-  type PartProps,
-  type TimelineModel,
-} from './timeline-model.ts';
+import { around, layoutTimeline, rowsOf } from './timeline-layout.ts';
+import { timelineModel, timelineSays, type PartProps, type Place } from './timeline-model.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
 import { AxisTicks } from './time-band.tsx';
 import { TxnRows } from './timeline-txn-rows.tsx';
 import { timelineTxns } from './timeline-txns.ts';
 import { useTimelineWindow } from './use-window.ts';
-import { StepLeads, WhySteps } from './why-steps.tsx';
+import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
 import { writesModel } from './writes-model.ts';
 import { WritesRow } from './writes-row.tsx';
 
@@ -41,8 +34,6 @@ export interface TimelineViewProps {
   /** A phone has no room for the names of the rows. */
   readonly phone: boolean;
 }
-
-type Place = Omit<PartProps, 'model'>;
 
 export const TimelineView = memo(function TimelineView({
   width,
@@ -82,9 +73,7 @@ export const TimelineView = memo(function TimelineView({
     (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),
     [keys, window],
   );
-  const bounds = { from: Math.max(left, 22), to: layout.right - 6 };
-  const places = spread(marks?.steps.map(layout.x) ?? [], phone ? 44 : 26, bounds);
-  const discs = places.map((x) => around(x, 15));
+  const { places, discs } = placeSteps(marks, layout, phone);
   const now = useNowMark({ layout, rows });
   const commit = txns?.txns.find(({ startTs }) => startTs === chosen);
   const more = pinned?.words ?? commitWords(commit);
@@ -187,17 +176,6 @@ function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
   );
 }
 
-function timelineSays({ bands, splits, commands }: TimelineModel): string {
-  const marks = [
-    ...bands.slice(-4).map(({ kind, texts: [text = ''] }) => {
-      return kind === 'led' ? t('leader {leader}', { leader: text }) : text;
-    }),
-    ...splits.slice(-4).map(borderWords),
-    ...commands.slice(-4).map(({ text }) => text),
-  ];
-  return marks.length === 0 ? t('Timeline') : t('Timeline: {marks}', { marks: series(marks) });
-}
-
 /** Two slashes across the rows show where the squeezed time begins. */
 function Axis({ layout, rows }: Place) {
   const { axis, band, bandHeight } = rows;
@@ -213,73 +191,6 @@ function Axis({ layout, rows }: Place) {
           <path d={`${slash(x - 3)}${slash(x + 3)}`} />
         </g>
       )}
-    </g>
-  );
-}
-
-/** The part of the past that is no longer kept. */
-function Gone({ layout, rows }: Place) {
-  const { lookBack } = useLive().source;
-  const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
-  if (kept <= layout.window.from) return null;
-  const end = layout.x(kept);
-  const words = t('history starts at {time}\u00a0s', { time: shortClock(kept) });
-  return (
-    <g className="timeline-gone">
-      <rect x={layout.left} y="0" width={end - layout.left} height={rows.foot} />
-      <path d={`M${end} ${rows.band}V${rows.foot}`} />
-      {end - layout.left > textWidth(words, 12) + 16 && (
-        <text x={end - 8} y={rows.band + rows.bandHeight / 2 + 4} textAnchor="end">
-          {words}
-        </text>
-      )}
-    </g>
-  );
-}
-
-/** Where the present is while you look at the past, if it is in view. */
-function useNowMark({ layout }: Place): number | null {
-  const isPast = useIsPast();
-  return useLiveModel(
-    (_, now) => (isPast && now <= layout.window.to ? Math.round(layout.x(now)) : null),
-    [isPast, layout],
-  );
-}
-
-const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
-  discs.some(({ from, to }) => x + half > from && x - half < to);
-
-function Now({ x, layout, rows, discs }: Place & { x: number; discs: readonly Extent[] }) {
-  const word = useRef<SVGTextElement>(null);
-  useFrameAndLayout((shown) => {
-    const taken = [...discs, around(layout.x(shown), 9)];
-    const after = Math.max(...taken.map(({ to }) => to)) + 13;
-    const place = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
-    setChanged(word.current, 'x', place.toFixed(0));
-    setChanged(word.current, 'visibility', isUnder(taken, place, 12) ? 'hidden' : 'visible');
-  });
-  return (
-    <g className="timeline-now">
-      <path d={`M${x} ${rows.marks + 11}V${rows.foot + 6}`} />
-      <text ref={word} y={rows.marks + 4} textAnchor="middle">
-        {t('now')}
-      </text>
-    </g>
-  );
-}
-
-/** A numbered mark takes the place of its cap. */
-function Playhead({ layout, rows, discs }: Place & { readonly discs: readonly Extent[] }) {
-  const ref = useRef<SVGGElement>(null);
-  useFrameAndLayout((now) => {
-    const x = layout.x(now);
-    setChanged(ref.current, 'transform', `translate(${x.toFixed(1)} 0)`);
-    setChanged(ref.current, 'data-capped', String(!isUnder(discs, x, 3)));
-  });
-  return (
-    <g ref={ref} className="playhead">
-      <path d={`M0 ${rows.marks + 8}V${rows.foot + 6}`} />
-      <path className="playhead-cap" d={`M-6 ${rows.marks - 2}h12v8l-6 5l-6-5z`} />
     </g>
   );
 }

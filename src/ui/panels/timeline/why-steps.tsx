@@ -4,7 +4,14 @@ import { Toolbar } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { WhyMarks } from '../../state/selection/why-marks.ts';
-import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+import {
+  around,
+  px,
+  spread,
+  type Extent,
+  type Rows,
+  type TimelineLayout,
+} from './timeline-layout.ts';
 
 interface StepsProps {
   readonly marks: WhyMarks;
@@ -12,6 +19,16 @@ interface StepsProps {
   readonly places: readonly number[];
   readonly layout: TimelineLayout;
   readonly rows: Rows;
+}
+
+export function placeSteps(
+  marks: WhyMarks | null,
+  layout: TimelineLayout,
+  phone: boolean,
+): { places: number[]; discs: Extent[] } {
+  const bounds = { from: Math.max(layout.left, 22), to: layout.right - 6 };
+  const places = spread(marks?.steps.map(layout.x) ?? [], phone ? 44 : 26, bounds);
+  return { places, discs: places.map((x) => around(x, 15)) };
 }
 
 export const WhySteps = ({ marks, places, rows }: StepsProps) => (

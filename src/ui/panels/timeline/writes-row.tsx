@@ -10,6 +10,7 @@ import { inside, Placer } from '../../drawing/placer.ts';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
 import { setChanged, setText } from './set-changed.ts';
+import { stepInRow } from './step-in-row.ts';
 import { boxOver, px, type Rows, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -30,15 +31,6 @@ function ask(live: Live, op: number): void {
   askWhy(live, { type: 'operation', op });
 }
 
-const STEPS: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowUp: -1,
-  ArrowRight: 1,
-  ArrowDown: 1,
-  Home: -Infinity,
-  End: Infinity,
-};
-
 export function WritesRow(props: RowProps) {
   const { model, layout, rows, explained } = props;
   const { bars } = model;
@@ -49,13 +41,10 @@ export function WritesRow(props: RowProps) {
   const current = bars.find(({ op }) => op === chosen) ?? bars.at(-1);
   if (current === undefined) return null;
   const keyed = (event: KeyboardEvent): void => {
-    const step = STEPS[event.key];
+    const next = stepInRow(bars, current, event.key);
     if (event.key === 'Enter') ask(live, current.op);
-    else if (step === undefined) return;
-    else {
-      const next = Math.max(0, Math.min(bars.length - 1, bars.indexOf(current) + step));
-      setChosen(bars[next]?.op ?? null);
-    }
+    else if (next === undefined) return;
+    else setChosen(next.op);
     event.preventDefault();
     event.stopPropagation();
   };

@@ -2,6 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { later } from '../../components/later.ts';
+import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
+import { useHasCurves } from '../../panels/timeline/use-curves.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { WithVerdict } from './with-verdict.tsx';
 
@@ -18,8 +21,13 @@ export const ProgramPicture = ({ parts }: { readonly parts: ReactNode }): ReactN
   </>
 );
 
-export const ScenePicture = ({ phone }: { readonly phone: boolean }): ReactNode => (
-  <WithVerdict>
-    <Stage phone={phone} />
-  </WithVerdict>
-);
+export function ScenePicture({ phone }: { readonly phone: boolean }): ReactNode {
+  const hasCurves = useHasCurves();
+  const hasTimeline = useViewer(({ timelineOpen }) => timelineOpen);
+  return (
+    <WithVerdict>
+      <Stage phone={phone} />
+      {hasCurves && !hasTimeline && <CurveStrip phone={phone} />}
+    </WithVerdict>
+  );
+}

@@ -8,6 +8,8 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { CLUSTER_WORDS, CORNER_WORDS, unitOf } from '../../actions/lesson/present-layout.ts';
 import { type Size } from '../../components/use-size.ts';
 import type { Box } from '../../drawing/geometry.ts';
+import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
+import { useHasCurves } from '../../panels/timeline/use-curves.ts';
 import { useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
@@ -28,8 +30,11 @@ interface Props {
   readonly children: (box: Box) => ReactNode;
 }
 
+const CURVES = { height: 140, scale: 1.5 };
+
 export function WallPicture({ wall, accounts, isBrief, children }: Props): ReactNode {
   const unit = unitOf(wall);
+  const foot = useHasCurves() ? CURVES.height : 0;
   const hasMany = useManyRegions();
   const isWhole = useView() === 'weave' || hasMany;
   const shown = useRegionShown();
@@ -53,10 +58,10 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
       placeOnWall(
         overviewOn(topic, world, overviewOf(world, now, region, cast)),
         options,
-        wall,
+        { ...wall, foot },
         isBrief,
       ),
-    [region, cast, topic, options.detail, options.keys, wall, isBrief],
+    [region, cast, topic, options.detail, options.keys, wall, foot, isBrief],
   );
   const { x, y, width, height } = box;
   const style = {
@@ -77,7 +82,12 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
           placing={{ left: x, scale }}
         />
       </div>
-      {topic === undefined && accounts.length > 0 && (
+      {foot > 0 && (
+        <div className="present-curves" style={{ height: foot * unit }}>
+          <CurveStrip phone={false} scale={CURVES.scale * unit} />
+        </div>
+      )}
+      {foot === 0 && topic === undefined && accounts.length > 0 && (
         <div className="present-state" data-across={isAcross || undefined}>
           <Totals keys={accounts} />
         </div>

@@ -32,12 +32,12 @@ export interface WallPlace {
 export function placeOnWall(
   usual: Overview,
   options: PictureOptions,
-  wall: Size,
+  wall: Size & { readonly foot?: number },
   isBrief: boolean,
 ): WallPlace {
   const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
   const unit = unitOf(wall);
-  const height = wall.height / unit - 44;
+  const height = wall.height / unit - 44 - (wall.foot ?? 0);
   const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
   const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
   const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;

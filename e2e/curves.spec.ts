@@ -1,0 +1,42 @@
+// The timeline under a heavy load: its figures, and the ways from a second to its trace and into the past.
+
+import { noticeBar, showView } from './support/bench.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ hasTouch: true, viewport: { width: 1366, height: 660 } });
+
+test('a second of the curves leads to its figures, its trace and the past', async ({ page }) => {
+  await openStopped(page, '?host=one&storage=memory&seed=7');
+  for (const line of ['wait 4s', 'load traffic 30/s', 'wait 8s', 'kill s1', 'kill s2', 'wait 3s'])
+    await run(page, line);
+  const deck = page.getByRole('region', { name: 'Time', exact: true });
+  const seconds = deck.getByRole('slider', { name: 'Seconds of the load' });
+  const done = deck.getByRole('definition').first();
+  const readout = deck.locator('.curve-readout');
+  await expect(done).toHaveText('0 a second');
+  expect((await deck.boundingBox())?.height).toBeLessThanOrEqual(120);
+  expect(await axeFindings(page, deck)).toEqual([]);
+
+  await seconds.press('Enter');
+  await expect(noticeBar(page)).toContainText('No request was done in that second');
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await seconds.press(key);
+  for (const open of [() => seconds.press('Enter'), () => seconds.tap(), () => seconds.click()]) {
+    await open();
+    await expect(readout).toContainText(/30 wanted.*99th percentile \d+\sms/);
+    await expect(page.locator('.trace-title')).toBeVisible();
+    await showView(page, 'Cluster');
+  }
+
+  const { x = 0, y = 0 } = (await seconds.boundingBox()) ?? {};
+  await seconds.hover();
+  await page.mouse.down();
+  await page.mouse.move(x + 50, y + 20, { steps: 4 });
+  await page.mouse.up();
+  await settled(page);
+  await expect(noticeBar(page)).toContainText('You are looking at the past');
+  await expect(done).toHaveText(/^[23]\d a second/);
+  await expect(page.locator('.trace-title')).toBeHidden();
+});

@@ -1,0 +1,27 @@
+// A load's curves below the picture, on screens that show no timeline.
+
+import type { CSSProperties, ReactNode } from 'react';
+import { later } from '../../components/later.ts';
+import { Loading } from '../../components/loading.tsx';
+import { typeScale, useSize } from '../../components/use-size.ts';
+
+// Untranslated: This is the name of an export.
+export const Curves = later(() => import('./curves/curves.tsx'), 'Curves');
+
+interface Props {
+  readonly phone: boolean;
+  readonly scale?: number;
+}
+
+export function CurveStrip({ phone, scale = typeScale() }: Props): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <div className="curve-strip" ref={ref} style={{ '--type': scale } as CSSProperties}>
+      <Loading isSmall>
+        {size !== null && size.width > 0 && (
+          <Curves width={size.width / scale} height={size.height / scale} phone={phone} isStrip />
+        )}
+      </Loading>
+    </div>
+  );
+}

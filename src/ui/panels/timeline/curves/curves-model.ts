@@ -1,0 +1,112 @@
+// What a load's curves show: their stretch of time, their paths, and the figures of one second. Pure.
+
+import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
+import type { World } from '../../../../projections/state/world.ts';
+import { SECOND, type Micros } from '../../../../tikv/ids.ts';
+import { timelineWindow, type TimelineWindow } from '../../../state/selection/timeline-window.ts';
+import type { Rows, TimelineLayout } from '../timeline-layout.ts';
+
+const MINUTE: Micros = 60 * SECOND;
+
+/** The span grows in steps, so that the load's beginning stays in view for as long as there is room. */
+export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Micros {
+  const longest = (phone ? 2 : 3) * MINUTE;
+  const first = traffic.seconds.find(({ second }) => second * SECOND >= now - longest);
+  const began = first === undefined ? now : first.second * SECOND;
+  const spans = [1, 1.5, 2].map((minutes) => minutes * MINUTE);
+  return spans.find((span) => timelineWindow(now, span).from <= began) ?? longest;
+}
+
+export const secondsIn = ({ traffic }: World, { from, to }: TimelineWindow): TrafficSecond[] =>
+  traffic.seconds.filter(({ second }) => (second + 1) * SECOND > from && second * SECOND < to);
+
+/** The newest second that had ended by then, unless the load had stopped. Only a later record ends a second, so it may be late. */
+export function secondBefore({ traffic }: World, at: Micros): TrafficSecond | null {
+  const last = traffic.seconds.findLast(({ second }) => (second + 1) * SECOND <= at);
+  return last !== undefined && at < (last.second + 3) * SECOND ? last : null;
+}
+
+export interface Plot {
+  readonly top: number;
+  readonly foot: number;
+}
+
+export interface CurveRows extends Rows {
+  readonly done: Plot;
+  readonly time: Plot;
+}
+
+export function curveRows(height: number): CurveRows {
+  const hasAxis = height >= 150;
+  const [top, foot] = [25, height - (hasAxis ? 22 : 6)];
+  const middle = Math.round(top + (foot - top) * 0.52);
+  return {
+    marks: 12,
+    band: top,
+    bandHeight: foot - top,
+    writes: middle,
+    foot,
+    axis: hasAxis ? foot : null,
+    done: { top, foot: middle },
+    time: { top: middle + 7, foot },
+  };
+}
+
+/** A calm cluster's times stay low in their plot, so that their jitter does not look like trouble. */
+const LEAST_TOP: Micros = 400_000;
+
+export interface CurvePaths {
+  readonly done: string;
+  readonly area: string;
+  readonly wanted: string;
+  readonly failed: string;
+  readonly median: string;
+  /** The height at which the curve of wanted requests ends. */
+  readonly wantedY: number;
+}
+
+/** Both plots begin at zero. A second without a value leaves a gap. */
+export function curvePaths(
+  seconds: readonly TrafficSecond[],
+  layout: TimelineLayout,
+  rows: CurveRows,
+): CurvePaths {
+  const rateY = scaleOf(rows.done, [
+    1,
+    ...seconds.flatMap((it) => [it.done, it.wanted, it.failed]),
+  ]);
+  const timeY = scaleOf(rows.time, [LEAST_TOP, ...seconds.map(({ median }) => median ?? 0)]);
+  const x = (second: number): string => layout.x(second * SECOND).toFixed(1);
+  const steps = (yOf: (second: TrafficSecond) => number | null): string => {
+    let reached = -1;
+    let path = '';
+    for (const each of seconds) {
+      const y = yOf(each);
+      if (y === null) continue;
+      path += each.second === reached ? `V${y}` : `M${x(each.second)} ${y}`;
+      reached = each.second + 1;
+      path += `H${x(reached)}`;
+    }
+    return path;
+  };
+  const columns = (count: 'done' | 'failed'): string =>
+    seconds
+      .filter((it) => it[count] > 0)
+      .map(
+        (it) => `M${x(it.second)} ${rateY(0)}V${rateY(it[count])}H${x(it.second + 1)}V${rateY(0)}z`,
+      )
+      .join('');
+  return {
+    done: steps(({ done }) => rateY(done)),
+    area: columns('done'),
+    wanted: steps(({ wanted }) => rateY(wanted)),
+    failed: columns('failed'),
+    median: steps(({ median }) => (median === null ? null : timeY(median))),
+    wantedY: rateY(seconds.at(-1)?.wanted ?? 0),
+  };
+}
+
+function scaleOf({ top, foot }: Plot, values: readonly number[]): (value: number) => number {
+  const most = Math.max(...values);
+  return (value) => Math.round(10 * (foot - ((foot - top) * value) / most)) / 10;
+}

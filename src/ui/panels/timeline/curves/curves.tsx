@@ -1,0 +1,213 @@
+// The timeline under a heavy load: requests done against those wanted, and their median time, second by second.
+
+import { memo, useMemo, type ReactNode } from 'react';
+import { textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import { duration } from '../../../../projections/state/format.ts';
+import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
+import { SECOND } from '../../../../tikv/ids.ts';
+import { Patterns } from '../../../drawing/patterns.tsx';
+import { useIsPast, useLive, useLiveModel, useModel } from '../../../state/cluster/live.ts';
+import { useScene } from '../../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../../state/lesson/scene-voice.ts';
+import { useWhyMarks } from '../../../state/selection/why-marks.ts';
+import { Gone, Now, Playhead, useNowMark } from '../playhead.tsx';
+import { AxisTicks, GrowingBand } from '../time-band.tsx';
+import { Labels } from '../timeline-commands.tsx';
+import { around, layoutTimeline, px, type TimelineLayout } from '../timeline-layout.ts';
+import {
+  timelineModel,
+  timelineSays,
+  type PartProps,
+  type TimelineModel,
+} from '../timeline-model.ts';
+import { TimelineScrub } from '../timeline-scrub.tsx';
+import type { TimelineViewProps } from '../timeline-view.tsx';
+import { useTimelineWindow } from '../use-window.ts';
+import { placeSteps, StepLeads, WhySteps } from '../why-steps.tsx';
+import { curveLabels } from './curve-labels.ts';
+import {
+  curvePaths,
+  curveRows,
+  curvesSpan,
+  secondBefore,
+  secondsIn,
+  type CurveRows,
+} from './curves-model.ts';
+import { SecondPicker } from './second-picker.tsx';
+
+export interface CurvesProps extends TimelineViewProps {
+  /** A strip has no controls of time beside it, so it does not lead into the past. */
+  readonly isStrip?: boolean;
+}
+
+export const Curves = memo(function Curves({
+  width,
+  height,
+  phone,
+  isStrip,
+}: CurvesProps): ReactNode {
+  const span = useLiveModel((world, now) => curvesSpan(world, now, phone), [phone]);
+  const window = useTimelineWindow(span, false, phone);
+  const layout = useMemo(
+    () => layoutTimeline(window, { width, left: phone ? 96 : 176, rightMargin: phone ? 12 : 20 }),
+    [window, width, phone],
+  );
+  const rows = curveRows(height);
+  const model = useMarks(layout);
+  const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
+  const marks = useWhyMarks((why) => why.marks);
+  const { places, discs } = placeSteps(marks, layout, phone);
+  const place = { layout, rows };
+  const now = useNowMark(place);
+  const isPast = useIsPast();
+  const viewBox = `0 0 ${width} ${height}`;
+  return (
+    <>
+      <svg
+        className="timeline-drawing curves"
+        viewBox={viewBox}
+        role="img"
+        aria-label={timelineSays(model)}
+      >
+        <Patterns prefix="timeline" />
+        <Causes model={model} {...place} />
+        <Plots seconds={seconds} {...place} />
+        {rows.axis !== null && <AxisTicks layout={layout} y={rows.axis} />}
+        {isPast && <Gone {...place} />}
+        {marks !== null && <StepLeads marks={marks} places={places} {...place} />}
+        {now !== null && <Now x={now} discs={discs} {...place} />}
+      </svg>
+      <Figures rows={rows} phone={phone} />
+      {isStrip ? (
+        <SecondPicker seconds={seconds} {...place} />
+      ) : (
+        <TimelineScrub model={model} layout={layout}>
+          {(drag) => <SecondPicker seconds={seconds} onDrag={drag} {...place} />}
+        </TimelineScrub>
+      )}
+      <Labels
+        model={model}
+        {...place}
+        more={[]}
+        obstacles={now === null ? discs : [...discs, around(now, 18)]}
+        size={phone ? 12 : 13}
+        leads
+      />
+      <svg className="timeline-above" viewBox={viewBox} aria-hidden="true">
+        <Playhead discs={discs} {...place} />
+      </svg>
+      {marks !== null && <WhySteps marks={marks} places={places} {...place} />}
+    </>
+  );
+});
+
+/** A shorter time without a leader, as in a transfer, would be a speck. */
+const OUTAGE_FROM = SECOND / 2;
+
+function useMarks(layout: TimelineLayout): TimelineModel {
+  const scene = useScene();
+  return useLiveModel(
+    (world, now) => {
+      const model = timelineModel(world, layout, { region: null, showsTerms: false });
+      // A challenge's own commands would give away what the visitor has to find.
+      const shown = model.commands.filter(
+        ({ at }) => !scene.scene?.challenge || voiceAt(scene, at).actor === 'you',
+      );
+      const bands = model.bands.filter(({ from, to }) => (to ?? now) - from >= OUTAGE_FROM);
+      return { ...model, bands, commands: curveLabels(world, shown) };
+    },
+    [layout, scene],
+  );
+}
+
+/** What may explain a bend: commands, splits, and the times in which a Region had no leader. */
+const Causes = ({ model, layout, rows }: PartProps): ReactNode => (
+  <>
+    {model.bands.map(({ key, ...band }) => (
+      <GrowingBand
+        key={key}
+        {...band}
+        texts={[]}
+        size={12}
+        layout={layout}
+        y={rows.band}
+        height={rows.bandHeight}
+      />
+    ))}
+    <path
+      className="curve-rule"
+      d={model.splits.map(({ at }) => `M${layout.x(at)} ${rows.writes}v6`).join('')}
+    />
+    {model.commands.map(({ key, at, kind }) => (
+      <path
+        key={key}
+        data-mark={kind}
+        className={kind === 'fault' ? 'fault-line' : 'curve-rule'}
+        d={`M${layout.x(at)} ${rows.marks - 6}V${rows.foot}`}
+      />
+    ))}
+  </>
+);
+
+interface PlotsProps {
+  readonly seconds: readonly TrafficSecond[];
+  readonly layout: TimelineLayout;
+  readonly rows: CurveRows;
+}
+
+function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
+  const paths = curvePaths(seconds, layout, rows);
+  const { wanted = 0, second = 0 } = seconds.at(-1) ?? {};
+  // The playhead is within the next second.
+  const x = layout.x((second + 2) * SECOND) + 6;
+  const words = [t('{count, number} wanted', { count: wanted }), t('wanted')].find(
+    (each) => x + textWidth(each, 12) <= layout.right + layout.rightMargin,
+  );
+  return (
+    <>
+      <path className="curve-area" d={paths.area} />
+      <path className="curve-failed" d={paths.failed} />
+      {[rows.done, rows.time].map(({ foot }) => (
+        <path
+          key={foot}
+          className="curve-rule"
+          d={`M${layout.left} ${foot + 0.5}H${layout.right}`}
+        />
+      ))}
+      <path className="curve-done" d={paths.done} />
+      <path className="curve-wanted" d={paths.wanted} />
+      <path className="curve-median" d={paths.median} />
+      {wanted > 0 && (
+        <text x={x} y={Math.min(paths.wantedY + 5, rows.done.foot - 4)}>
+          {words}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** They are those of the last whole second before the playhead. */
+function Figures({
+  rows,
+  phone,
+}: {
+  readonly rows: CurveRows;
+  readonly phone: boolean;
+}): ReactNode {
+  const { source } = useLive();
+  const { done: rate = 0, median = null } =
+    useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};
+  return (
+    <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
+      <div style={{ top: px(Math.min(rows.done.foot, rows.time.foot - 39)) }}>
+        <dt>{t('Done (context: requests that were completed)')}</dt>
+        <dd>{phone ? t('{rate}/s', { rate }) : t('{rate} a second', { rate })}</dd>
+      </div>
+      <div style={{ top: px(rows.time.foot) }}>
+        <dt>{t('Typical time')}</dt>
+        <dd>{median === null ? '–' : duration(median)}</dd>
+      </div>
+    </dl>
+  );
+}

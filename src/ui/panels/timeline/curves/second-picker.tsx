@@ -1,0 +1,147 @@
+// Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
+
+import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import { paragraph, t } from '../../../../language/translate.ts';
+import { traced } from '../../../../projections/explanations/why/traced.ts';
+import { duration } from '../../../../projections/state/format.ts';
+import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
+import { openTrace } from '../../../actions/open-trace.ts';
+import { askedAt } from '../../../actions/why-answer.ts';
+import { useLive, type Live } from '../../../state/cluster/live.ts';
+import { showAnswer } from '../../../state/selection/viewer-store.ts';
+import { stepInRow } from '../step-in-row.ts';
+import { px } from '../timeline-layout.ts';
+import type { Place } from '../timeline-model.ts';
+import { SECOND } from '../../../../tikv/ids.ts';
+
+interface Props extends Place {
+  readonly seconds: readonly TrafficSecond[];
+  readonly onDrag?: (event: PointerEvent) => void;
+}
+
+/** A press that moves this many pixels is a drag. */
+const DRAG_FROM = 6;
+
+function openSlowest(live: Live, { slowest }: TrafficSecond): void {
+  if (slowest === null)
+    return showAnswer(t('No request was done in that second, so it has no trace.'), true);
+  const subject = { type: 'operation', op: slowest } as const;
+  if (traced(askedAt(live, live.source.live, live.source.liveAt()), subject) !== null)
+    return openTrace(subject);
+  showAnswer(t('That second’s requests are no longer kept. Choose a later one.'), true);
+}
+
+function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): string[] {
+  const counts = t(
+    'At {second}\u00a0s: {done} done, {wanted} wanted{failed, plural, =0 {} other {, # failed}}.',
+    { second, done, wanted, failed },
+  );
+  if (median === null || p99 === null) return [counts];
+  const times = { median: duration(median), tail: duration(p99) };
+  return [counts, t('Median {median}, 99th percentile {tail}.', times)];
+}
+
+export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNode {
+  const live = useLive();
+  const [chosen, choose] = useState<number | null>(null);
+  const pressedAt = useRef<number | null>(null);
+  const [first, last] = [seconds[0], seconds.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const shown = seconds.find(({ second }) => second === chosen);
+  const current = shown ?? last;
+  const left = layout.x(first.second * SECOND);
+  const width = layout.x((last.second + 1) * SECOND) - left;
+  const point = (event: PointerEvent): void => {
+    event.stopPropagation();
+    const box = event.currentTarget.getBoundingClientRect();
+    choose(Math.floor(layout.at(left + (width * (event.clientX - box.left)) / box.width) / SECOND));
+  };
+  const move = (event: PointerEvent): void => {
+    point(event);
+    if (Math.abs(event.clientX - (pressedAt.current ?? event.clientX)) < DRAG_FROM) return;
+    pressedAt.current = null;
+    choose(null);
+    onDrag?.(event);
+  };
+  const keyed = (event: KeyboardEvent): void => {
+    const next = stepInRow(seconds, current, event.key);
+    if (event.key === 'Enter') openSlowest(live, current);
+    else if (next === undefined) return;
+    else choose(next.second);
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <>
+      <div
+        className="curve-picker"
+        role="slider"
+        tabIndex={0}
+        aria-label={t('Seconds of the load. Enter traces the slowest request.')}
+        aria-valuemin={first.second}
+        aria-valuemax={last.second}
+        aria-valuenow={current.second}
+        aria-valuetext={paragraph(linesOf(current))}
+        style={{
+          left: px(left),
+          width: px(width),
+          top: px(rows.band),
+          height: px(rows.bandHeight),
+        }}
+        onPointerDown={(event) => {
+          point(event);
+          if (event.button !== 0) return;
+          pressedAt.current = event.clientX;
+          event.currentTarget.setPointerCapture(event.pointerId);
+        }}
+        onPointerMove={move}
+        onPointerUp={({ pointerType, currentTarget }) => {
+          // A finger cannot hover, so the figures stay until the focus moves on.
+          if (pointerType === 'touch') currentTarget.focus();
+        }}
+        onClick={() => {
+          if (pressedAt.current !== null && shown !== undefined) openSlowest(live, shown);
+          pressedAt.current = null;
+        }}
+        onPointerLeave={({ pointerType }) => pointerType !== 'touch' && choose(null)}
+        // The focus stays where it was, so that the page's shortcuts keep working after a click.
+        onMouseDown={(event) => event.preventDefault()}
+        onFocus={() => choose(chosen ?? last.second)}
+        onBlur={() => choose(null)}
+        onKeyDown={keyed}
+      />
+      {shown !== undefined && <Readout of={shown} layout={layout} rows={rows} />}
+    </>
+  );
+}
+
+function Readout({ of, layout, rows }: Place & { readonly of: TrafficSecond }): ReactNode {
+  const { lookBack } = useLive().source;
+  const [from, to] = [layout.x(of.second * SECOND), layout.x((of.second + 1) * SECOND)];
+  const whole = layout.right + layout.rightMargin;
+  const isLeft = from > whole / 2;
+  const isKept = of.slowest !== null && of.second * SECOND >= lookBack.begins();
+  return (
+    <>
+      <div
+        className="curve-second"
+        style={{
+          left: px(from),
+          width: px(to - from),
+          top: px(rows.band),
+          height: px(rows.bandHeight),
+        }}
+      />
+      <p
+        className="curve-readout"
+        aria-hidden="true"
+        style={isLeft ? { right: px(whole - from + 6) } : { left: px(to + 6) }}
+      >
+        {linesOf(of).map((line) => (
+          <span key={line}>{line}</span>
+        ))}
+        {isKept && <small>{t('Click to trace the slowest request.')}</small>}
+      </p>
+    </>
+  );
+}

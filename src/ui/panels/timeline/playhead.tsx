@@ -1,0 +1,77 @@
+// The marks of time itself: the playhead, the present, and where the kept history starts.
+
+import { useRef } from 'react';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../state/cluster/live.ts';
+import { setChanged } from './set-changed.ts';
+import { around, type Extent } from './timeline-layout.ts';
+import type { Place } from './timeline-model.ts';
+
+/** The part of the past that is no longer kept. */
+export function Gone({ layout, rows }: Place) {
+  const { lookBack } = useLive().source;
+  const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
+  if (kept <= layout.window.from) return null;
+  const end = layout.x(kept);
+  const words = t('history starts at {time}\u00a0s', { time: shortClock(kept) });
+  return (
+    <g className="timeline-gone">
+      <rect x={layout.left} y="0" width={end - layout.left} height={rows.foot} />
+      <path d={`M${end} ${rows.band}V${rows.foot}`} />
+      {end - layout.left > textWidth(words, 12) + 16 && (
+        <text x={end - 8} y={rows.band + rows.bandHeight / 2 + 4} textAnchor="end">
+          {words}
+        </text>
+      )}
+    </g>
+  );
+}
+
+/** Where the present is while you look at the past, if it is in view. */
+export function useNowMark({ layout }: Place): number | null {
+  const isPast = useIsPast();
+  return useLiveModel(
+    (_, now) => (isPast && now <= layout.window.to ? Math.round(layout.x(now)) : null),
+    [isPast, layout],
+  );
+}
+
+const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
+  discs.some(({ from, to }) => x + half > from && x - half < to);
+
+export function Now({ x, layout, rows, discs }: Place & { x: number; discs: readonly Extent[] }) {
+  const word = useRef<SVGTextElement>(null);
+  useFrameAndLayout((shown) => {
+    const taken = [...discs, around(layout.x(shown), 9)];
+    const after = Math.max(...taken.map(({ to }) => to)) + 13;
+    const place = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
+    setChanged(word.current, 'x', place.toFixed(0));
+    setChanged(word.current, 'visibility', isUnder(taken, place, 12) ? 'hidden' : 'visible');
+  });
+  return (
+    <g className="timeline-now">
+      <path d={`M${x} ${rows.marks + 11}V${rows.foot + 6}`} />
+      <text ref={word} y={rows.marks + 4} textAnchor="middle">
+        {t('now')}
+      </text>
+    </g>
+  );
+}
+
+/** A numbered mark takes the place of its cap. */
+export function Playhead({ layout, rows, discs }: Place & { readonly discs: readonly Extent[] }) {
+  const ref = useRef<SVGGElement>(null);
+  useFrameAndLayout((now) => {
+    const x = layout.x(now);
+    setChanged(ref.current, 'transform', `translate(${x.toFixed(1)} 0)`);
+    setChanged(ref.current, 'data-capped', String(!isUnder(discs, x, 3)));
+  });
+  return (
+    <g ref={ref} className="playhead">
+      <path d={`M0 ${rows.marks + 8}V${rows.foot + 6}`} />
+      <path className="playhead-cap" d={`M-6 ${rows.marks - 2}h12v8l-6 5l-6-5z`} />
+    </g>
+  );
+}

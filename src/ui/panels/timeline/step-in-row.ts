@@ -1,0 +1,17 @@
+// How keys move along a row of the timeline whose items share one tab stop.
+
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+/** It is undefined for a key that does not move. */
+export function stepInRow<Item>(row: readonly Item[], from: Item, key: string): Item | undefined {
+  const step = STEPS[key];
+  if (step === undefined) return undefined;
+  return row[Math.max(0, Math.min(row.length - 1, row.indexOf(from) + step))];
+}

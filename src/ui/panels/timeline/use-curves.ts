@@ -1,0 +1,34 @@
+// Whether the timeline shows a load's curves in place of leaders and single writes.
+
+import type { World } from '../../../projections/state/world.ts';
+import { HEAVY_RATE, isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { useLiveModel } from '../../state/cluster/live.ts';
+import { useStretch } from '../../state/selection/timeline-stretch.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+
+const LINGERS: Micros = 60 * SECOND;
+
+/** After the load, its curves stay while they reach past `from`. A request of the visitor's own needs its bar, and ends them. */
+export function hasCurves(world: World, from: Micros): boolean {
+  if (isHeavy(world)) return true;
+  const given = world.timeline.faults.findLast(({ command }) => command.type === 'load')?.command;
+  const wasTraffic = given?.type === 'load' && given.load.kind === 'traffic';
+  const last = world.traffic.seconds.findLast(
+    ({ wanted }) => wanted >= (wasTraffic ? 1 : HEAVY_RATE),
+  );
+  if (last === undefined || (last.second + 1) * SECOND <= from) return false;
+  return !world.deeds.list.some(
+    ({ at, command }) => command.type === 'request' && at >= last.second * SECOND,
+  );
+}
+
+export function useHasCurves(): boolean {
+  const span = useStretch((stretch) => Math.max(LINGERS, stretch.span ?? 0));
+  const heldFrom = useStretch(({ held }) => held?.from ?? Infinity);
+  const showsTxn = useViewer(({ selection }) => selection?.type === 'transaction');
+  return useLiveModel(
+    (world, now) => !showsTxn && hasCurves(world, Math.min(heldFrom, now - span)),
+    [span, heldFrom, showsTxn],
+  );
+}
