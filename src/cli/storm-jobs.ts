@@ -14,12 +14,15 @@ import { runStorm, type StormPlan } from '../storm/profiles/kinds.ts';
 import { STORES_IN_TURN } from '../storm/profiles/profiles.ts';
 import { SAFE_TS_MIXES, whyHarmless } from '../storm/storm-rules.ts';
 import type { StormResult } from '../storm/run/storm-run.ts';
-import { drawMix, staleReadMix, type Mix } from '../storm/mixed/mix.ts';
+import { drawMix, staleReadMix, trafficMix, type Mix } from '../storm/mixed/mix.ts';
 import { runSwarm } from '../storm/mixed/mixed-storm.ts';
+
+const MIXES = { swarm: drawMix, 'stale-reads': staleReadMix, traffic: trafficMix };
+type MixedProfile = keyof typeof MIXES;
 
 export interface StormJob {
   readonly seed: number;
-  readonly profile: StormPlan['profile'] | 'swarm' | 'stale-reads' | 'lost-majority';
+  readonly profile: StormPlan['profile'] | MixedProfile | 'lost-majority';
   /** What the command line sets, in place of what a mix draws or a profile assumes. */
   readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
@@ -35,12 +38,11 @@ interface RuleJob {
 /** With a rule off, most storms may fail, so each gets a few seconds. `loom shrink` can take it further. */
 const SHRINK_RECORDS = 2_000_000;
 
-export const isMixed = (profile: StormJob['profile']): profile is 'swarm' | 'stale-reads' =>
-  profile === 'swarm' || profile === 'stale-reads';
+export const isMixed = (profile: StormJob['profile']): profile is MixedProfile => profile in MIXES;
 
 export function mixOf({ seed, profile, given, broken }: StormJob): Mix {
   const [aimed = drawMix] = broken.flatMap((name) => SAFE_TS_MIXES[name] ?? []);
-  return { ...(profile === 'stale-reads' ? staleReadMix : aimed)(seed), ...given };
+  return { ...(profile !== 'swarm' && isMixed(profile) ? MIXES[profile] : aimed)(seed), ...given };
 }
 
 function play(job: StormJob): Promise<StormResult> {

@@ -33,6 +33,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
                  ${PROFILES.join(', ')}
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
                  readers: transactions stay open through long outages, while garbage is collected
+                 traffic: a mixed storm on busy stores, which must recover when the load ends
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
                  stale-reads: a mix with resolved-ts on, whose stale reads must be right, and succeed if a replica can answer
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a safety check fails;
@@ -50,6 +51,7 @@ const KINDS = [
   'readers',
   'lost-majority',
   'stale-reads',
+  'traffic',
   'each',
   'swarm',
 ] as const;

@@ -43,6 +43,16 @@ const WORK = {
   'long-transactions': { in: [G] },
   gc: { in: [G] },
   'unlocked-keys': { in: [], percent: 4 },
+  // It makes a storm several times longer, so only a mix that asks for it has it.
+  traffic: {
+    in: [],
+    percent: 0,
+    settings: {
+      'cpu.request-time': 30,
+      'coprocessor.region-split-keys': 60,
+      'coprocessor.region-max-keys': 90,
+    },
+  },
 } as const satisfies Record<string, Ingredient>;
 
 /** What goes wrong, and what an administrator does meanwhile. */
@@ -220,6 +230,14 @@ export const staleReadMix = (seed: number): Mix =>
     'resolved-ts': true,
     'unlocked-keys': false,
     [pick(newRng(seed, 'commits'), ['2pc', 'async', '1pc'])]: true,
+  });
+
+/** Any mix, on busy stores. Growing keys would make hundreds of small Regions. */
+export const trafficMix = (seed: number): Mix =>
+  drawMix(seed, {
+    traffic: true,
+    'small-regions': false,
+    ...(seed % 5 === 0 && { 'resolved-ts': true, 'unlocked-keys': false }),
   });
 
 /** Frequent rounds and every kind of commit meet only these ingredients. */

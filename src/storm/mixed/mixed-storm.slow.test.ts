@@ -4,14 +4,14 @@
 import { expect, test } from 'vitest';
 import { lackedBy } from '../../tikv/editions.ts';
 import { SAFE_TS_MIXES, stormWithout } from '../storm-rules.ts';
-import { drawMix, INGREDIENT_NAMES, staleReadMix, type IngredientName } from './mix.ts';
+import { drawMix, INGREDIENT_NAMES, staleReadMix, trafficMix, type IngredientName } from './mix.ts';
 import { runSwarm, swarmBreach } from './mixed-storm.ts';
 
 test('every ingredient is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
-  mixes.push(...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []));
+  mixes.push(trafficMix(1), ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []));
   for (const name of INGREDIENT_NAMES) {
     const count = mixes.filter(({ drawn }) => drawn.includes(name)).length;
     expect(count, name).toBeGreaterThan(0);
@@ -83,3 +83,9 @@ test.each<[rule: string, judge: string, seed: number]>([
   },
   120_000,
 );
+
+test.each([201, 206])('storm %i keeps every promise on busy stores, and recovers', async (seed) => {
+  const { breaches, counts } = await runSwarm(seed, trafficMix(seed));
+  expect(breaches).toEqual([]);
+  expect(counts.ok).toBeGreaterThan(50);
+});

@@ -5,6 +5,7 @@ import { openOperations, storesOf } from '../../projections/topics/cluster/quest
 import type { World } from '../../projections/state/world.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { TxnMode } from '../../tikv/client/request.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Habits } from '../profiles/bank-counter.ts';
@@ -22,6 +23,7 @@ import {
 import { Strikes, type Step } from '../run/strikes.ts';
 import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from '../profiles/nemesis.ts';
 import { BLOWS, forceRetry, spreadOut, zoneOf, type FaultContext } from './actions.ts';
+import { BusyStores } from './busy-stores.ts';
 import { ALMOST_FULL, comeToRest, makeProgressPossible } from './calm.ts';
 import {
   actionsOf,
@@ -128,6 +130,8 @@ class SwarmStorm implements StormKind {
   readonly #full: NodeId | null;
   /** Null unless the storm has `resolved-ts`. */
   readonly #staleReads: StaleReads | null;
+  /** Null unless the storm has `traffic`. */
+  readonly #busy: BusyStores | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -158,6 +162,7 @@ class SwarmStorm implements StormKind {
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
     this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
+    this.#busy = this.#has('traffic') ? new BusyStores(seed, `c${clients}`) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
     this.#full = this.#has('lasting-full-disk') ? full : null;
     // The profile `elections` is the one whose reads go to replicas too.
@@ -205,8 +210,9 @@ class SwarmStorm implements StormKind {
     const shrinks = this.#shrinks;
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
+    await this.#busy?.act(storm);
     if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
-    if (this.#rawClients.length > 0 && luck(rng, 80_000) && openOperations(world).length < OPEN_MAX)
+    if (this.#rawClients.length > 0 && luck(rng, 80_000) && hasRoom(world))
       await conductor.give(request(this.#raw, world, this.#rawClients));
     const reached = await strikes.advance(
       conductor,
@@ -377,9 +383,13 @@ class SwarmStorm implements StormKind {
       ...((await this.#tellers?.afterwards(storm)) ?? []),
       ...((await this.#staleReads?.afterwards(storm)) ?? []),
       ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
+      ...((await this.#busy?.afterwards(storm)) ?? []),
     ];
   }
 }
+
+const hasRoom = (world: World): boolean =>
+  openOperations(world).filter(({ op }) => !isLoadOp(op)).length < OPEN_MAX;
 
 function regionOf(step: JournalRecord | null): number | null {
   const event = step?.event ?? {};
